@@ -4,6 +4,7 @@ import static dev.stationmaster.metadata.Samples.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,24 @@ class SmallStoresTest {
         assertThat(activated).isGreaterThan(made);
         schemas.remove("shape");
         assertThat(schemas.version()).isGreaterThan(activated);
+    }
+
+    @Test
+    void aSchemaThatIsBeingMadeIsNeverSeenWithoutItsVersion() {
+        SchemaStore schemas = stores.schemas();
+        var content = new SchemaStore.Content("{}", "", new byte[0]);
+        CompletableFuture<Void> making = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 100; i++) {
+                schemas.create("shape-" + i, "json", "ann", content);
+            }
+        });
+        try {
+            while (!making.isDone()) {
+                assertThat(schemas.all()).noneMatch(schema -> schema.versions().isEmpty());
+            }
+        } finally {
+            making.join();
+        }
     }
 
     @Test

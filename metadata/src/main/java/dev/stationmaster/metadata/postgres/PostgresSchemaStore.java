@@ -24,14 +24,20 @@ final class PostgresSchemaStore implements SchemaStore {
 
     @Override
     public List<Schema> all() {
-        return database.call(handle -> read(handle, ""));
+        return atOneMoment("");
     }
 
     @Override
     public Optional<Schema> byName(String name) {
-        return name.isEmpty()
-                ? Optional.empty()
-                : database.call(handle -> read(handle, name)).stream().findFirst();
+        return name.isEmpty() ? Optional.empty() : atOneMoment(name).stream().findFirst();
+    }
+
+    /// Versions and schemas are read one after the other; a schema that is made in between would come without any.
+    private List<Schema> atOneMoment(String name) {
+        return database.call(handle -> {
+            handle.execute("set transaction isolation level repeatable read");
+            return read(handle, name);
+        });
     }
 
     @Override
@@ -110,11 +116,12 @@ final class PostgresSchemaStore implements SchemaStore {
             handle.createUpdate("delete from tag_links where kind = 'schema' and entity = :name")
                     .bind("name", name)
                     .execute();
+            int removed = handle.createUpdate("delete from schemas where name = :name")
+                    .bind("name", name)
+                    .execute();
+            // Last, as in every change: two that lock in different orders would wait for each other.
             raiseVersion(handle);
-            return handle.createUpdate("delete from schemas where name = :name")
-                            .bind("name", name)
-                            .execute()
-                    > 0;
+            return removed > 0;
         });
     }
 
