@@ -145,6 +145,22 @@ class DeadLetterStoreTest {
     }
 
     @Test
+    void aMessageThatIsToldTwiceAtOnceHasOneRow() {
+        long known = letters.add(poison("orders", 2, "g", "boom", NOON));
+        List<Long> ids = letters.addAll(List.of(
+                poison("orders", 1, "g", "boom", NOON),
+                refusal("orders", "bad", NOON),
+                poison("orders", 2, "h", "", NOON),
+                poison("orders", 1, "h", "", NOON)));
+        assertThat(ids).hasSize(4).endsWith(known, ids.getFirst());
+        assertThat(letters.byId(ids.get(1)).orElseThrow().reason()).isEqualTo("bad");
+        assertThat(letters.countByStation()).isEqualTo(Map.of("orders", 3L));
+        assertThat(letters.countByGroup("orders")).isEqualTo(Map.of("g", 2L, "h", 2L));
+        letters.drop(DeadLetterChoice.ofIds(List.of(known)), 1);
+        assertThat(letters.countByGroup()).isEqualTo(Map.of("orders", Map.of("g", 1L, "h", 1L)));
+    }
+
+    @Test
     void schemaRefusalsAreAlwaysNewRows() {
         assertThat(letters.addAll(List.of(refusal("orders", "bad", NOON), refusal("orders", "bad", NOON))))
                 .doesNotHaveDuplicates()

@@ -99,8 +99,15 @@ public final class DeadLetterAdmin implements TakesBack {
                 retention.toHours());
     }
 
-    /// Counts are kept by station and cause; other letters have to be counted.
+    /// Counts are kept by station and cause, and those of groups are cheap; other letters have to be read.
     private long total(DeadLetterChoice which, List<DeadLettersView.Cause> causes) {
+        if (!which.group().isEmpty() && which.ids().isEmpty() && which.cause() == null) {
+            return metadata.deadLetters().countByGroup().entrySet().stream()
+                    .filter(station ->
+                            which.station().isEmpty() || station.getKey().equals(which.station()))
+                    .mapToLong(station -> station.getValue().getOrDefault(which.group(), 0L))
+                    .sum();
+        }
         boolean isKept = which.equals(DeadLetterChoice.ofStation(which.station()));
         return isKept && !causes.isEmpty() && causes.size() < DeadLetterStore.CAUSES_MAX
                 ? causes.stream().mapToLong(DeadLettersView.Cause::count).sum()

@@ -46,10 +46,11 @@ final class GroupSender implements LetterSender {
     public Step send(List<Long> ids) {
         Map<Long, byte @Nullable []> payloads = new LinkedHashMap<>();
         List<Outcome> impossible = new ArrayList<>();
+        StepLetters found = edits.isEmpty() ? null : new StepLetters(letters, ids);
         for (long id : ids) {
-            Optional<Mended> mended = edits.isEmpty()
+            Optional<Mended> mended = found == null
                     ? Optional.empty()
-                    : letters.byId(id).map(letter -> Mending.apply(edits, letter.payload()));
+                    : found.whole(id).map(letter -> Mending.apply(edits, letter.payload()));
             if (mended.isPresent() && mended.get() instanceof Mended.Impossible(var _, var reason)) {
                 impossible.add(new Outcome(id, Result.FAILED, reason + "; it stays"));
             } else {

@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// Sends dead letters to a station as new messages. One that is stored there is no dead letter any more; until then it
 /// stays.
@@ -37,9 +36,6 @@ import java.util.stream.Collectors;
 /// Its id at the station is the same however often a step is repeated, so it is stored once as long as the station
 /// remembers ids.
 final class StationSender implements LetterSender {
-    /// Longer ones are read one by one.
-    private static final int HEAD_BYTES = 64 * 1024;
-
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final String MESSAGE_ID = "msg-id";
 
@@ -68,15 +64,11 @@ final class StationSender implements LetterSender {
 
     @Override
     public Step send(List<Long> ids) {
-        Map<Long, DeadLetter> found =
-                letters
-                        .list(new DeadLetterStore.Filter(DeadLetterChoice.ofIds(ids), null, ids.size(), HEAD_BYTES))
-                        .stream()
-                        .collect(Collectors.toMap(DeadLetter::id, Function.identity()));
+        StepLetters found = new StepLetters(letters, ids);
         Map<String, Optional<StationsReply.Station>> known = new HashMap<>();
         Map<Long, CompletableFuture<PubAck>> sent = new LinkedHashMap<>();
         for (long id : ids) {
-            DeadLetter letter = found.get(id);
+            DeadLetter letter = found.whole(id).orElse(null);
             if (letter != null) {
                 String name = target.equals(JobRequest.HOME) ? letter.station() : target;
                 Optional<StationsReply.Station> station = known.computeIfAbsent(name, stations);
@@ -88,13 +80,11 @@ final class StationSender implements LetterSender {
 
     private CompletableFuture<PubAck> publish(DeadLetter letter, String name, Optional<StationsReply.Station> station) {
         try {
-            Optional<DeadLetter> whole =
-                    letter.payload().length < letter.size() ? letters.byId(letter.id()) : Optional.of(letter);
             return link.publish(
                     new Outgoing(
                             subject(letter, station.orElseThrow(() -> Refusal.unknownStation(name))),
                             headers(letter),
-                            mended(whole.orElse(letter).payload())),
+                            mended(letter.payload())),
                     TIMEOUT);
         } catch (BrokerException | Refusal e) {
             return CompletableFuture.failedFuture(e);

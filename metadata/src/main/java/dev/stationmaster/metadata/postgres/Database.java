@@ -14,6 +14,7 @@ import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.argument.Argument;
 import org.jdbi.v3.postgres.PostgresPlugin;
 
 /// The pool and the one place that turns database errors into ours. Each call is one transaction. Thread-safe.
@@ -58,6 +59,11 @@ final class Database implements AutoCloseable {
     /// PostgreSQL's text has no NUL; clients' words may.
     static String storable(String text) {
         return text.replace('\0', '\ufffd');
+    }
+
+    /// A Java array as one of PostgreSQL, for `unnest`.
+    static Argument array(Object values) {
+        return (position, statement, context) -> statement.setObject(position, values);
     }
 
     @Override

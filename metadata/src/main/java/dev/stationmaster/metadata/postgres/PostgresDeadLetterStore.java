@@ -17,9 +17,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 import org.jdbi.v3.core.statement.SqlStatement;
 import org.jspecify.annotations.Nullable;
@@ -41,15 +41,16 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
     /// The same with what is to be sent.
     private static final String SELECT_TO_SEND = SELECT.replace("d.payload", "coalesce(d.mended, d.payload)");
 
-    /// What a row knows and what is new, each once, of each group the last ones.
-    private static final String JOINED_TRAIL = """
-            select coalesce(jsonb_agg(delivery order by at), '[]') from (
-                select delivery, (delivery ->> 'at')::bigint as at, row_number() over (
-                    partition by delivery ->> 'group' order by (delivery ->> 'at')::bigint desc) as back
-                from (select jsonb_array_elements(dead_letters.trail)
-                    union select jsonb_array_elements(excluded.trail)) as known (delivery)) as numbered
-            where back <= :trailMax""";
+    /// Rows of groups whose letters were not dropped.
+    private static final String HELD_GROUPS = """
+            dead_letter_groups g where not exists (
+                select from dead_letters d where d.dropped_at is not null and d.id = g.dead_letter_id)""";
 
+    /// After so many letters the planner is told what the tables hold. Autovacuum would do it minutes later, and until
+    /// then a burst is searched in ways that suit an empty table.
+    private static final int ANALYZE_EVERY = 10_000;
+
+    private final AtomicLong written = new AtomicLong();
     private final Database database;
 
     PostgresDeadLetterStore(Database database) {
@@ -58,13 +59,19 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
 
     @Override
     public long add(NewDeadLetter letter) {
-        return database.call(handle -> insert(handle, letter));
+        return addAll(List.of(letter)).getFirst();
     }
 
     @Override
     public List<Long> addAll(List<NewDeadLetter> letters) {
-        return database.call(
-                handle -> letters.stream().map(letter -> insert(handle, letter)).toList());
+        return database.call(handle -> {
+            List<Long> ids = DeadLetterInsert.all(handle, letters);
+            if (written.addAndGet(ids.size()) % ANALYZE_EVERY < ids.size()) {
+                handle.execute(
+                        "analyze (skip_locked) dead_letters (id, station, kind, cause, last_at, dropped_at), dead_letter_groups");
+            }
+            return ids;
+        });
     }
 
     @Override
@@ -180,19 +187,16 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
 
     @Override
     public Map<String, Long> countByGroup(String station) {
-        return database.call(handle -> counts(handle.createQuery("""
-                        select g.group_name, count(*) from dead_letter_groups g
-                        join dead_letters d on d.id = g.dead_letter_id
-                        where d.station = :station and d.dropped_at is null group by g.group_name order by 1""").bind("station", station)));
+        return database.call(handle -> counts(handle.createQuery("select group_name, count(*) from " + HELD_GROUPS
+                        + " and station = :station group by 1 order by 1")
+                .bind("station", station)));
     }
 
     @Override
     public Map<String, Map<String, Long>> countByGroup() {
         Map<String, Map<String, Long>> counts = new TreeMap<>();
-        database.run(handle -> handle.createQuery("""
-                        select d.station, g.group_name, count(*) as total from dead_letter_groups g
-                        join dead_letters d on d.id = g.dead_letter_id
-                        where d.dropped_at is null group by 1, 2""")
+        database.run(handle -> handle.createQuery(
+                        "select station, group_name, count(*) as total from " + HELD_GROUPS + " group by 1, 2")
                 .map((row, context) -> counts.computeIfAbsent(row.getString("station"), _ -> new TreeMap<>())
                         .put(row.getString("group_name"), row.getLong("total")))
                 .list());
@@ -311,25 +315,14 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
 
     @Override
     public void mend(Map<Long, byte @Nullable []> payloads) {
-        List<Long> asTheyFailed = payloads.keySet().stream()
-                .filter(id -> payloads.get(id) == null)
-                .toList();
-        database.run(handle -> {
-            if (!asTheyFailed.isEmpty()) {
-                handle.createUpdate("update dead_letters set mended = null where id = any(:ids) and mended is not null")
-                        .bindArray("ids", Long.class, asTheyFailed)
-                        .execute();
-            }
-            PreparedBatch batch = handle.prepareBatch("update dead_letters set mended = :payload where id = :id");
-            payloads.forEach((id, payload) -> {
-                if (payload != null) {
-                    batch.bind("id", id).bind("payload", payload).add();
-                }
-            });
-            if (batch.size() > 0) {
-                batch.execute();
-            }
-        });
+        List<Long> ids = List.copyOf(payloads.keySet());
+        database.run(handle -> handle.createUpdate("""
+                        update dead_letters d set mended = told.payload
+                        from unnest(:ids, :payloads) as told (id, payload)
+                        where d.id = any(:ids) and d.id = told.id and d.mended is distinct from told.payload""")
+                .bindArray("ids", Long.class, ids)
+                .bind("payloads", Database.array(ids.stream().map(payloads::get).toArray(byte[][]::new)))
+                .execute());
     }
 
     @Override
@@ -449,51 +442,6 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                 .execute());
     }
 
-    private static long insert(Handle handle, NewDeadLetter letter) {
-        String reason = Database.storable(letter.reason());
-        long id = handle.createQuery("""
-                        with letter as (insert into dead_letters (station, partition, stream_id, sequence, kind, reason,
-                            deliveries, producer, headers, payload, sent_at, first_at, last_at, trail)
-                        values (:station, :partition, :stream, :sequence, :kind, :reason, :deliveries,
-                            :producer, cast(:headers as json), :payload, :sentAt, :at, :at, cast(:trail as jsonb))
-                        on conflict (stream_id, sequence) where kind = 'poison' and dropped_at is null do update set
-                            reason = coalesce(nullif(excluded.reason, ''), dead_letters.reason),
-                            deliveries = greatest(dead_letters.deliveries, excluded.deliveries),
-                            last_at = greatest(dead_letters.last_at, excluded.last_at),
-                            trail = (""" + JOINED_TRAIL + """
-                            ) returning id, last_at, payload = :payload and reason = :reason as is_as_told)
-                        insert into dead_letter_pieces
-                        select id, last_at, case when is_as_told then :pieces else '\\xff' end from letter
-                        on conflict (id) do update set last_at = excluded.last_at, pieces = excluded.pieces
-                        returning id""")
-                .bind("station", letter.station())
-                .bind("partition", letter.partition())
-                .bind("stream", letter.streamId())
-                .bind("sequence", letter.sequence())
-                .bind("kind", word(letter.kind()))
-                .bind("reason", reason)
-                .bind("deliveries", letter.deliveries())
-                .bind("producer", Database.storable(letter.producer()))
-                .bind("headers", Headers.toJson(letter.headers()))
-                .bind("payload", letter.payload())
-                .bind("pieces", Pieces.of(letter.payload(), reason))
-                .bind("sentAt", letter.sentAt())
-                .bind("at", letter.at())
-                .bind("trail", Trail.toJson(letter.trail()))
-                .bind("trailMax", TRAIL_MAX)
-                .mapTo(Long.class)
-                .one();
-        if (!letter.group().isEmpty()) {
-            handle.createUpdate("""
-                            insert into dead_letter_groups (dead_letter_id, group_name) values (:id, :group)
-                            on conflict do nothing""")
-                    .bind("id", id)
-                    .bind("group", Database.storable(letter.group()))
-                    .execute();
-        }
-        return id;
-    }
-
     private static DeadLetter letter(ResultSet row) throws SQLException {
         return new DeadLetter(
                 row.getLong("id"),
@@ -531,7 +479,7 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
         return counts;
     }
 
-    private static String word(DeadLetter.Kind kind) {
+    static String word(DeadLetter.Kind kind) {
         return kind.name().toLowerCase(Locale.ROOT);
     }
 }
