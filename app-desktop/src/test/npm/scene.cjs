@@ -49,6 +49,21 @@ const refuseSome = (message) => {
 // Who prints an invoice takes a while over it.
 const ackSlowly = (message) => setTimeout(() => message.ack(), 900);
 
+// Some refunds come with their amount as text. The bank gives those up, and takes its time over mended ones.
+async function refunds(connection) {
+  await connection.station({ name: "refunds", replicas, retentionValue: 7 * 24 * 3600 });
+  const producer = await connection.producer({ stationName: "refunds", producerName: "support" });
+  for (let i = 1; i <= 61; i++) {
+    const refund = { refund: 900 + i, customer: customers[i % customers.length], amount: i % 6 === 0 ? `${i}.5` : i + 0.5 };
+    await producer.produce({ message: Buffer.from(JSON.stringify(refund)) });
+  }
+  await consume(connection, "refunds", "bank", "bank-1", 100, 200, (message) => {
+    const { refund, amount } = JSON.parse(message.getData().toString());
+    if (typeof amount === "string") message.deadLetter(`the amount of refund ${refund} is no number`);
+    else setTimeout(() => message.ack(), refund % 6 === 0 ? 12000 : 0);
+  });
+}
+
 (async () => {
   const connection = await sdk();
   const second = await sdk();
@@ -70,6 +85,7 @@ const ackSlowly = (message) => setTimeout(() => message.ack(), 900);
   await consume(second, "orders", "audit", "audit-1", 1, 1000, ack);
   await consume(second, "payments", "ledger", "ledger-1", 100, 300, ack);
   await consume(third, "payments", "invoices", "printer-1", 1, 50, ackSlowly);
+  await refunds(third);
   process.stdout.write("lively\n");
   setTimeout(() => process.exit(0), seconds * 1000);
 })().catch((failure) => {

@@ -27,13 +27,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TableView;
 
 /// Photographs the main views of a running cluster, light and dark: `--api URL --user U --password P --out DIR`, and
-/// with `--kill N` also the cluster without node N, which stays killed.
+/// with `--kill N` also the cluster without node N, which stays killed. `--mend STATION` really mends the dead letters
+/// of that station as suggested and sends them again.
 ///
 /// Draws without a display when JavaFX is told so (`-Dglass.platform=Headless -Dprism.order=sw`). The station with
 /// the most groups is the one that is shown.
@@ -65,6 +68,10 @@ public final class ConsoleShots {
         try (HttpConsoleLink link = new HttpConsoleLink(credentials)) {
             ConsoleShots shots = new ConsoleShots(folder);
             shots.take(link);
+            String mend = given.get("--mend");
+            if (mend != null) {
+                shots.takeMending(link, mend);
+            }
             String wound = given.get("--kill");
             if (wound != null) {
                 shots.takeWounded(link, Integer.parseInt(wound));
@@ -136,9 +143,42 @@ public final class ConsoleShots {
         photograph(List.of(link), Map.of("cluster-degraded", new Place.Cluster()));
     }
 
-    /// @param links the cluster to be connected to, or none
+    /// The way of a station's dead letters: compared, mended as suggested, sent again, settled.
+    private void takeMending(ConsoleLink link, String station)
+            throws InterruptedException, TimeoutException, IOException {
+        Window window = open(List.of(link));
+        window.go(new Place.DeadLetters(station));
+        window.choose("dead-letters-table");
+        window.press("inspect-compare");
+        window.shoot("dead-letters-compare");
+        window.press("mend-preview");
+        window.shoot("dead-letters-mend");
+        window.press("dialog-act");
+        window.shoot("dead-letters-on-their-way");
+        for (int look = 0; link.deadLetters(station).total() > 0; look++) {
+            if (look == 20) {
+                throw new TimeoutException("the mended letters of " + station + " were not settled in a minute");
+            }
+            window.camera.settle(BEATS_TO_LOAD);
+        }
+        window.camera.settle(BEATS_TO_LOAD);
+        window.shoot("dead-letters-settled");
+        window.camera.close();
+    }
+
     private void photograph(List<ConsoleLink> links, Map<String, Place> views)
             throws InterruptedException, TimeoutException, IOException {
+        Window window = open(links);
+        for (Map.Entry<String, Place> view : views.entrySet()) {
+            window.go(view.getValue());
+            window.choose("messages-table");
+            window.shoot(view.getKey());
+        }
+        window.camera.close();
+    }
+
+    /// @param links the cluster to be connected to, or none
+    private Window open(List<ConsoleLink> links) throws InterruptedException, TimeoutException, IOException {
         Path scratch = Files.createTempDirectory("stationmaster-shots");
         Theme theme = Camera.onFx(() -> new Theme(Tone.DARK));
         ConsoleRooms rooms = Camera.onFx(() -> {
@@ -154,33 +194,38 @@ public final class ConsoleShots {
         });
         Camera camera = Camera.onFx(() -> new Camera(rooms.shell(), theme, WIDTH, HEIGHT));
         runner.every(Duration.ofSeconds(1), rooms::tick);
-        for (Map.Entry<String, Place> view : views.entrySet()) {
-            Camera.onFx(() -> {
-                rooms.desk().navigator().go(view.getValue());
-                return true;
-            });
-            camera.settle(BEATS_TO_LOAD);
-            chooseFirst(camera);
-            for (Tone tone : Tone.values()) {
-                Camera.onFx(() -> {
-                    theme.toneProperty().set(tone);
-                    return true;
-                });
-                camera.settle(4);
-                camera.shoot(folder.resolve(view.getKey() + "-" + tone.name().toLowerCase(Locale.ROOT) + ".png"));
-            }
-        }
-        camera.close();
+        return new Window(rooms, theme, camera, folder);
     }
 
-    /// Opens the inspector, where there is a table of messages.
-    private static void chooseFirst(Camera camera) throws InterruptedException, TimeoutException {
-        Camera.onFx(() -> {
-            if (camera.scene().lookup("#messages-table") instanceof TableView<?> table) {
-                table.getSelectionModel().select(0);
+    private record Window(ConsoleRooms rooms, Theme theme, Camera camera, Path folder) {
+        void go(Place place) throws InterruptedException, TimeoutException {
+            act(BEATS_TO_LOAD, () -> rooms.desk().navigator().go(place));
+        }
+
+        void press(String button) throws InterruptedException, TimeoutException {
+            act(BEATS_TO_LOAD, () -> ((ButtonBase) camera.scene().lookup("#" + button)).fire());
+        }
+
+        /// The first row, where there is such a table.
+        void choose(String table) throws InterruptedException, TimeoutException {
+            act(4, () -> {
+                if (camera.scene().lookup("#" + table) instanceof TableView<?> rows) {
+                    rows.getSelectionModel().clearAndSelect(0);
+                }
+            });
+        }
+
+        void shoot(String name) throws InterruptedException, TimeoutException, IOException {
+            for (Tone tone : Tone.values()) {
+                act(4, () -> theme.toneProperty().set(tone));
+                camera.shoot(folder.resolve(name + "-" + tone.name().toLowerCase(Locale.ROOT) + ".png"));
             }
-            return true;
-        });
+        }
+
+        private void act(int beats, Runnable action) throws InterruptedException, TimeoutException {
+            Camera.onFx(Executors.callable(action));
+            camera.settle(beats);
+        }
     }
 
     private static int groups(StationsView.Row row) {
