@@ -1,12 +1,11 @@
 package dev.stationmaster.desktop.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.stationmaster.desktop.e2e.NpmClient.passes;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -22,8 +21,6 @@ import tools.jackson.databind.JsonNode;
 /// The dashboard on port 9000 in a real browser; skipped with its reason where there is no Chromium.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DashboardTest {
-    private static final Path SCRIPTS = Product.root().resolve("app-desktop/src/test/npm");
-    private static final Duration LIMIT = Duration.ofMinutes(8);
     private static final List<String> NAMES =
             List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
 
@@ -50,15 +47,6 @@ class DashboardTest {
                 || Stream.of(System.getenv("PATH").split(Pattern.quote(File.pathSeparator)))
                         .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
                         .anyMatch(Files::isExecutable);
-    }
-
-    private static void passes(String script, String argument) {
-        Product.Result result =
-                Product.run(LIMIT, List.of("node", SCRIPTS.resolve(script).toString(), argument));
-        System.out.println(result.out().strip());
-        assertThat(result.exit())
-                .as("%s said:%n%s%s", script, result.out(), result.err())
-                .isZero();
     }
 
     @Test

@@ -33,6 +33,16 @@ final class NpmClient {
         return result.json();
     }
 
+    /// Runs a script that makes its own assertions.
+    static void passes(String script, String argument) {
+        Product.Result result = Product.run(
+                Duration.ofMinutes(8), List.of("node", FOLDER.resolve(script).toString(), argument));
+        System.out.println(result.out().strip());
+        assertThat(result.exit())
+                .as("%s said:%n%s%s", script, result.out(), result.err())
+                .isZero();
+    }
+
     /// Produces and consumes through `port` and checks order, completeness and that nothing came twice.
     static void flow(int port, String station, int replicas, int count) {
         JsonNode flow = run(

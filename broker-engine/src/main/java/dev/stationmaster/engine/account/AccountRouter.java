@@ -53,6 +53,11 @@ public final class AccountRouter implements Router {
     }
 
     @Override
+    public boolean hasPatternUnder(String tokens) {
+        return board.hasPatternUnder(space.outgoing(tokens));
+    }
+
+    @Override
     public boolean isHeard(String subject) {
         return board.isHeard(space.outgoing(subject));
     }

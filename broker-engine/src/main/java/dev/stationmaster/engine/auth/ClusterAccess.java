@@ -5,6 +5,7 @@ import dev.stationmaster.engine.meta.UserRef;
 import dev.stationmaster.metadata.PasswordCheck;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Who may connect to a node of a cluster. With a connection token set, clients show that and name their user; without
@@ -20,8 +21,10 @@ public final class ClusterAccess implements Authenticator {
     private final Access access;
     private final Users users;
     private final PasswordCheck passwords;
+    private final Function<UserRef, Permissions> roles;
 
-    public ClusterAccess(Access access, Users users, PasswordCheck passwords) {
+    public ClusterAccess(Access access, Users users, PasswordCheck passwords, Function<UserRef, Permissions> roles) {
+        this.roles = roles;
         this.access = access;
         this.users = users;
         this.passwords = passwords;
@@ -52,10 +55,8 @@ public final class ClusterAccess implements Authenticator {
             return true;
         }
         UserRef user = users.user(granted.user());
-        // Who was free to do everything and no longer is gets his limits by connecting again.
-        return user != null
-                && mayConnect(user)
-                && !(user.restricted() && granted.permissions().equals(Permissions.ALL));
+        // With another password or another role he has to connect again.
+        return user != null && user.equals(granted.known());
     }
 
     private void byPassword(Credentials shown, Consumer<Verdict> done) {
@@ -97,8 +98,7 @@ public final class ClusterAccess implements Authenticator {
     }
 
     private Verdict granted(UserRef user) {
-        Permissions permissions = user.restricted() ? new StationPermissions(user.name(), users) : Permissions.ALL;
-        return new Verdict.Granted(user.name(), permissions, false);
+        return new Verdict.Granted(user, roles.apply(user));
     }
 
     private boolean isNamedUserAllowed(String name) {

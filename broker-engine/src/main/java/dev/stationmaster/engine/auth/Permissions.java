@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.auth;
 
+import dev.stationmaster.engine.message.Message;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -30,11 +31,26 @@ public interface Permissions {
 
     boolean mayPublish(String subject);
 
+    /// Whether a request may name this subject for its answer, which the broker or another client then publishes.
+    default boolean mayAskAnswerOn(String reply) {
+        return true;
+    }
+
+    /// Whether the user may also use what [Inboxes] finds open to him.
+    default boolean hasOwnInboxes() {
+        return false;
+    }
+
     /// @param queue `""` for a plain subscription
     boolean maySubscribe(String pattern, String queue);
 
     /// Whether a message on this subject may be delivered to a subscription that [#filters] is true for.
     boolean mayReceive(String subject);
+
+    /// Likewise, for who looks at more than the subject.
+    default boolean mayReceive(Message message) {
+        return mayReceive(message.subject());
+    }
 
     /// Whether an allowed subscription to this pattern overlaps what is denied, so that deliveries must be checked.
     boolean filters(String pattern);

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.auth.Authenticator;
 import dev.stationmaster.engine.auth.ClusterAccess;
 import dev.stationmaster.engine.link.RouteCluster;
@@ -64,7 +65,8 @@ final class Node implements AutoCloseable {
     static Node ofCluster(NodeConfig config) {
         MetaDirectory directory = new MetaDirectory();
         PasswordCheck passwords = new PasswordCheck();
-        Authenticator access = new ClusterAccess(config.access(), directory::user, passwords);
+        Authenticator access =
+                new ClusterAccess(config.access(), directory::user, passwords, new Access(directory)::permissions);
         Node node = new Node(
                 config,
                 directory,

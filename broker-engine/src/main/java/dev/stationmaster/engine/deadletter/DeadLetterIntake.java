@@ -1,9 +1,11 @@
 package dev.stationmaster.engine.deadletter;
 
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.Inquiries;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.RequestBody;
+import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.PartitionNames;
@@ -32,18 +34,20 @@ public final class DeadLetterIntake {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterIntake.class);
 
     private final Directory directory;
+    private final Access access;
     private final Inquiries inquiries;
     private final DeadLetterWriter office;
 
     public DeadLetterIntake(Directory directory, Inquiries inquiries, DeadLetterWriter office) {
         this.directory = directory;
+        this.access = new Access(directory);
         this.inquiries = inquiries;
         this.office = office;
     }
 
     /// A consumer gave a message up, with a reason: told to the leader, which knows whether the message is still
     /// pending.
-    private void nacked(Message message) {
+    private void nacked(Message message, ClientIdentity from) {
         RequestBody body = RequestBody.parse(message.payload());
         StationRef station = directory.station(PartitionNames.external(body.string("station_name")));
         StreamRef partition = station == null ? null : partition(station, body.number("partition", -1));
@@ -52,6 +56,9 @@ public final class DeadLetterIntake {
                     "given-up message of station '{}', partition {} ignored: there is no such partition",
                     body.string("station_name"),
                     body.number("partition", -1));
+            return;
+        }
+        if (!access.mayRead(from, partition.name())) {
             return;
         }
         byte[] told = JsonNodeFactory.instance
@@ -75,11 +82,11 @@ public final class DeadLetterIntake {
     }
 
     /// A producer's message did not fit the schema.
-    private void schemaFailed(Message message) {
+    private void schemaFailed(Message message, ClientIdentity from) {
         RequestBody body = RequestBody.parse(message.payload());
         StationRef station = directory.station(PartitionNames.external(body.string("station_name")));
         RequestBody content = body.object("message");
-        if (station == null || content == null) {
+        if (station == null || content == null || !access.mayWrite(from, station.name())) {
             return;
         }
         RequestBody producer = body.object("producer");
@@ -116,11 +123,11 @@ public final class DeadLetterIntake {
     }
 
     /// Runs one intake; bad requests end in the log, because nobody waits for an answer.
-    public void accept(Message message) {
+    public void accept(Message message, ClientIdentity from) {
         try {
             switch (message.subject()) {
-                case "$memphis_nacked_dls" -> nacked(message);
-                case "$memphis_schemaverse_dls" -> schemaFailed(message);
+                case "$memphis_nacked_dls" -> nacked(message, from);
+                case "$memphis_schemaverse_dls" -> schemaFailed(message, from);
                 default -> LOG.debug("{} is only taken note of", message.subject());
             }
         } catch (ApiRefusal refusal) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.jsapi;
 
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.auth.AccountLimits;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
@@ -34,6 +35,7 @@ public final class ApiFront implements Router.ApiHandler {
 
     private final Router router;
     private final Directory directory;
+    private final Access access;
     private final GroupClient groups;
     private final Answers answers;
     private final NameCalls names;
@@ -66,6 +68,7 @@ public final class ApiFront implements Router.ApiHandler {
         this.clustered = clustered;
         this.domain = domain;
         this.directory = directory;
+        this.access = new Access(directory);
         this.groups = groups;
         this.answers = new Answers(router);
         this.gathers = new GatherCalls(directory, inquiries, answers, domain, limits);
@@ -109,6 +112,8 @@ public final class ApiFront implements Router.ApiHandler {
             Message watched = audit.watched(request, parsed.call(), from);
             try {
                 checkAsked(parsed.call(), watched);
+                access.role(from)
+                        .ifPresent(role -> new CallRights(from.user(), role, router).check(parsed, request.payload()));
                 handleApi(parsed, watched, from);
             } catch (ApiRefusal refusal) {
                 refuse(parsed, watched, refusal.error());
@@ -127,7 +132,8 @@ public final class ApiFront implements Router.ApiHandler {
 
     private void pass(String stream, Message request, ClientIdentity from) {
         StreamRef ref = directory.stream(stream);
-        if (ref != null) {
+        // To who may not read it there is no such stream: clients take any answer but 503 for a confirmation.
+        if (ref != null && access.mayRead(from, stream)) {
             groups.request(ref.group(), new GroupRequest(request, from));
         } else if (from.noResponders() && !router.isHeard(request.subject())) {
             // Who hears it has the stream: another broker, behind a leaf connection. That one answers.
@@ -138,7 +144,7 @@ public final class ApiFront implements Router.ApiHandler {
     /// Refuses what asks for more than this broker can do. Requests that are answered by a status are looked at where
     /// they are answered.
     private static void checkAsked(ApiSubject.Call call, Message request) {
-        if (call == ApiSubject.Call.DIRECT_GET || call == ApiSubject.Call.CONSUMER_MSG_NEXT) {
+        if (call.givesMessages()) {
             return;
         }
         if (ApiLevel.isAbove(request.headers())) {
@@ -156,8 +162,8 @@ public final class ApiFront implements Router.ApiHandler {
             case STREAM_CREATE -> names.create(subject, request, from);
             case STREAM_UPDATE -> names.update(subject, request, from);
             case STREAM_DELETE -> names.delete(subject, request, from);
-            case STREAM_NAMES -> names.names(request);
-            case STREAM_LIST -> gathers.list(request);
+            case STREAM_NAMES -> names.names(request, stream -> access.mayRead(from, stream.name()));
+            case STREAM_LIST -> gathers.list(request, stream -> access.mayRead(from, stream.name()));
             case STREAM_RESTORE -> {
                 quota.checkCount();
                 restores.start(subject, request, from);
@@ -227,8 +233,7 @@ public final class ApiFront implements Router.ApiHandler {
                     : new Message(
                             subject.subjectFor(stream.name()), request.reply(), request.headers(), request.payload());
             groups.request(stream.group(), new GroupRequest(passed, from));
-        } else if (subject.call() != ApiSubject.Call.DIRECT_GET
-                && subject.call() != ApiSubject.Call.CONSUMER_MSG_NEXT) {
+        } else if (!subject.call().givesMessages()) {
             throw new ApiRefusal(JetStreamErrors.STREAM_NOT_FOUND);
         } else if (from.noResponders()) {
             answers.sendStatus(request.reply(), "503");
@@ -236,6 +241,10 @@ public final class ApiFront implements Router.ApiHandler {
     }
 
     private void refuse(ApiSubject subject, Message request, JetStreamError error) {
-        answers.refuse(request.reply(), subject.call().response(), error);
+        if (subject.call().givesMessages()) {
+            answers.sendStatus(request.reply(), error.code() + " " + error.description());
+        } else {
+            answers.refuse(request.reply(), subject.call().response(), error);
+        }
     }
 }

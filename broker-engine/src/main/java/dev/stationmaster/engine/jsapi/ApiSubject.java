@@ -59,6 +59,11 @@ public record ApiSubject(Call call, String stream, String consumer, String rest)
             return response;
         }
 
+        /// Whether the answers are stored messages, so that an error has to be a status.
+        boolean givesMessages() {
+            return this == DIRECT_GET || this == CONSUMER_MSG_NEXT;
+        }
+
         /// What its JSON may consist of, null where it takes none or whatever comes.
         @Nullable
         RequestShape shape() {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -95,9 +96,10 @@ final class GatherCalls {
         return answer;
     }
 
-    void list(Message request) {
+    void list(Message request, Predicate<StreamRef> shown) {
         RequestBody body = RequestBody.parse(request.payload());
-        List<StreamRef> found = List.copyOf(NameCalls.matching(directory, body));
+        List<StreamRef> found =
+                NameCalls.matching(directory, body).stream().filter(shown).toList();
         int offset = Math.clamp(body.number("offset", 0), 0, found.size());
         List<StreamRef> page = found.stream().skip(offset).limit(LIST_LIMIT).toList();
         Map<GroupId, List<String>> byGroup = page.stream()

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -183,10 +184,12 @@ final class NameCalls {
         return stream;
     }
 
-    void names(Message request) {
+    void names(Message request, Predicate<StreamRef> shown) {
         RequestBody body = RequestBody.parse(request.payload());
-        List<String> found =
-                matching(directory, body).stream().map(StreamRef::name).toList();
+        List<String> found = matching(directory, body).stream()
+                .filter(shown)
+                .map(StreamRef::name)
+                .toList();
         int offset = Math.clamp(body.number("offset", 0), 0, found.size());
         ObjectNode answer = Answers.answer("stream_names")
                 .put("total", found.size())

@@ -1,7 +1,7 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.metadata.NamePatterns;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /// A user as the data path knows it: a copy from the metadata with a version. Immutable.
 ///
@@ -30,16 +30,12 @@ public record UserRef(
 
     /// @param station external name
     public boolean mayRead(String station) {
-        return !restricted || (matches(allowRead, station) && !matches(denyRead, station));
+        return !restricted || (NamePatterns.matchAny(allowRead, station) && !NamePatterns.matchAny(denyRead, station));
     }
 
     /// @param station external name
     public boolean mayWrite(String station) {
-        return !restricted || (matches(allowWrite, station) && !matches(denyWrite, station));
-    }
-
-    private static boolean matches(List<String> patterns, String station) {
-        return patterns.stream()
-                .anyMatch(pattern -> Pattern.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q"), station));
+        return !restricted
+                || (NamePatterns.matchAny(allowWrite, station) && !NamePatterns.matchAny(denyWrite, station));
     }
 }

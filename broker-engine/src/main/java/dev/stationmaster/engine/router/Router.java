@@ -24,6 +24,9 @@ public interface Router {
     /// Whether a member of this queue group, here or on another node, would: any interest when `queue` is `""`.
     boolean hasInterest(String subject, String queue);
 
+    /// Whether anybody, here or on another node, listens to these very tokens or to a pattern that begins with them.
+    boolean hasPatternUnder(String tokens);
+
     /// Whether a message published on this subject would reach anybody: interest, or a stream that captures it.
     default boolean isHeard(String subject) {
         return hasInterest(subject);

@@ -125,6 +125,11 @@ public final class SwitchBoard implements Router, RemoteRoutes {
     }
 
     @Override
+    public boolean hasPatternUnder(String tokens) {
+        return interest.hasUnder(tokens);
+    }
+
+    @Override
     public boolean isHeard(String subject) {
         StreamSink sink = streams(subject);
         return interest.matchesAny(subject) || (sink != null && sink.captures(subject));

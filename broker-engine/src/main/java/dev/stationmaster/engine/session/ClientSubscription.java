@@ -32,7 +32,7 @@ final class ClientSubscription implements Subscriber {
 
     @Override
     public void deliver(Subscription subscription, Message message) {
-        if (filtered && !session.permissions().mayReceive(message.subject())) {
+        if (filtered && !session.permissions().mayReceive(message)) {
             return;
         }
         long count = delivered.incrementAndGet();

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.session;
 
 import dev.stationmaster.engine.auth.SubjectSpace;
 import dev.stationmaster.engine.router.Router;
+import dev.stationmaster.engine.router.Subscription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +33,15 @@ final class ClientSubscriptions {
                                 .map(ear -> router.subscribe(
                                         ear.pattern(), queue, new SpaceSubscriber(space, ear, subscription)))
                                 .toList());
+    }
+
+    /// Adds one to an inbox, with the mark that says whose that is.
+    void addMarked(ClientSubscription subscription, String mark) {
+        if (bySid.putIfAbsent(subscription.sidText(), subscription) == null) {
+            Subscription marking = router.subscribe(mark, "", (_, _) -> {});
+            subscription.registered(
+                    List.of(router.subscribe(subscription.pattern(), subscription.queue(), subscription), marking));
+        }
     }
 
     /// Ends one now, or after `max` deliveries since its beginning when that is above 0. Unknown ones are ignored.

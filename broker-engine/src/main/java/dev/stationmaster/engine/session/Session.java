@@ -2,6 +2,7 @@ package dev.stationmaster.engine.session;
 
 import dev.stationmaster.engine.auth.Credentials;
 import dev.stationmaster.engine.auth.Credentials.Proof;
+import dev.stationmaster.engine.auth.Inboxes;
 import dev.stationmaster.engine.auth.Permissions;
 import dev.stationmaster.engine.auth.Permissions.Responses;
 import dev.stationmaster.engine.auth.SubjectSpace;
@@ -70,6 +71,8 @@ public final class Session {
     private ClosedReason closedReason = ClosedReason.CLIENT_CLOSED;
     private long chunkMessages;
     private long chunkBytes;
+    /// Null where the permissions say all.
+    private @Nullable Inboxes inboxes;
 
     /// Written by the event loop, read by deliverers and reports.
     private volatile ConnectOptions options = ConnectOptions.DEFAULTS;
@@ -229,7 +232,9 @@ public final class Session {
     /// Puts a delivery into the outbox. Any thread.
     void send(Delivery delivery) {
         ReplyPermits permits = replyPermits;
-        if (permits != null && delivery.message().hasReply()) {
+        if (permits != null
+                && delivery.message().hasReply()
+                && !permissions.mayPublish(delivery.message().reply())) {
             permits.grant(delivery.message().reply());
         }
         if (SubjectSpace.isApart(delivery.message().reply())) {
@@ -335,7 +340,7 @@ public final class Session {
             okIfVerbose();
         } else if (!mayPublish(message.subject())) {
             error("Permissions Violation for Publish to \"" + message.subject() + "\"");
-        } else if (message.hasReply() && isReserved(message.reply())) {
+        } else if (message.hasReply() && !mayAskAnswerOn(message.reply())) {
             error("Permissions Violation for Publish with Reply of \"" + message.reply() + "\"");
         } else if (isOnlyTraced(message.headers())) {
             okIfVerbose();
@@ -366,11 +371,19 @@ public final class Session {
         if (SubjectSpace.isApart(subject)) {
             return answers.use(subject);
         }
-        if (permissions.mayPublish(subject)) {
+        if (permissions.mayPublish(subject) || isOwnInbox(subject)) {
             return true;
         }
         ReplyPermits permits = replyPermits;
         return permits != null && permits.use(subject);
+    }
+
+    private boolean mayAskAnswerOn(String reply) {
+        return !isReserved(reply) && (isOwnInbox(reply) || permissions.mayAskAnswerOn(reply));
+    }
+
+    private boolean isOwnInbox(String pattern) {
+        return inboxes != null && inboxes.isOpen(pattern);
     }
 
     private static boolean isReserved(String reply) {
@@ -394,16 +407,22 @@ public final class Session {
         String pattern = subscribe.subject();
         String queue = subscribe.queue();
         int most = services.limits().subscriptionsMax();
+        String mark = inboxes != null && inboxes.isOpen(pattern) ? inboxes.mark(pattern) : null;
         if (!SubjectPattern.isValidPattern(pattern)) {
             error("Invalid Subject");
-        } else if (!permissions.maySubscribe(pattern, queue)) {
+        } else if (mark == null && !permissions.maySubscribe(pattern, queue)) {
             error("Permissions Violation for Subscription to \"" + pattern + "\""
                     + (queue.isEmpty() ? "" : " using queue \"" + queue + "\""));
         } else if (most > 0 && subscriptions.size() >= most) {
             error("maximum subscriptions exceeded");
         } else {
-            subscriptions.add(
-                    new ClientSubscription(this, pattern, queue, subscribe.sid(), permissions.filters(pattern)), space);
+            var subscription =
+                    new ClientSubscription(this, pattern, queue, subscribe.sid(), permissions.filters(pattern));
+            if (mark == null) {
+                subscriptions.add(subscription, space);
+            } else {
+                subscriptions.addMarked(subscription, mark);
+            }
             okIfVerbose();
         }
     }
@@ -460,10 +479,11 @@ public final class Session {
                 LOG.info("[client {}] {} refused: {}", clientId, transport.clientAddress(), reason);
                 close(ClosedReason.AUTHENTICATION_FAILURE, ProtocolError.AUTHORIZATION.text());
             }
-            case Verdict.Granted(String user, Permissions rights, boolean internal, SubjectSpace seen) -> {
+            case Verdict.Granted(String user, Permissions rights, boolean internal, SubjectSpace seen, var _) -> {
                 stage = Stage.OPEN;
                 options = said;
                 permissions = rights;
+                inboxes = rights.hasOwnInboxes() ? new Inboxes(services.router(), user) : null;
                 space = seen;
                 replyPermits = rights.responses()
                         .map(allowed -> new ReplyPermits(allowed, services.ticker()))

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationapi;
 
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.meta.PartitionNames;
@@ -72,8 +73,8 @@ final class ConsumerRequests {
             station = stations.find(form.station());
         } else if (form.version() < 2) {
             problem = Problem.refused("to consume from this station please upgrade your SDK version");
-        } else if (!access.mayRead(form.user(), form.station(), from)) {
-            problem = Problem.notAllowed("user " + form.user() + " is not allowed to access station " + form.station());
+        } else if (!access.mayRead(from, form.station())) {
+            problem = Problem.notAllowed(from, "access station " + form.station());
         }
         if (!problem.isNone() || station == null) {
             return Reply.plain(problem.or(() -> Problem.unknownStation(form.station())));
@@ -129,9 +130,9 @@ final class ConsumerRequests {
                     "This station does not exist, a default station can not be created automatically, please upgrade"
                             + " your SDK version");
         }
-        return access.mayWrite(form.user(), form.station(), from)
-                ? stations.createAutomatically(form.station(), form.user())
-                : Problem.notAllowed("user " + form.user() + " is not allowed to create station " + form.station());
+        return access.mayRead(from, form.station()) && access.mayWrite(from, form.station())
+                ? stations.createAutomatically(form.station(), Access.actor(from, form.user()))
+                : Problem.notAllowed(from, "create station " + form.station());
     }
 
     private Reply join(StationRef station, ConsumerMember member, boolean omitsError) {
@@ -170,6 +171,9 @@ final class ConsumerRequests {
         StationRef station = stations.find(form.station());
         if (station == null) {
             return Problem.unknownStation(form.station());
+        }
+        if (!access.mayRead(from, form.station())) {
+            return Problem.notAllowed(from, "access station " + form.station());
         }
         Optional<ConsumerMember> member;
         try {

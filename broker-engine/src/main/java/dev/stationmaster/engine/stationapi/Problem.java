@@ -3,6 +3,7 @@ package dev.stationmaster.engine.stationapi;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.message.ClientIdentity;
 import java.util.function.Supplier;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +25,11 @@ record Problem(StationError error, String text) {
 
     static Problem notAllowed(String text) {
         return new Problem(StationError.NOT_ALLOWED, text);
+    }
+
+    /// @param what such as `access station orders`
+    static Problem notAllowed(ClientIdentity from, String what) {
+        return notAllowed("user " + from.user() + " is not allowed to " + what);
     }
 
     static Problem unavailable(String text) {

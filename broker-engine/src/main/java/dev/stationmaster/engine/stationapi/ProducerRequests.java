@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationapi;
 
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.meta.PartitionNames;
@@ -41,8 +42,8 @@ final class ProducerRequests {
             station = stations.find(form.station());
         } else if (form.version() < 2) {
             problem = Problem.refused("to produce to this station please upgrade your SDK version");
-        } else if (!access.mayWrite(form.user(), form.station(), from)) {
-            problem = Problem.notAllowed("user " + form.user() + " is not allowed to access station " + form.station());
+        } else if (!access.mayWrite(from, form.station())) {
+            problem = Problem.notAllowed(from, "access station " + form.station());
         }
         if (!problem.isNone() || station == null) {
             return failure(problem.or(() -> Problem.unknownStation(form.station())));
@@ -69,9 +70,9 @@ final class ProducerRequests {
                     "this station does not exist, a default station can not be created automatically, please upgrade"
                             + " your SDK version");
         }
-        return access.mayWrite(form.user(), form.station(), from)
-                ? stations.createAutomatically(form.station(), form.user())
-                : Problem.notAllowed("user " + form.user() + " is not allowed to create station " + form.station());
+        return access.mayWrite(from, form.station())
+                ? stations.createAutomatically(form.station(), Access.actor(from, form.user()))
+                : Problem.notAllowed(from, "create station " + form.station());
     }
 
     private Reply created(ClientForm form, StationRef station) {
@@ -107,6 +108,9 @@ final class ProducerRequests {
     /// Also answers success when there was no such producer, as SDKs expect.
     Problem destroy(RequestBody body, ClientIdentity from) {
         ClientForm form = ClientForm.parse(body, "producer_type", from);
+        if (!access.mayWrite(from, form.station())) {
+            return Problem.notAllowed(from, "access station " + form.station());
+        }
         roster.removeProducer(
                 PartitionNames.external(form.station()), form.name().toLowerCase(Locale.ROOT), form.connectionId());
         return Problem.NONE;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationapi;
 
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.deadletter.RetryQueue;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.RequestBody;
@@ -7,7 +8,6 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.PartitionNames;
-import dev.stationmaster.engine.station.StationNames;
 import dev.stationmaster.engine.worker.Worker;
 import dev.stationmaster.metadata.ConsumerMember;
 import dev.stationmaster.metadata.ConsumerStore;
@@ -141,8 +141,7 @@ public final class ResentAcks implements AutoCloseable {
         if (connection.isEmpty() || !(members.contains(connection) || left.contains(new Seat(group, connection)))) {
             return false;
         }
-        String user = client.name().substring(connection.length() + "::".length());
-        return access.mayRead(StationNames.user(user), group.station, client);
+        return access.mayRead(client, group.station);
     }
 
     public Worker worker() {

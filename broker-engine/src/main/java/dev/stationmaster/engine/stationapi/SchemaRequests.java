@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationapi;
 
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -54,13 +55,17 @@ final class SchemaRequests {
         if (!problem.isEmpty() || kind.isEmpty()) {
             return Problem.refused(problem);
         }
+        if (!access.mayWrite(from, name)) {
+            return Problem.notAllowed(from, "create schema " + name);
+        }
+        String creator = Access.actor(from, StationNames.user(body.string("created_by_username")));
         try {
             MessageSchema schema = Schemas.read(new SchemaText(
                     kind.get(),
                     text,
                     body.string("message_struct_name"),
                     SchemaReferences.of(stores.schemas(), kind.get(), name)));
-            return Problem.refused(store(name, kind.get(), text, schema, creator(body, from)));
+            return Problem.refused(store(name, kind.get(), text, schema, creator));
         } catch (SchemaFault fault) {
             return Problem.refused(told(kind.get(), fault));
         } catch (MetadataException e) {
@@ -91,13 +96,6 @@ final class SchemaRequests {
         };
         String place = fault.line() == 0 ? "" : "line " + fault.line() + ": ";
         return beginning + place + fault.getMessage();
-    }
-
-    /// Who is logged in; the name in the request counts where nobody is, and when the product asks for somebody.
-    private static String creator(RequestBody body, ClientIdentity from) {
-        return from.internal() || from.user().isEmpty()
-                ? StationNames.user(body.string("created_by_username"))
-                : from.user();
     }
 
     /// @return why it could not, `""` on success
@@ -134,7 +132,6 @@ final class SchemaRequests {
     Problem attach(RequestBody body, ClientIdentity from) {
         String name = body.string("name").toLowerCase(Locale.ROOT);
         String stationName = PartitionNames.external(body.string("station_name"));
-        String user = StationNames.user(body.string("username"));
         String problem = StationNames.problem("Station", stationName);
         if (problem.isEmpty()) {
             problem = StationNames.problem("Schema", name);
@@ -146,8 +143,8 @@ final class SchemaRequests {
         if (station == null) {
             return new Problem(StationError.STATION_UNKNOWN, "memphis: Station " + stationName + " does not exist");
         }
-        if (!access.mayWrite(user, stationName, from)) {
-            return Problem.notAllowed("user " + user + " is not allowed to access station " + stationName);
+        if (!access.mayWrite(from, stationName)) {
+            return Problem.notAllowed(from, "access station " + stationName);
         }
         return attach(station, StationRef.Change.ofSchema(name, body.has("enforced") ? body.flag("enforced") : null));
     }
@@ -172,7 +169,6 @@ final class SchemaRequests {
 
     Problem detach(RequestBody body, ClientIdentity from) {
         String stationName = PartitionNames.external(body.string("station_name"));
-        String user = StationNames.user(body.string("username"));
         String problem = StationNames.problem("Station", stationName);
         if (!problem.isEmpty()) {
             return Problem.refused(problem);
@@ -181,8 +177,8 @@ final class SchemaRequests {
         if (station == null) {
             return new Problem(StationError.STATION_UNKNOWN, "station " + stationName + " does not exist");
         }
-        if (!access.mayWrite(user, stationName, from)) {
-            return Problem.notAllowed("user " + user + " is not allowed to access station " + stationName);
+        if (!access.mayWrite(from, stationName)) {
+            return Problem.notAllowed(from, "access station " + stationName);
         }
         return stations.update(station, StationRef.Change.ofSchema(""));
     }

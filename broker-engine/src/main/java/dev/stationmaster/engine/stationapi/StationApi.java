@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationapi;
 
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.deadletter.DeadLetterIntake;
 import dev.stationmaster.engine.deadletter.DeadLetterWriter;
@@ -104,7 +105,7 @@ public final class StationApi {
                 "$SM.API.DLS.RESEND",
                 (body, from) -> new Reply(product.resend(body).toString(), Problem.NONE));
         DeadLetterIntake intake = new DeadLetterIntake(rooms.directory(), rooms.inquiries(), rooms.office());
-        INTAKES.forEach(subject -> router.serve(subject, (message, from) -> intake.accept(message)));
+        INTAKES.forEach(subject -> router.serve(subject, intake::accept));
         router.serve(RESENT_ACKS, rooms.acks()::accept);
     }
 

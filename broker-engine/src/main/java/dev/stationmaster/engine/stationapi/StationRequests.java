@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationapi;
 
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -40,13 +41,17 @@ final class StationRequests {
         if (!access.exists(request.username(), from)) {
             return Problem.refused("User " + request.username() + " does not exist");
         }
-        if (!access.mayWrite(request.username(), name, from)) {
-            return Problem.notAllowed("user " + request.username() + " is not allowed to create station " + name);
+        if (!access.mayWrite(from, name)) {
+            return Problem.notAllowed(from, "create station " + name);
+        }
+        String dls = request.settings().dlsStation();
+        if (!dls.isEmpty() && !(access.mayRead(from, name) && access.mayWrite(from, dls))) {
+            return Problem.notAllowed(from, "copy dead letters of station " + name + " to station " + dls);
         }
         return Problem.refused(request.problem())
                 .or(() -> schemaProblem(request.settings().schema()))
                 .or(() -> Problem.refused(request.settingsProblem()))
-                .or(() -> stations.create(name, request.settings(), request.username()));
+                .or(() -> stations.create(name, request.settings(), Access.actor(from, request.username())));
     }
 
     private Problem schemaProblem(String schema) {
@@ -61,13 +66,12 @@ final class StationRequests {
 
     Problem destroy(RequestBody body, ClientIdentity from) {
         String name = PartitionNames.external(body.string("station_name"));
-        String user = StationNames.user(body.string("username"));
         StationRef station = stations.find(name);
         if (station == null) {
             return Problem.unknownStation(name);
         }
-        return access.mayWrite(user, name, from)
+        return access.mayWrite(from, name)
                 ? stations.remove(station.name())
-                : Problem.notAllowed("user " + user + " is not allowed to access station " + name);
+                : Problem.notAllowed(from, "access station " + name);
     }
 }

@@ -41,6 +41,16 @@ public final class SubjectTree<V> {
 
     /// The value of exactly this pattern, or null.
     public @Nullable V get(String pattern) {
+        Node<V> node = nodeOf(pattern);
+        return node == null ? null : node.value;
+    }
+
+    /// Whether some pattern is these very tokens, or begins with them.
+    public boolean hasUnder(String tokens) {
+        return nodeOf(tokens) != null;
+    }
+
+    private @Nullable Node<V> nodeOf(String pattern) {
         Node<V> node = root;
         int start = 0;
         while (node != null && start <= pattern.length()) {
@@ -48,7 +58,7 @@ public final class SubjectTree<V> {
             node = node.child(pattern.substring(start, end));
             start = end + 1;
         }
-        return node == null ? null : node.value;
+        return node;
     }
 
     /// Removes a pattern with its value.

@@ -23,10 +23,10 @@ class ClusterAccessTest {
             "boss", user("boss", "management", "secret"));
 
     private final PasswordCheck passwords = new PasswordCheck();
-    private final Authenticator byPassword =
-            new ClusterAccess(new Access(true, "$sm", "inner", "", List.of()), USERS::get, passwords);
-    private final Authenticator byToken =
-            new ClusterAccess(new Access(true, "$sm", "inner", "tok", List.of()), USERS::get, passwords);
+    private final Authenticator byPassword = new ClusterAccess(
+            new Access(true, "$sm", "inner", "", List.of()), USERS::get, passwords, _ -> Permissions.ALL);
+    private final Authenticator byToken = new ClusterAccess(
+            new Access(true, "$sm", "inner", "tok", List.of()), USERS::get, passwords, _ -> Permissions.ALL);
 
     @AfterEach
     void close() {
@@ -75,17 +75,23 @@ class ClusterAccessTest {
     @Test
     void aUserWithoutAPasswordDoesNotGetInWithAnEmptyOne() throws Exception {
         UserRef user = new UserRef("new", "application", "", false, List.of(), List.of(), List.of(), List.of());
-        Authenticator door =
-                new ClusterAccess(new Access(true, "$sm", "inner", "", List.of()), Map.of("new", user)::get, passwords);
+        Authenticator door = new ClusterAccess(
+                new Access(true, "$sm", "inner", "", List.of()),
+                Map.of("new", user)::get,
+                passwords,
+                _ -> Permissions.ALL);
         assertThat(login(door, "new", "", "", "")).isEqualTo("-");
     }
 
     @Test
     void whoWasLetInStaysWhileTheUserMayDoWhatHeMayDo() {
         Map<String, UserRef> users = new HashMap<>(USERS);
-        Authenticator door = new ClusterAccess(new Access(true, "$sm", "inner", "", List.of()), users::get, passwords);
-        Verdict.Granted app = new Verdict.Granted("app", Permissions.ALL, false);
+        Authenticator door = new ClusterAccess(
+                new Access(true, "$sm", "inner", "", List.of()), users::get, passwords, _ -> Permissions.ALL);
+        Verdict.Granted app = new Verdict.Granted(users.get("app"), Permissions.ALL);
         assertThat(door.stillGrants(app)).isTrue();
+        users.put("app", user("app", "application", "another"));
+        assertThat(door.stillGrants(app)).as("another password").isFalse();
         users.put("app", new UserRef("app", "application", "x", true, List.of(), List.of(), List.of(), List.of()));
         assertThat(door.stillGrants(app)).as("restricted since").isFalse();
         users.put("app", user("app", "management", "secret"));

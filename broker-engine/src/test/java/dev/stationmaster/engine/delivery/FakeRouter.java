@@ -105,4 +105,14 @@ public final class FakeRouter implements Router {
         sent.removeAll(got);
         return got;
     }
+
+    @Override
+    public boolean hasPatternUnder(String tokens) {
+        throw new UnsupportedOperationException("delivery does not ask this");
+    }
+
+    /// The patterns that are served.
+    public List<String> served() {
+        return List.copyOf(patterns);
+    }
 }

@@ -105,7 +105,7 @@ class ClientRequestsTest {
         ClientIdentity app = new ClientIdentity(9, 1, "app", "c9::app", "go", true, false);
         assertThat(world.ask(PRODUCER, producer(""), app)).contains("\"error\":\"\"");
         assertThat(world.ask(PRODUCER, producer(",\"station_name\":\"other\""), app))
-                .contains("user root is not allowed to create station other");
+                .contains("user app is not allowed to create station other");
         assertThat(world.ask(CONSUMER, member("c", "g", ",\"username\":\"app$1\""), app))
                 .isEqualTo("user app is not allowed to access station orders.x");
     }

@@ -67,7 +67,7 @@ public final class Tails {
                 Json.mapper().readTree(caller.request("$JS.API.STREAM.INFO." + partition.stream(), NOTHING, TIMEOUT));
         if (reply.path("error").isObject()) {
             throw new BrokerException(
-                    Kind.UNAVAILABLE,
+                    reply.path("error").path("code").asInt(0) == 403 ? Kind.PERMISSION : Kind.UNAVAILABLE,
                     "nats: " + reply.path("error").path("description").asString("refused"));
         }
         JsonNode state = reply.path("state");

@@ -1,0 +1,189 @@
+package dev.stationmaster.engine.auth;
+
+import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.meta.Directory;
+import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.meta.UserRef;
+import dev.stationmaster.engine.subject.SubjectPattern;
+import dev.stationmaster.metadata.NamePatterns;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// What a role means for subjects: each needs the right on its own name ([RoleNames]) and on the stream that stores
+/// it. Of the broker's own subjects all are closed that are not named here. Thread-safe.
+public final class RolePermissions implements Permissions {
+    private static final String ACK = "$JS.ACK.";
+    private static final String EVENT = "$JS.EVENT.";
+    private static final String RESENT = "$memphis_dls_";
+    private static final String INBOX_GRANT = "_inbox.";
+
+    /// Their fronts ask [Access] about what they touch.
+    private static final List<String> CALLS = List.of(ACK, "$JS.API.", "$JS.FC.", "$JS.SNAPSHOT.ACK.");
+
+    /// Likewise.
+    private static final Set<String> REQUESTS = Set.of(
+            "$memphis_station_creations",
+            "$memphis_station_destructions",
+            "$memphis_producer_creations",
+            "$memphis_producer_destructions",
+            "$memphis_consumer_creations",
+            "$memphis_consumer_destructions",
+            "$memphis_schema_creations",
+            "$memphis_schema_attachments",
+            "$memphis_schema_detachments",
+            "$memphis_nacked_dls",
+            "$memphis_schemaverse_dls",
+            "$memphis_pm_acks",
+            "$memphis_notifications");
+
+    /// Every SDK listens to these.
+    private static final Set<String> NEWS = Set.of(
+            "$memphis_sdk_clients_updates", "$memphis_sdk_configurations_updates", "$memphis_configurations_updates");
+
+    /// With a station's name behind them: for its producers and its consumers.
+    private static final List<String> STATION_NEWS = List.of("$memphis_schema_updates_", "$memphis_functions_updates_");
+
+    private final UserRef user;
+    private final Directory directory;
+
+    RolePermissions(UserRef user, Directory directory) {
+        this.user = user;
+        this.directory = directory;
+    }
+
+    /// @param name of a station, a stream or a schema, in any spelling that the broker takes
+    public boolean has(Right right, String name) {
+        return allows(right, RoleNames.ofStream(name));
+    }
+
+    /// Whether the right holds for every subject of the pattern, so that single messages need not be looked at.
+    public boolean covers(Right right, String pattern) {
+        if (!SubjectPattern.hasWildcards(pattern)) {
+            return allowsSubject(right, pattern);
+        }
+        String name = name(right, pattern);
+        return name != null
+                && allows(right, name)
+                && !RoleNames.mayOverlap(right.denied(user), name)
+                && directory.streamsFor(pattern).stream().allMatch(stream -> has(right, stream.name()));
+    }
+
+    @Override
+    public boolean mayPublish(String subject) {
+        return isRequest(subject) || allowsSubject(Right.WRITE, subject);
+    }
+
+    @Override
+    public boolean mayAskAnswerOn(String reply) {
+        return allowsSubject(Right.WRITE, reply);
+    }
+
+    /// A member of a queue group takes messages away from the others, so it must be allowed all that it could get.
+    @Override
+    public boolean maySubscribe(String pattern, String queue) {
+        if (pattern.startsWith(RESENT)) {
+            return mayHearResent(pattern);
+        }
+        // SDKs listen before they are told that a station is not theirs, and an error would end them: they hear
+        // nothing.
+        if (NEWS.contains(pattern) || newsOf(pattern) != null) {
+            return queue.isEmpty();
+        }
+        return (queue.isEmpty() && SubjectPattern.hasWildcards(pattern))
+                ? allows(Right.READ, name(Right.READ, pattern))
+                : covers(Right.READ, pattern);
+    }
+
+    @Override
+    public boolean mayReceive(String subject) {
+        if (subject.startsWith(RESENT)) {
+            return mayHearResent(subject);
+        }
+        String station = newsOf(subject);
+        return station == null
+                ? NEWS.contains(subject) || allowsSubject(Right.READ, subject)
+                : has(Right.READ, station) || has(Right.WRITE, station);
+    }
+
+    /// A consumer's delivery is its stream's, wherever it is sent. No client can make up its reply subject.
+    @Override
+    public boolean mayReceive(Message message) {
+        return message.reply().startsWith(ACK)
+                ? has(Right.READ, RoleNames.token(message.reply(), 2))
+                : Inboxes.isInbox(message.subject()) || mayReceive(message.subject());
+    }
+
+    @Override
+    public boolean filters(String pattern) {
+        return true;
+    }
+
+    @Override
+    public Optional<Responses> responses() {
+        return Optional.of(Responses.of(-1, Duration.ofHours(1)));
+    }
+
+    @Override
+    public boolean hasOwnInboxes() {
+        return true;
+    }
+
+    private static boolean isRequest(String subject) {
+        return subject.startsWith("$") && (CALLS.stream().anyMatch(subject::startsWith) || REQUESTS.contains(subject));
+    }
+
+    private boolean allowsSubject(Right right, String subject) {
+        if (!allows(right, name(right, subject))) {
+            return false;
+        }
+        StreamRef stream = directory.streamFor(subject);
+        return stream == null || has(right, stream.name());
+    }
+
+    /// Null for what is closed. Other people's inboxes are opened by a pattern that says so, not by `*`.
+    private @Nullable String name(Right right, String subject) {
+        if (right == Right.READ && subject.startsWith(EVENT)) {
+            return RoleNames.ofEvent(subject);
+        }
+        String name = RoleNames.ofSubject(subject);
+        if (name == null || !subject.startsWith(Inboxes.PREFIX)) {
+            return name;
+        }
+        List<String> grants = right.allowed(user).stream()
+                .filter(pattern -> pattern.startsWith(INBOX_GRANT))
+                .toList();
+        return NamePatterns.matchAny(grants, name) ? name : null;
+    }
+
+    private boolean allows(Right right, @Nullable String name) {
+        return name != null && (right == Right.READ ? user.mayRead(name) : user.mayWrite(name));
+    }
+
+    /// The station whose news these are, else null.
+    private static @Nullable String newsOf(String subject) {
+        for (String prefix : STATION_NEWS) {
+            if (subject.startsWith(prefix)) {
+                return subject.substring(prefix.length());
+            }
+        }
+        return null;
+    }
+
+    /// `<station>.<group>`; or `<station>_<group>` of older SDKs, which can be that of several stations.
+    private boolean mayHearResent(String subject) {
+        String names = subject.substring(RESENT.length());
+        if (names.contains(".")) {
+            return has(Right.READ, RoleNames.token(names, 0));
+        }
+        List<String> stations = IntStream.range(1, names.length())
+                .filter(at -> names.charAt(at) == '_')
+                .mapToObj(at -> names.substring(0, at))
+                .filter(name -> directory.station(name) != null)
+                .toList();
+        return !stations.isEmpty() && stations.stream().allMatch(name -> has(Right.READ, name));
+    }
+}

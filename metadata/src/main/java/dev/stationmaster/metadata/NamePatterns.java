@@ -1,0 +1,36 @@
+package dev.stationmaster.metadata;
+
+import java.util.List;
+
+/// The patterns of [Permissions]: `*` is any run of characters, all else stands for itself. Asked for each message of
+/// a user with a role, so nothing is compiled, and no name makes it slow.
+public final class NamePatterns {
+    private NamePatterns() {}
+
+    /// Whether one of the patterns matches the whole name.
+    public static boolean matchAny(List<String> patterns, String name) {
+        for (String pattern : patterns) {
+            if (matches(pattern, name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean matches(String pattern, String name) {
+        int star = pattern.indexOf('*');
+        if (star < 0 || !name.regionMatches(0, pattern, 0, star)) {
+            return pattern.equals(name);
+        }
+        int at = star;
+        for (int next; (next = pattern.indexOf('*', star + 1)) >= 0; star = next) {
+            int found = name.indexOf(pattern.substring(star + 1, next), at);
+            if (found < 0) {
+                return false;
+            }
+            at = found + next - star - 1;
+        }
+        int rest = pattern.length() - star - 1;
+        return name.length() - rest >= at && name.regionMatches(name.length() - rest, pattern, star + 1, rest);
+    }
+}
