@@ -9,6 +9,8 @@ public final class Refusal extends RuntimeException {
         /// The request cannot be understood.
         INVALID(400),
         UNAUTHORIZED(401),
+        /// The caller is known, and may not.
+        FORBIDDEN(403),
         /// It is understood, and not allowed or not possible.
         REFUSED(406),
         UNKNOWN(404),
@@ -60,6 +62,10 @@ public final class Refusal extends RuntimeException {
     /// Says nothing of the reason, so that nobody learns which names exist.
     public static Refusal unauthorized() {
         return new Refusal(Refusal.Kind.UNAUTHORIZED, "SM-UNAUTHORIZED", "Unauthorized");
+    }
+
+    public static Refusal forbidden(String message) {
+        return new Refusal(Kind.FORBIDDEN, "SM-FORBIDDEN", message);
     }
 
     public static Refusal notYet(String what) {

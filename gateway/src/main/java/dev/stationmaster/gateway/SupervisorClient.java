@@ -59,6 +59,14 @@ public final class SupervisorClient {
         ask(request, Patience.CHANGE);
     }
 
+    /// Makes this root's password, in the metadata and for the programs of who owns the data directory. Does nothing
+    /// where no supervisor runs.
+    public void maybeSetRootPassword(String password) {
+        if (socket.isPresent()) {
+            ask(Map.of("op", "root-password", "password", password), Patience.CHANGE);
+        }
+    }
+
     /// Has the whole cluster stopped; the supervisor ends after it, some time after the answer.
     public void stop() {
         ask(Map.of("op", "stop"), Patience.CHANGE);

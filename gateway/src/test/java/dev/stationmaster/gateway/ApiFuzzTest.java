@@ -130,7 +130,8 @@ class ApiFuzzTest {
                 tokens[0] = new Tokens(RunningGateway.SECRET, RunningGateway.REFRESH_SECRET, Clock.systemUTC())
                         .issue(new Credentials("root", "memphis", "", 1), Duration.ofHours(1), Duration.ofHours(1))
                         .jwt();
-                tokens[1] = AdminTokensAt.rootAt(Instant.now(), RunningGateway.SECRET, RunningGateway.REFRESH_SECRET);
+                tokens[1] = AdminTokensAt.rootAt(
+                        gateway.metadata.users(), Instant.now(), RunningGateway.SECRET, RunningGateway.REFRESH_SECRET);
             }
             Random random = new Random(SEED + i);
             // The first numbers of neighbouring seeds are alike.

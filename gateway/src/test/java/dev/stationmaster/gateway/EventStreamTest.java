@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.events.Events;
 import dev.stationmaster.gateway.events.NewEvent;
 import dev.stationmaster.gateway.http.HttpServer;
@@ -176,7 +177,7 @@ class EventStreamTest {
         Router router = new Router();
         try (Events events = Events.open(directory, System.currentTimeMillis());
                 HttpServer server = new HttpServer()) {
-            new EventRoutes(events).addTo(router);
+            new EventRoutes(events, _ -> Rights.ROOT).addTo(router);
             int port = server.open(
                             "127.0.0.1",
                             0,

@@ -11,6 +11,7 @@ import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.JobStore;
 import dev.stationmaster.metadata.NewDeadLetter;
 import dev.stationmaster.metadata.SchemaStore;
+import dev.stationmaster.metadata.User;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -207,6 +208,43 @@ class EveryChangeIsToldTest {
                 "/api/stations/removeSchemaFromStation",
                 "{\"station_name\":\"told\"}",
                 "Took the schema off station told");
+        example("POST /api/console/users", "/api/console/users", "{\"name\":\"bea\"}", "Created user bea");
+        example("DELETE /api/console/users/{name}", "/api/console/users/ann", "", "Removed user ann");
+        example(
+                "POST /api/console/users/{name}/role",
+                "/api/console/users/ann/role",
+                "{\"allowRead\":[\"a*\",\"b\"]}",
+                "Gave user ann a role: reads [a*, b] but not [], writes [] but not []");
+        example(
+                "DELETE /api/console/users/{name}/role",
+                "/api/console/users/ann/role",
+                "",
+                "Lets user ann do everything");
+        example(
+                "POST /api/console/users/{name}/password",
+                "/api/console/users/ann/password",
+                "{}",
+                "Changed the password of user ann");
+        example(
+                "POST /api/usermgmt/addUser",
+                "/api/usermgmt/addUser",
+                "{\"username\":\"cy\",\"user_type\":\"management\"}",
+                "Created user cy");
+        example(
+                "DELETE /api/usermgmt/removeUser",
+                "/api/usermgmt/removeUser",
+                "{\"username\":\"ann\"}",
+                "Removed user ann");
+        example(
+                "PUT /api/usermgmt/changePassword",
+                "/api/usermgmt/changePassword",
+                "{\"username\":\"ann\",\"password\":\"a secret\"}",
+                "Changed the password of user ann");
+        example(
+                "PUT /api/usermgmt/updatePermissions",
+                "/api/usermgmt/updatePermissions",
+                "{\"username\":\"ann\"}",
+                "Changed the role of user ann");
         String tagged = "\"entity_type\":\"station\",\"entity_name\":\"told\"}";
         example("POST /api/tags/createNewTag", "/api/tags/createNewTag", "{\"name\":\"eu\"}", "Created tag eu");
         example(
@@ -289,6 +327,7 @@ class EveryChangeIsToldTest {
             assertThat(rows).as(call).singleElement().satisfies(row -> {
                 assertThat(row.message()).isEqualTo(example.message());
                 assertThat(row.user()).isEqualTo("root");
+                assertThat(row.address()).isEqualTo("127.0.0.1");
                 assertThat(row.action()).isNotEmpty();
             });
         }
@@ -308,6 +347,7 @@ class EveryChangeIsToldTest {
                 "{\"name\":\"chat\",\"address\":\"http://127.0.0.1:1/\"}",
                 "Authorization",
                 "Bearer " + gateway.adminToken());
+        gateway.metadata.users().create(User.create("ann", User.UserType.APPLICATION, ""));
         gateway.brokers.station(STATION, 1);
         gateway.brokers.group(STATION, "billing");
         for (String schema : List.of("shape", "spare")) {

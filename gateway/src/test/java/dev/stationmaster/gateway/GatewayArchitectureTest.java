@@ -87,6 +87,7 @@ class GatewayArchitectureTest {
                         ROOT + ".jobs..",
                         ROOT + ".notify..",
                         ROOT + ".audit..",
+                        ROOT + ".user..",
                         ROOT + ".sdk..",
                         ROOT + ".watch..",
                         ROOT + ".events..",

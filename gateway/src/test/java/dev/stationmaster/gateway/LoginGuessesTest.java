@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.gateway.auth.AdminTokens;
+import dev.stationmaster.gateway.auth.KnownUsers;
 import dev.stationmaster.gateway.auth.Login;
 import dev.stationmaster.gateway.auth.Passwords;
 import dev.stationmaster.gateway.auth.Revocations;
@@ -57,11 +58,14 @@ class LoginGuessesTest {
                 passwords,
                 new Tokens(RunningGateway.SECRET, RunningGateway.REFRESH_SECRET, clock),
                 sessions,
-                new Revocations(metadata.settings(), users, sessions, clock),
+                new Revocations(metadata.settings(), clock),
                 new Login.Lifetimes(15, 300),
                 clock);
         management = new UserLogin(
-                users, passwords, new AdminTokens(RunningGateway.SECRET, RunningGateway.REFRESH_SECRET, clock), clock);
+                users,
+                passwords,
+                new AdminTokens(RunningGateway.SECRET, RunningGateway.REFRESH_SECRET, clock),
+                new KnownUsers(users, sessions::close));
     }
 
     @AfterEach

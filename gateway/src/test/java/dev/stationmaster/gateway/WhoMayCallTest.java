@@ -86,7 +86,11 @@ class WhoMayCallTest {
                 gateway.gateway.apiRoutes(),
                 badTokens(
                         good,
-                        AdminTokensAt.rootAt(longAgo(), RunningGateway.SECRET, RunningGateway.REFRESH_SECRET),
+                        AdminTokensAt.rootAt(
+                                gateway.metadata.users(),
+                                longAgo(),
+                                RunningGateway.SECRET,
+                                RunningGateway.REFRESH_SECRET),
                         gateway.token("root")));
     }
 

@@ -9,5 +9,13 @@ import java.time.Instant;
 /// @param action what was done, as a stable word; `""` in entries of older versions
 /// @param target what it was done to, `""` for nothing that has a name
 /// @param message both in a sentence
+/// @param address that the call came from, `""` where there was none or it is not known
 public record AuditEntry(
-        long id, String station, String action, String target, String message, String user, Instant at) {}
+        long id,
+        String station,
+        String action,
+        String target,
+        String message,
+        String user,
+        String address,
+        Instant at) {}

@@ -8,6 +8,9 @@ public interface UndoStore {
     /// @param kind and the others as in [Undo]
     Undo add(String kind, String target, String data, String user);
 
+    /// Whether it was taken or not.
+    Optional<Undo> byId(long id);
+
     /// Hands it to the first who asks, and to nobody else.
     Optional<Undo> take(long id);
 

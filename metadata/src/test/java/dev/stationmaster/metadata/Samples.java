@@ -41,7 +41,7 @@ final class Samples {
     }
 
     static AuditEntry entry(String station, String message, String user, Instant at) {
-        return new AuditEntry(0, station, "station-create", station, message, user, at);
+        return new AuditEntry(0, station, "station-create", station, message, user, "10.0.0.7", at);
     }
 
     static NewDeadLetter poison(String station, long sequence, String group, String reason, Instant at) {

@@ -37,6 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
             JobCommand.class,
             SchemaCommand.class,
             NotifyCommand.class,
+            UserCommand.class,
+            AuditCommand.class,
             OpenCommand.class,
             ProduceCommand.class,
             ConsumeCommand.class,
@@ -52,7 +54,7 @@ public final class CommandLineMain implements Runnable {
     static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// Words of the contract that are not built yet.
-    private static final List<String> PLANNED = List.of("scale", "user", "drill", "scenario", "doctor", "diagnostics");
+    private static final List<String> PLANNED = List.of("scale", "drill", "scenario", "doctor", "diagnostics");
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before anything is run

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.LocalCluster;
@@ -47,6 +48,11 @@ final class Remote {
             throw ClusterException.wrongUsage("the password of " + name + " is not known here; add --password");
         }
         return new ApiClient(new Credentials(known.api(), name, word));
+    }
+
+    /// The data directory, where the command is given by who owns it and names nobody else.
+    Optional<DataDirectory> owned() {
+        return api == null && user == null && password == null ? Optional.of(common.data()) : Optional.empty();
     }
 
     private Credentials local() {

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.contract.AllowedOrigins;
+import dev.stationmaster.metadata.PasswordRule;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +24,7 @@ public record ClusterOptions(
         Optional<String> postgresUrl,
         List<String> allowedOrigins) {
     public static final String LOOPBACK = "127.0.0.1";
-    public static final String DEFAULT_PASSWORD = "memphis";
+    public static final String DEFAULT_PASSWORD = PasswordRule.DEFAULT;
 
     public ClusterOptions {
         try {

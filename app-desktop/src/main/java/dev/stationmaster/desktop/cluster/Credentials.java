@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /// `<data>/run/credentials.json`: what a program of ours on this machine needs to talk to the cluster.
 ///
-/// @param rootPassword `""` when root has changed it in the console
+/// @param rootPassword `""` when it was changed past the supervisor
 public record Credentials(
         String rootUser,
         String rootPassword,

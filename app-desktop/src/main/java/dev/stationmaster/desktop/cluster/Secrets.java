@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /// What nobody else may know, made once and kept in `secrets.json` with mode 0600.
 ///
-/// @param rootPassword as given at first start; not known any more once root has changed it in the console
+/// @param rootPassword as given at first start; [RootPassword] keeps a later one
 /// @param encryptionKey 256 bits in hexadecimal, for secrets in the metadata
 /// @param postgresUrl external database, with its user and password; `""` for the bundled one
 record Secrets(
@@ -47,7 +47,7 @@ record Secrets(
         if (!options.isLocal() && rootPassword.equals(ClusterOptions.DEFAULT_PASSWORD)) {
             throw ClusterException.wrongUsage("--host " + options.host()
                     + " with the default password lets anybody in; set another with --password"
-                    + " (at the first start of a data directory)");
+                    + " (at the first start of a data directory) or `stationmaster user passwd root`");
         }
     }
 

@@ -131,6 +131,9 @@ public final class Supervisor {
                 && JsonFile.read(data.secretsFile(), Secrets.class).isEmpty()) {
             Secrets.requirePassword(options, options.password().orElse(ClusterOptions.DEFAULT_PASSWORD));
         }
+        if (data.isNew()) {
+            options.password().ifPresent(RootPassword::check);
+        }
         data.create();
         lock = DataLock.take(data);
         requireSpace(data);
@@ -230,7 +233,8 @@ public final class Supervisor {
         List<CompletableFuture<?>> parts = new ArrayList<>(nodes);
         parts.add(database);
         await(CompletableFuture.anyOf(failure, CompletableFuture.allOf(allNodes, database)), parts);
-        boolean known = knowsRootPassword(made.plan(), database.join());
+        boolean known = knowsRootPassword(
+                made.plan(), RootPassword.storeWaiting(made.plan()).orElse(database.join()));
         CompletableFuture<JsonNode> gateway = startOnLoop(made.gateway());
         await(gateway, List.of());
         gateway.join().path("warnings").forEach(warning -> notice.accept(warning.asString()));
@@ -254,14 +258,14 @@ public final class Supervisor {
         }
     }
 
-    /// Root may have changed the password in the console; then nobody here knows it. One that was given must be
+    /// Root may have changed the password elsewhere; then nobody here knows it. One that was given must be
     /// right.
     private boolean knowsRootPassword(ClusterPlan plan, boolean matches) {
         if (!matches && options.password().isPresent()) {
             throw ClusterException.failed(
                     "SM-PASSWORD",
                     "--password is not root's password in " + plan.data()
-                            + "; leave it out, or change it in the console");
+                            + "; leave it out, or set it with `stationmaster user passwd root`");
         }
         plan.secrets().save(plan.data());
         JsonFile.write(plan.data().credentialsFile(), plan.credentials(matches));
@@ -383,6 +387,12 @@ public final class Supervisor {
             case "node-kill" -> endNode(node(made, request), true);
             case "node-stop" -> endNode(node(made, request), false);
             case "node-start" -> startNode(node(made, request));
+            case "root-password" -> {
+                String password = request.path("password").asString("");
+                Secrets.requirePassword(options, password);
+                RootPassword.set(made.plan(), password);
+                yield Map.of("ok", true);
+            }
             case "stop" -> {
                 Thread.ofPlatform().name("stop").start(this::stop);
                 yield Map.of("ok", true);
@@ -390,7 +400,8 @@ public final class Supervisor {
             default ->
                 throw ClusterException.failed(
                         "SM-USAGE",
-                        "unknown op '" + op + "' (expected: status, node-kill, node-stop, node-start or stop)");
+                        "unknown op '" + op
+                                + "' (expected: status, node-kill, node-stop, node-start, root-password or stop)");
         };
     }
 

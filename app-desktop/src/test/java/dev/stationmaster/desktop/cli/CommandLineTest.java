@@ -123,7 +123,7 @@ class CommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"scale", "user ls", "drill", "scenario run", "doctor", "diagnostics"})
+    @ValueSource(strings = {"scale", "drill", "scenario run", "doctor", "diagnostics"})
     void wordsThatAreNotBuiltYetSaySo(String words) {
         assertThat(run(words)).isEqualTo(1);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("is not there yet");

@@ -806,7 +806,7 @@ public class PreviewLink implements ConsoleLink {
     }
 
     private static ActivityView.Entry entry(long id, long secondsAgo, String action, String message) {
-        return new ActivityView.Entry(id, NOW - secondsAgo * 1000, "root", action, "", message);
+        return new ActivityView.Entry(id, NOW - secondsAgo * 1000, "root", "127.0.0.1", action, "", message);
     }
 
     @Override

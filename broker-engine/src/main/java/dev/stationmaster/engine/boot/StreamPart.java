@@ -180,6 +180,7 @@ final class StreamPart {
                         config.node())));
         Supplier<Map<String, Object>> all = () -> {
             Map<String, Object> known = new LinkedHashMap<>(figures.get());
+            known.put("usersVersion", directory.usersVersion());
             resend.ifPresent(letters -> known.put("deadLetters", figures(letters)));
             return known;
         };

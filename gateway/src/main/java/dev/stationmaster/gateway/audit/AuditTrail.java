@@ -39,7 +39,8 @@ public final class AuditTrail implements AutoCloseable {
     ///
     /// @param isCertain false where the call failed in a way that leaves open what became of it
     /// @param fields values of a field of the call, none where it has no such field
-    public void write(Change change, String user, boolean isCertain, Function<String, List<String>> fields) {
+    public void write(
+            Change change, String user, String address, boolean isCertain, Function<String, List<String>> fields) {
         Instant now = clock.instant();
         List<AuditEntry> entries = change.tell(fields).stream()
                 .map(told -> new AuditEntry(
@@ -49,6 +50,7 @@ public final class AuditTrail implements AutoCloseable {
                         told.target(),
                         isCertain ? told.message() : told.message() + " (it is not known whether that was done)",
                         user,
+                        address,
                         now))
                 .toList();
         synchronized (waiting) {
@@ -130,6 +132,7 @@ public final class AuditTrail implements AutoCloseable {
                         entry.id(),
                         entry.at().toEpochMilli(),
                         entry.user(),
+                        entry.address(),
                         entry.action(),
                         entry.target(),
                         entry.message()))

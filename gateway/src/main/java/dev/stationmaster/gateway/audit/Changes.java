@@ -135,6 +135,29 @@ public final class Changes {
             entry(
                     "DELETE /api/stations/removeSchemaFromStation",
                     Change.ofStation("station-schema", "Took the schema off station {station_name}", "station_name")),
+            entry("POST /api/console/users", Change.of("user-add", "Created user {name}", "name")),
+            entry("DELETE /api/console/users/{name}", Change.of("user-remove", "Removed user {name}", "name")),
+            entry(
+                    "POST /api/console/users/{name}/role",
+                    Change.of(
+                            "user-role",
+                            "Gave user {name} a role: reads [{allowRead}] but not [{denyRead}], writes [{allowWrite}]"
+                                    + " but not [{denyWrite}]",
+                            "name")),
+            entry(
+                    "DELETE /api/console/users/{name}/role",
+                    Change.of("user-role", "Lets user {name} do everything", "name")),
+            entry(
+                    "POST /api/console/users/{name}/password",
+                    Change.of("user-password", "Changed the password of user {name}", "name")),
+            entry("POST /api/usermgmt/addUser", Change.of("user-add", "Created user {username}", "username")),
+            entry("DELETE /api/usermgmt/removeUser", Change.of("user-remove", "Removed user {username}", "username")),
+            entry(
+                    "PUT /api/usermgmt/changePassword",
+                    Change.of("user-password", "Changed the password of user {username}", "username")),
+            entry(
+                    "PUT /api/usermgmt/updatePermissions",
+                    Change.of("user-role", "Changed the role of user {username}", "username")),
             entry("POST /api/tags/createNewTag", Change.of("tag-create", "Created tag {name}", "name")),
             entry(
                     "DELETE /api/tags/removeTag",

@@ -22,6 +22,11 @@ public final class AdminTokens {
     public static final Duration LIFETIME = Duration.ofMinutes(15);
     public static final Duration REFRESH_LIFETIME = Duration.ofDays(2);
 
+    /// Whose a good token is.
+    ///
+    /// @param stamp his at the login, as in [KnownUser]
+    public record Holder(String name, String stamp) {}
+
     private final Algorithm access;
     private final Algorithm refresh;
     private final Clock clock;
@@ -59,26 +64,28 @@ public final class AdminTokens {
                 .withClaim("already_logged_in", user.alreadyLoggedIn())
                 .withClaim("avatar_id", user.avatarId())
                 .withClaim("tenant_name", "$memphis")
+                .withClaim("stamp", KnownUser.of(user).stamp())
                 .withExpiresAt(clock.instant().plus(lifetime))
                 .sign(algorithm);
     }
 
-    /// Name of the user of a good access token.
-    Optional<String> checkAccess(String token) {
+    Optional<Holder> checkAccess(String token) {
         return check(token, access);
     }
 
-    Optional<String> checkRefresh(String token) {
+    Optional<Holder> checkRefresh(String token) {
         return check(token, refresh);
     }
 
-    private Optional<String> check(String token, Algorithm algorithm) {
+    private Optional<Holder> check(String token, Algorithm algorithm) {
         try {
             var verification = (JWTVerifier.BaseVerification) JWT.require(algorithm);
             DecodedJWT jwt = verification.build(clock).verify(token);
-            return jwt.getExpiresAtAsInstant() == null
+            String name = jwt.getClaim("username").asString();
+            String stamp = jwt.getClaim("stamp").asString();
+            return jwt.getExpiresAtAsInstant() == null || name == null || stamp == null
                     ? Optional.empty()
-                    : Optional.ofNullable(jwt.getClaim("username").asString());
+                    : Optional.of(new Holder(name, stamp));
         } catch (JWTVerificationException _) {
             return Optional.empty();
         }

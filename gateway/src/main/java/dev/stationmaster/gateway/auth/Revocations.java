@@ -2,15 +2,10 @@ package dev.stationmaster.gateway.auth;
 
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.SettingsStore;
-import dev.stationmaster.metadata.User;
-import dev.stationmaster.metadata.UserStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -18,13 +13,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tokens that count no longer though their time is not over: their caller logged out, or his password
-/// changed.
+/// Tokens that count no longer though their time is not over: their caller logged out.
 ///
-/// Who logged out stands in the metadata, so that every gateway knows it, and a restarted one. Who has
-/// another password, or was removed, loses the connections that the old one opened; brokers refuse to open
-/// them again. No message waits for the metadata: it is looked at beside the requests, and while it is away
-/// what was known last counts. Thread-safe.
+/// Who logged out stands in the metadata, so that every gateway knows it, and a restarted one. No message waits for
+/// the metadata: it is looked at beside the requests, and while it is away what was known last counts. Thread-safe.
 public final class Revocations {
     private static final Logger log = LoggerFactory.getLogger(Revocations.class);
     private static final String KEY = "rest.logout.";
@@ -32,26 +24,19 @@ public final class Revocations {
     private static final long FIRST_LOOK_MILLIS_MAX = 2000;
 
     private final SettingsStore settings;
-    private final UserStore users;
-    private final Sessions sessions;
     private final Clock clock;
 
     /// Logins that were ended, and until when (in epoch seconds) one of their tokens could live.
     private final Map<String, Long> loggedOut = new ConcurrentHashMap<>();
 
     private final CompletableFuture<Void> firstLook = new CompletableFuture<>();
-    /// Whoever sets it looks, and owns the fields below until he takes it back.
+    /// Whoever sets it looks, and owns the field below until he takes it back.
     private final AtomicBoolean isLooking = new AtomicBoolean();
 
     private volatile Instant lookedAt = Instant.MIN;
-    private long usersVersion = -1;
-    private Map<String, String> passwords = Map.of();
-    private Set<String> changed = Set.of();
 
-    public Revocations(SettingsStore settings, UserStore users, Sessions sessions, Clock clock) {
+    public Revocations(SettingsStore settings, Clock clock) {
         this.settings = settings;
-        this.users = users;
-        this.sessions = sessions;
         this.clock = clock;
     }
 
@@ -83,7 +68,6 @@ public final class Revocations {
     private void look() {
         try {
             lookForLogouts();
-            lookForPasswords();
         } catch (MetadataException e) {
             log.debug("not looked for ended logins: {}", e.toString());
         } catch (RuntimeException e) {
@@ -106,29 +90,5 @@ public final class Revocations {
             }
         });
         loggedOut.values().removeIf(until -> until < now);
-    }
-
-    private void lookForPasswords() {
-        // Once more: brokers hear of a change a moment later than we may.
-        changed.forEach(sessions::close);
-        changed = Set.of();
-        if (users.version() == usersVersion) {
-            return;
-        }
-        UserStore.Snapshot snapshot = users.snapshot();
-        Map<String, String> now = new HashMap<>();
-        for (User user : snapshot.users()) {
-            now.put(user.name(), user.passwordHash());
-        }
-        Set<String> others = new HashSet<>();
-        passwords.forEach((name, hash) -> {
-            if (!hash.equals(now.get(name))) {
-                others.add(name);
-            }
-        });
-        others.forEach(sessions::close);
-        changed = others;
-        passwords = now;
-        usersVersion = snapshot.version();
     }
 }

@@ -143,7 +143,7 @@ public final class Sessions implements AutoCloseable {
     }
 
     /// Closes the connections of a user; his next request opens them again, if the brokers let him.
-    void close(String username) {
+    public void close(String username) {
         entries.forEach((key, entry) -> {
             if (key.username().equals(username) && entries.remove(key, entry)) {
                 close(entry);

@@ -1,22 +1,17 @@
 package dev.stationmaster.gateway.auth;
 
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.User;
 import dev.stationmaster.metadata.User.UserType;
 import dev.stationmaster.metadata.UserStore;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Logs users of the console in, and says whose a token is.
 public final class UserLogin {
-    private static final Duration KNOWN_TIME = Duration.ofSeconds(20);
-    private static final int KNOWN_MAX = 1000;
 
     /// @param user as he was before this login
     public record LoggedIn(User user, String token, String refreshToken) {}
@@ -24,14 +19,13 @@ public final class UserLogin {
     private final UserStore users;
     private final Passwords passwords;
     private final AdminTokens tokens;
-    private final Clock clock;
-    private final Map<String, Instant> known = new ConcurrentHashMap<>();
+    private final KnownUsers known;
 
-    public UserLogin(UserStore users, Passwords passwords, AdminTokens tokens, Clock clock) {
+    public UserLogin(UserStore users, Passwords passwords, AdminTokens tokens, KnownUsers known) {
         this.users = users;
         this.passwords = passwords;
         this.tokens = tokens;
-        this.clock = clock;
+        this.known = known;
     }
 
     /// @param address of the caller
@@ -47,46 +41,40 @@ public final class UserLogin {
         return loggedIn(user);
     }
 
-    /// @throws Refusal `UNAUTHORIZED` when the token is bad or its user is gone
+    /// @throws Refusal `UNAUTHORIZED` when the token is bad or its user is gone or has another password
     public LoggedIn refresh(String refreshToken) {
-        String name = tokens.checkRefresh(refreshToken).orElseThrow(Refusal::unauthorized);
-        return loggedIn(users.byName(name).orElseThrow(Refusal::unauthorized));
+        AdminTokens.Holder holder = tokens.checkRefresh(refreshToken).orElseThrow(Refusal::unauthorized);
+        return loggedIn(users.byName(holder.name())
+                .filter(user -> holds(KnownUser.of(user), holder))
+                .orElseThrow(Refusal::unauthorized));
     }
 
     private LoggedIn loggedIn(User user) {
         return new LoggedIn(user, tokens.access(user), tokens.refresh(user));
     }
 
-    /// Name of the user in a good token; [#confirm] tells whether he still exists. Never blocks.
-    public Optional<String> nameIn(String token) {
+    /// Whose a good token is; [#confirm] tells whether it still counts. Never blocks.
+    public Optional<AdminTokens.Holder> holderOf(String token) {
         return tokens.checkAccess(token);
     }
 
-    /// Asks whether a token's user still exists. A database that is away locks nobody out.
+    /// What a token's holder may do now. A database that is away locks nobody out who was known, and never root.
     ///
-    /// @throws Refusal `UNAUTHORIZED`
-    public void confirm(String name) {
-        Instant now = clock.instant();
-        Instant seen = known.get(name);
-        if (seen == null || seen.plus(KNOWN_TIME).isBefore(now)) {
-            checkExists(name);
-            if (known.size() > KNOWN_MAX) {
-                known.clear();
+    /// @throws Refusal `UNAUTHORIZED` when he was removed, or has another password
+    public Rights confirm(AdminTokens.Holder holder) {
+        try {
+            return known.findOrLook(holder.name(), user -> holds(user, holder))
+                    .orElseThrow(Refusal::unauthorized)
+                    .rights();
+        } catch (MetadataException e) {
+            if (e.kind() == MetadataException.Kind.UNAVAILABLE && holder.name().equals(Rights.ROOT.user())) {
+                return Rights.ROOT;
             }
-            known.put(name, now);
+            throw e;
         }
     }
 
-    private void checkExists(String name) {
-        try {
-            if (users.byName(name).isEmpty()) {
-                known.remove(name);
-                throw Refusal.unauthorized();
-            }
-        } catch (MetadataException e) {
-            if (e.kind() != MetadataException.Kind.UNAVAILABLE) {
-                throw e;
-            }
-        }
+    private static boolean holds(KnownUser user, AdminTokens.Holder holder) {
+        return user.stamp().equals(holder.stamp()) && user.rights().kind() != UserKind.APPLICATION;
     }
 }

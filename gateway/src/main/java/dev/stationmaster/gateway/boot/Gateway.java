@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.RestSettings;
 import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.auth.AckTokens;
 import dev.stationmaster.gateway.auth.CallerRate;
+import dev.stationmaster.gateway.auth.KnownUsers;
 import dev.stationmaster.gateway.auth.Login;
 import dev.stationmaster.gateway.auth.Passwords;
 import dev.stationmaster.gateway.auth.RestLogins;
@@ -27,10 +28,12 @@ import dev.stationmaster.gateway.jobs.Jobs;
 import dev.stationmaster.gateway.management.ManagementSite;
 import dev.stationmaster.gateway.message.Tails;
 import dev.stationmaster.gateway.openapi.OpenApi;
+import dev.stationmaster.gateway.permission.RestRules;
 import dev.stationmaster.gateway.rest.RestSite;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.status.Readiness;
+import dev.stationmaster.gateway.user.UserNews;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
 import java.io.IOException;
@@ -56,6 +59,7 @@ public final class Gateway implements AutoCloseable {
     private final Passwords passwords;
     private final Watching watching;
     private final Sessions sessions;
+    private final KnownUsers users;
     private final Jobs jobs;
     private final AuditTrail audit;
     private final HttpServer http;
@@ -93,6 +97,7 @@ public final class Gateway implements AutoCloseable {
                 metadata,
                 new Seal(config.jwtSecret(), "notifications"));
         this.sessions = new Sessions(brokers, clock);
+        this.users = new KnownUsers(metadata.users(), sessions::close);
         this.jobs = new Jobs(
                         metadata.jobs(),
                         List.of(new ResendKind(
@@ -111,12 +116,14 @@ public final class Gateway implements AutoCloseable {
             throw e;
         }
         sweeper.scheduleWithFixedDelay(sessions::sweep, 30, 30, TimeUnit.SECONDS);
+        sweeper.scheduleWithFixedDelay(users::maybeLook, 0, 500, TimeUnit.MILLISECONDS);
     }
 
     private Addresses open(GatewayConfig config, RestSettings settings, Clock clock) throws IOException {
         SchemaShelf shelf = new SchemaShelf(metadata.schemas());
         RestSite rest = new RestSite(
                 logins(config, settings, clock),
+                new RestRules(users),
                 settings,
                 new Consume(brokers.internal()),
                 new Tails(brokers.internal()),
@@ -147,7 +154,8 @@ public final class Gateway implements AutoCloseable {
                 http.open(host, config.ports().exporter(), Limits.ofBody(EXPORTER_BODY_BYTES_MAX), exporter);
         ports.exporter = exporterPort.port();
         // Last, since a management API that answers is what others take for ready.
-        ManagementSite management = sites.management(passwords, deadLetters, jobs, audit, clock);
+        ManagementSite management = sites.management(
+                passwords, users, new UserNews(users, sessions, brokers.internal()), deadLetters, jobs, audit, clock);
         apiRoutes = management.routes().routes();
         HttpServer.Port apiPort = http.open(host, config.ports().api(), Limits.of(this::bodyBytesMax, 6), management);
         ports.api = apiPort.port();
@@ -160,7 +168,7 @@ public final class Gateway implements AutoCloseable {
                 settings.secrets().refresh().orElse(config.refreshJwtSecret()),
                 settings.nameless(),
                 clock);
-        Revocations revocations = new Revocations(metadata.settings(), metadata.users(), sessions, clock);
+        Revocations revocations = new Revocations(metadata.settings(), clock);
         Login.Lifetimes usual = new Login.Lifetimes(settings.tokenMinutes(), settings.refreshMinutes());
         return new RestLogins(
                 tokens,

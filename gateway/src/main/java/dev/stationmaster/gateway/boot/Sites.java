@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.auth.AdminTokens;
+import dev.stationmaster.gateway.auth.KnownUsers;
 import dev.stationmaster.gateway.auth.Passwords;
 import dev.stationmaster.gateway.auth.UserLogin;
 import dev.stationmaster.gateway.broker.Brokers;
@@ -41,6 +42,8 @@ import dev.stationmaster.gateway.management.SchemaFormRoutes;
 import dev.stationmaster.gateway.management.SchemaRoutes;
 import dev.stationmaster.gateway.management.StationRoutes;
 import dev.stationmaster.gateway.management.TagRoutes;
+import dev.stationmaster.gateway.management.UserAdminRoutes;
+import dev.stationmaster.gateway.management.UserFormRoutes;
 import dev.stationmaster.gateway.management.UserRoutes;
 import dev.stationmaster.gateway.message.ExportQuery;
 import dev.stationmaster.gateway.message.GoodMessages;
@@ -48,6 +51,7 @@ import dev.stationmaster.gateway.message.MessageBrowser;
 import dev.stationmaster.gateway.message.MessageRemoval;
 import dev.stationmaster.gateway.message.MessagesQuery;
 import dev.stationmaster.gateway.openapi.OpenApi;
+import dev.stationmaster.gateway.permission.Rules;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
 import dev.stationmaster.gateway.schema.SchemaQuery;
 import dev.stationmaster.gateway.schema.SchemaShelf;
@@ -59,6 +63,9 @@ import dev.stationmaster.gateway.station.StationHistoryQuery;
 import dev.stationmaster.gateway.station.StationQuery;
 import dev.stationmaster.gateway.station.StationsQuery;
 import dev.stationmaster.gateway.undo.Undos;
+import dev.stationmaster.gateway.user.UserAdmin;
+import dev.stationmaster.gateway.user.UserNews;
+import dev.stationmaster.gateway.user.UsersQuery;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.MetadataStores;
@@ -106,9 +113,16 @@ final class Sites {
     }
 
     ManagementSite management(
-            Passwords passwords, DeadLetterAdmin deadLetters, Jobs jobs, AuditTrail audit, Clock clock) {
+            Passwords passwords,
+            KnownUsers known,
+            UserNews news,
+            DeadLetterAdmin deadLetters,
+            Jobs jobs,
+            AuditTrail audit,
+            Clock clock) {
         AdminTokens tokens = new AdminTokens(config.jwtSecret(), config.refreshJwtSecret(), clock);
-        UserLogin login = new UserLogin(metadata.users(), passwords, tokens, clock);
+        UserLogin login = new UserLogin(metadata.users(), passwords, tokens, known);
+        UserAdmin userAdmin = new UserAdmin(metadata.users(), news, supervisor(), config.host());
         StationAdmin stations = new StationAdmin(brokers.internal());
         MessageBrowser browser = new MessageBrowser(brokers.internal());
         StationForms forms = new StationForms(watch, metadata, deadLetters);
@@ -123,8 +137,12 @@ final class Sites {
         GroupsQuery groups = new GroupsQuery(watch, watching.history(), metadata);
         DashboardRoutes dashboard =
                 new DashboardRoutes(watch, new OverviewQuery(cluster, list, groups, watching.history()));
-        return new ManagementSite(login, config.webPages(), audit)
+        GroupAdmin groupAdmin = new GroupAdmin(brokers.internal(), stations, metadata.undos());
+        Undos undos = new Undos(metadata.undos(), List.of(groupAdmin, deadLetters, schemaAdmin));
+        return new ManagementSite(login, new Rules(metadata, undos, stationSchemas), config.webPages(), audit)
                 .with(users::addTo)
+                .with(new UserAdminRoutes(new UsersQuery(userAdmin, config.monitors()), userAdmin)::addTo)
+                .with(new UserFormRoutes(userAdmin)::addTo)
                 .with(stationRoutes::addTo)
                 .with(new TagRoutes(stations, metadata)::addTo)
                 .with(monitoring::addTo)
@@ -135,8 +153,8 @@ final class Sites {
                         new MendRoutes(new MendQuery(
                                 metadata.deadLetters(), new GoodMessages(messages, metadata.deadLetters())::of))::addTo)
                 .with(history()::addTo)
-                .with(groups(groups, stations, messages, deadLetters)::addTo)
-                .with(new EventRoutes(watching.events())::addTo)
+                .with(groups(groups, groupAdmin, messages, undos)::addTo)
+                .with(new EventRoutes(watching.events(), Caller::rights)::addTo)
                 .with(new JobRoutes(jobs, audit)::addTo)
                 .with(schemaRoutes(stations, browser)::addTo)
                 .with(
@@ -168,9 +186,8 @@ final class Sites {
                 stationSchemas);
     }
 
-    private GroupRoutes groups(
-            GroupsQuery groups, StationAdmin stations, MessagesQuery messages, DeadLetterAdmin deadLetters) {
-        GroupAdmin admin = new GroupAdmin(brokers.internal(), stations, metadata.undos());
+    private GroupRoutes groups(GroupsQuery groups, GroupAdmin admin, MessagesQuery messages, Undos undos) {
+
         return new GroupRoutes(
                 groups,
                 new GroupQuery(watch, groups, brokers.internal(), metadata),
@@ -178,7 +195,7 @@ final class Sites {
                 new OrderQuery(watch, watching.recordings(), brokers.internal(), metadata),
                 new JourneyQuery(messages, watch, watching.recordings(), metadata),
                 watching.recordings(),
-                new Undos(metadata.undos(), List.of(admin, deadLetters, schemaAdmin)));
+                undos);
     }
 
     private SupervisorClient supervisor() {

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.cluster;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.OverviewView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.group.GroupsQuery;
 import dev.stationmaster.gateway.history.Figure;
@@ -45,15 +46,15 @@ public final class OverviewQuery {
         this.history = history;
     }
 
-    public OverviewView view() {
+    public OverviewView view(Rights rights) {
         ClusterView whole = cluster.view();
-        List<StationsView.Row> rows = StationsView.all(after -> stations.view(after, StationsQuery.LIMIT_MAX))
+        List<StationsView.Row> rows = StationsView.all(after -> stations.view(after, StationsQuery.LIMIT_MAX, rights))
                 .stations();
         List<StationsView.Row> busiest = rows.stream()
                 .sorted(BUSIEST_FIRST)
                 .limit(OverviewView.STATIONS_MAX)
                 .toList();
-        List<GroupsView.Row> troubled = groups.view(Optional.empty(), GroupsQuery.LIMIT_MAX).groups().stream()
+        List<GroupsView.Row> troubled = groups.view(Optional.empty(), GroupsQuery.LIMIT_MAX, rights).groups().stream()
                 .filter(row -> row.diagnosis().kind().needsSomebody())
                 .toList();
         return new OverviewView(

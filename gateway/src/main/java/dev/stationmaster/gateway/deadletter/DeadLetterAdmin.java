@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -267,7 +268,12 @@ public final class DeadLetterAdmin implements TakesBack {
     }
 
     private DeadLettersView.Dropped drop(DeadLetterChoice which, String user) {
-        long undo = metadata.undos().add(DROP, which.station(), "", user).id();
+        String stations = which.station().isEmpty()
+                ? String.join(
+                        " ",
+                        Set.copyOf(metadata.deadLetters().stations(which.ids()).values()))
+                : which.station();
+        long undo = metadata.undos().add(DROP, which.station(), stations, user).id();
         int gone = counted(metadata.deadLetters().drop(which, undo));
         return new DeadLettersView.Dropped(gone, gone == 0 ? null : undo);
     }
@@ -290,6 +296,11 @@ public final class DeadLetterAdmin implements TakesBack {
     @Override
     public String kind() {
         return DROP;
+    }
+
+    @Override
+    public List<String> touches(Undo undo) {
+        return List.of(undo.data().split(" ", -1));
     }
 
     @Override

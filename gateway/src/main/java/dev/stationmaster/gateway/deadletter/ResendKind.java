@@ -67,6 +67,12 @@ public final class ResendKind implements JobKind {
         return new Plan(chosen.station(), total, new String(wish, StandardCharsets.UTF_8));
     }
 
+    /// What was asked for, from what a job keeps of it.
+    public static JobRequest asked(String request) {
+        Wish wish = Json.read(request.getBytes(StandardCharsets.UTF_8), Wish.class);
+        return JobRequest.resend(wish.letters(), wish.toStation(), null, null).edited(wish.edits());
+    }
+
     /// One that a schema refused has no group to go back to.
     private static DeadLetterChoice fit(DeadLetterChoice chosen, String toStation) {
         return toStation.isEmpty() ? chosen.ofKind(DeadLetter.Kind.POISON) : chosen;

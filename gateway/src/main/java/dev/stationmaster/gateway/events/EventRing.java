@@ -75,7 +75,7 @@ final class EventRing {
     }
 
     /// What came after `position`, about 64 KB of it at most; waits when there is nothing.
-    Page after(long position, Duration patience) throws InterruptedException {
+    Page after(long position, Duration patience, Predicate<EventView> shown) throws InterruptedException {
         lock.lock();
         try {
             long left = patience.toNanos();
@@ -85,13 +85,13 @@ final class EventRing {
             if (position == newest()) {
                 return new Page(new byte[0], position);
             }
-            return page(position);
+            return page(position, shown);
         } finally {
             lock.unlock();
         }
     }
 
-    private Page page(long position) {
+    private Page page(long position, Predicate<EventView> shown) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         int next = firstAfter(position);
         long last = next == 0 ? floor : at(next - 1).event.number();
@@ -103,7 +103,9 @@ final class EventRing {
         }
         while (next < count && out.size() < PAGE_BYTES_MAX) {
             Slot slot = at(next++);
-            out.writeBytes(slot.bytes);
+            if (shown.test(slot.event)) {
+                out.writeBytes(slot.bytes);
+            }
             last = slot.event.number();
         }
         return new Page(out.toByteArray(), last);

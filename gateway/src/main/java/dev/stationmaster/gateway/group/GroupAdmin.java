@@ -14,6 +14,7 @@ import dev.stationmaster.metadata.Undo;
 import dev.stationmaster.metadata.UndoStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -166,6 +167,13 @@ public final class GroupAdmin implements TakesBack {
     }
 
     /// Puts groups back where they were before a reset. What was settled since stays settled.
+    @Override
+    public List<String> touches(Undo undo) {
+        return Arrays.stream(Json.mapper().readValue(undo.data(), Place[].class))
+                .map(Place::station)
+                .toList();
+    }
+
     @Override
     public String takeBack(Undo undo) throws InterruptedException {
         goBack(List.of(Json.mapper().readValue(undo.data(), Place[].class)));

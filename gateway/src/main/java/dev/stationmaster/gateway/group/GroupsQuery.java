@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.group;
 
 import dev.stationmaster.gateway.contract.Diagnosis.Kind;
 import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.history.Figure;
 import dev.stationmaster.gateway.history.History;
 import dev.stationmaster.gateway.history.Lines;
@@ -79,11 +80,12 @@ public final class GroupsQuery {
 
     /// @param station only its groups; empty for all
     /// @param limit groups at most, 1 to [#LIMIT_MAX]
-    public GroupsView view(Optional<String> station, int limit) {
+    public GroupsView view(Optional<String> station, int limit, Rights rights) {
         Picture picture = watch.look();
         List<GroupsView.Row> all = new ArrayList<>();
         for (StationFigures figures : picture.all()) {
-            if (station.isEmpty() || station.get().equalsIgnoreCase(figures.name())) {
+            if ((station.isEmpty() || station.get().equalsIgnoreCase(figures.name()))
+                    && rights.mayRead(figures.name())) {
                 figures.groups().forEach(group -> all.add(row(picture, figures, group)));
             }
         }
@@ -101,7 +103,7 @@ public final class GroupsQuery {
                 unread.size(),
                 waiting,
                 picture.ageMillis(),
-                picture.silent());
+                picture.silent(rights::mayRead));
     }
 
     GroupsView.Row row(Picture picture, StationFigures station, GroupFigures group) {

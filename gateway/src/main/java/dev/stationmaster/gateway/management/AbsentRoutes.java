@@ -8,11 +8,6 @@ import java.util.List;
 public final class AbsentRoutes {
     private static final List<String> CALLS = List.of(
             "POST /api/usermgmt/addUserSignUp",
-            "POST /api/usermgmt/addUser",
-            "GET /api/usermgmt/getAllUsers",
-            "GET /api/usermgmt/getApplicationUsers",
-            "DELETE /api/usermgmt/removeUser",
-            "PUT /api/usermgmt/changePassword",
             "PUT /api/usermgmt/editAvatar",
             "PUT /api/usermgmt/editCompanyLogo",
             "DELETE /api/usermgmt/removeCompanyLogo",
@@ -21,7 +16,6 @@ public final class AbsentRoutes {
             "POST /api/usermgmt/doneNextSteps",
             "POST /api/usermgmt/skipGetStarted",
             "GET /api/usermgmt/getFilterDetails",
-            "PUT /api/usermgmt/updatePermissions",
             "DELETE /api/stations/removeMessages",
             "POST /api/stations/produce",
             "GET /api/monitoring/getSystemLogs",

@@ -28,7 +28,8 @@ final class CallAudit {
         if (isDone || isUnclear) {
             Route route = request.route();
             Changes.of(route.method(), route.path())
-                    .ifPresent(change -> trail.write(change, user(request), isDone, fields(request)));
+                    .ifPresent(change -> trail.write(
+                            change, user(request), request.head().address().getHostAddress(), isDone, fields(request)));
         }
     }
 

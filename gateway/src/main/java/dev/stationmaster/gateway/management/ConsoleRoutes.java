@@ -131,7 +131,8 @@ public final class ConsoleRoutes {
     private void addStations(Router router) {
         router.add(Route.get(
                                 "/api/console/stations",
-                                request -> json(stations.view(AFTER.of(request), STATIONS.countOf(request))))
+                                request -> json(stations.view(
+                                        AFTER.of(request), STATIONS.countOf(request), Caller.rights(request))))
                         .says("A page of stations, by name")
                         .with(AFTER, STATIONS)
                         .answers(StationsView.class)

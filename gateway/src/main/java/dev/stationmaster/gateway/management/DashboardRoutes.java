@@ -42,7 +42,9 @@ public final class DashboardRoutes {
                         .open()
                         .says("How many nodes run, for who has not signed in")
                         .answers(LiveView.class))
-                .add(Route.get("/api/console/overview", _ -> Response.json(200, Json.bytes(overview.view())))
+                .add(Route.get(
+                                "/api/console/overview",
+                                request -> Response.json(200, Json.bytes(overview.view(Caller.rights(request)))))
                         .says("The cluster on one page")
                         .answers(OverviewView.class));
     }

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.events.EventReader;
 import dev.stationmaster.gateway.events.Events;
 import dev.stationmaster.gateway.http.Parameter;
@@ -8,10 +9,13 @@ import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Response;
 import dev.stationmaster.gateway.http.Route;
 import dev.stationmaster.gateway.http.Router;
+import dev.stationmaster.gateway.permission.Sieves;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /// `GET /api/console/events`: what happens, as server-sent events without an end.
 ///
@@ -25,7 +29,11 @@ public final class EventRoutes {
 
     private final Events events;
 
-    public EventRoutes(Events events) {
+    private final Function<Request, Rights> rightsOf;
+
+    /// @param rightsOf what the caller may do now; throws a [Refusal] when his token counts no longer
+    public EventRoutes(Events events, Function<Request, Rights> rightsOf) {
+        this.rightsOf = rightsOf;
         this.events = events;
     }
 
@@ -38,18 +46,32 @@ public final class EventRoutes {
     }
 
     private Response follow(Request request) {
-        EventReader reader = events.reader(position(request));
-        return Response.stream(200, "text/event-stream", out -> write(reader, out))
+        Rights rights = rightsOf.apply(request);
+        EventReader reader = events.reader(position(request)).showing(event -> Sieves.shows(rights, event));
+        return Response.stream(200, "text/event-stream", out -> write(reader, () -> stillHas(request, rights), out))
                 .with("Cache-Control", "no-store");
     }
 
+    private boolean stillHas(Request request, Rights rights) {
+        try {
+            return rightsOf.apply(request).equals(rights);
+        } catch (Refusal _) {
+            return false;
+        }
+    }
+
     /// `out` throws when the caller left, or does not read.
-    private static void write(EventReader reader, OutputStream out) throws IOException, InterruptedException {
+    private static void write(EventReader reader, BooleanSupplier mayRead, OutputStream out)
+            throws IOException, InterruptedException {
         long end = System.nanoTime() + LENGTH_MAX.toNanos();
         out.write(reader.greeting());
         out.flush();
         while (System.nanoTime() - end < 0) {
-            out.write(reader.next());
+            Optional<byte[]> next = reader.next(mayRead);
+            if (next.isEmpty()) {
+                return;
+            }
+            out.write(next.get());
             out.flush();
         }
     }

@@ -63,7 +63,8 @@ public final class GroupRoutes {
     public void addTo(Router router) {
         router.add(Route.get(
                                 "/api/console/groups",
-                                request -> json(groups.view(STATION.maybeOf(request), LIMIT.countOf(request))))
+                                request -> json(groups.view(
+                                        STATION.maybeOf(request), LIMIT.countOf(request), Caller.rights(request))))
                         .says("Consumer groups and how far they are behind, the worst first")
                         .with(STATION, LIMIT)
                         .answers(GroupsView.class)

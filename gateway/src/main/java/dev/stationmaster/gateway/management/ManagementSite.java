@@ -16,6 +16,7 @@ import dev.stationmaster.gateway.http.Route;
 import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.http.Site;
 import dev.stationmaster.gateway.http.Verdict;
+import dev.stationmaster.gateway.permission.Rules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,13 +34,15 @@ public final class ManagementSite implements Site {
     private static final Set<String> READING = Set.of("GET", "HEAD");
 
     private final UserLogin login;
+    private final Rules rules;
     private final CrossSite crossSite;
     private final CallAudit audit;
     private final Router router = new Router();
     private Optional<Route> page = Optional.empty();
 
-    public ManagementSite(UserLogin login, AllowedOrigins webPages, AuditTrail trail) {
+    public ManagementSite(UserLogin login, Rules rules, AllowedOrigins webPages, AuditTrail trail) {
         this.login = login;
+        this.rules = rules;
         this.crossSite = new CrossSite(webPages, true);
         this.audit = new CallAudit(trail);
     }
@@ -95,7 +98,7 @@ public final class ManagementSite implements Site {
     /// Empty without a good token.
     private Optional<Object> caller(Head head) {
         String[] words = head.headers().first("Authorization").orElse("").split(" ", -1);
-        return words.length == 2 ? login.nameIn(words[1]).map(Caller::new) : Optional.empty();
+        return words.length == 2 ? login.holderOf(words[1]).map(holder -> new Caller(holder, login)) : Optional.empty();
     }
 
     @Override
@@ -113,7 +116,7 @@ public final class ManagementSite implements Site {
     private Response handle(Request request) {
         try {
             if (request.route().access() == Route.Access.TOKEN) {
-                login.confirm(request.caller(Caller.class).username());
+                return rules.answer(request, Caller.rights(request));
             }
             return request.route().handler().handle(request);
         } catch (InterruptedException _) {

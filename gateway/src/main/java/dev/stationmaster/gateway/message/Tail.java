@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.message;
 
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerLink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +38,20 @@ public final class Tail {
     private final MessageBrowser browser;
     private final StationsReply.Station station;
     private final TreeMap<Integer, Long> next;
+    private final BrokerLink caller;
     private final Runnable check;
     private long checkedNanos = System.nanoTime();
 
     /// @param next sequence by partition, for all of them
+    /// @param caller his own connection, which is closed when he is removed or changed
     /// @param check throws when the follower may not read any longer
-    Tail(MessageBrowser browser, StationsReply.Station station, TreeMap<Integer, Long> next, Runnable check) {
+    Tail(
+            MessageBrowser browser,
+            StationsReply.Station station,
+            TreeMap<Integer, Long> next,
+            BrokerLink caller,
+            Runnable check) {
+        this.caller = caller;
         this.browser = browser;
         this.station = station;
         this.next = next;
@@ -59,14 +68,16 @@ public final class Tail {
     /// @throws dev.stationmaster.gateway.broker.BrokerException when the follower may not read any longer, or
     ///     no broker answers
     public List<Item> next() throws InterruptedException {
-        if (System.nanoTime() - checkedNanos > CHECK_AFTER.toNanos()) {
+        BrowsePosition from = new BrowsePosition(BrowsePosition.Kind.UP, 0, new TreeMap<>(next));
+        List<Item> items = new ArrayList<>();
+        List<StoredMessage> page = browser.page(station, 0, from, MESSAGES_MAX, AT_ONCE_BYTES, PAGE_BYTES, "")
+                .messages();
+        // After the reading, so that he gets nothing that was stored since he may not.
+        if (!caller.isOpen() || System.nanoTime() - checkedNanos > CHECK_AFTER.toNanos()) {
             check.run();
             checkedNanos = System.nanoTime();
         }
-        BrowsePosition from = new BrowsePosition(BrowsePosition.Kind.UP, 0, new TreeMap<>(next));
-        List<Item> items = new ArrayList<>();
-        for (StoredMessage message : browser.page(station, 0, from, MESSAGES_MAX, AT_ONCE_BYTES, PAGE_BYTES, "")
-                .messages()) {
+        for (StoredMessage message : page) {
             long expected = next.getOrDefault(message.partition(), message.sequence());
             if (message.sequence() > expected) {
                 next.put(message.partition(), message.sequence());

@@ -44,7 +44,7 @@ public final class Tails {
             // Who comes with a later one knows a station of this name that is gone.
             next.put(partition.partition(), from <= held.last + 1 ? from : Math.max(1, held.first));
         }
-        return new Tail(browser, station, next, () -> check(caller, station));
+        return new Tail(browser, station, next, caller, () -> check(caller, station));
     }
 
     private static TreeMap<Integer, Long> sequences(String text) {

@@ -141,6 +141,7 @@ public final class OpenApi {
         TreeSet<Integer> statuses = new TreeSet<>(route.description().refusals());
         if (route.access() == Route.Access.TOKEN) {
             statuses.add(401);
+            statuses.add(403);
         }
         if (!route.description().isThere()) {
             statuses.add(501);

@@ -23,6 +23,7 @@ import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.http.Site;
 import dev.stationmaster.gateway.http.Verdict;
 import dev.stationmaster.gateway.message.Tails;
+import dev.stationmaster.gateway.permission.RestRules;
 import dev.stationmaster.gateway.produce.Produce;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.status.OwnUsage;
@@ -44,10 +45,12 @@ public final class RestSite implements Site {
 
     private final CrossSite crossSite;
     private final RestLogins logins;
+    private final RestRules rules;
     private final Router router;
 
     public RestSite(
             RestLogins logins,
+            RestRules rules,
             RestSettings settings,
             Consume consuming,
             Tails tails,
@@ -56,6 +59,7 @@ public final class RestSite implements Site {
             AllowedOrigins webPages) {
         this.crossSite = new CrossSite(webPages, false);
         this.logins = logins;
+        this.rules = rules;
         AuthRoutes auth = new AuthRoutes(logins.login(), logins.revocations());
         ProduceRoutes produce = new ProduceRoutes(
                 new Produce(settings.ackTimeout(), schemas), new MessageHeaders(settings.forwardedHeaders()));
@@ -258,6 +262,7 @@ public final class RestSite implements Site {
                 return Answers.ofLogin(e);
             }
             try {
+                rules.check(request, session.username());
                 return handler.handle(session, request);
             } catch (RestException e) {
                 return e.response();

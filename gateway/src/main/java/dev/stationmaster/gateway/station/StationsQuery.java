@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.station;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.watch.ClusterReply;
@@ -40,13 +41,14 @@ public final class StationsQuery {
 
     /// @param after name behind which the page begins, `""` for the first page
     /// @param limit stations at most, 1 to [#LIMIT_MAX]
-    public StationsView view(String after, int limit) {
+    public StationsView view(String after, int limit, Rights rights) {
         int most = Math.clamp(limit, 1, LIMIT_MAX);
         Picture picture = watch.look();
         Optional<Map<String, Long>> dead = deadLetters.counts();
         Map<String, List<Tag>> tags = tags();
         String sync = picture.cluster().map(ClusterReply::syncName).orElse("");
         List<StationFigures> rest = picture.all().stream()
+                .filter(station -> rights.mayRead(station.name()))
                 .filter(station -> after.isEmpty() || ORDER.compare(station.name(), after) > 0)
                 .sorted(Comparator.comparing(StationFigures::name, ORDER))
                 .toList();
@@ -57,7 +59,7 @@ public final class StationsQuery {
         return new StationsView(
                 rows,
                 picture.ageMillis(),
-                picture.silent(),
+                picture.silent(rights::mayRead),
                 rest.size() > most ? rows.getLast().name() : null);
     }
 

@@ -35,4 +35,13 @@ public final class Undos {
             throw e;
         }
     }
+
+    /// Names of the stations or schemas that taking it back changes; none where that is not known.
+    public List<String> touches(long id) {
+        return store.byId(id).stream()
+                .flatMap(undo -> ways.stream()
+                        .filter(way -> way.kind().equals(undo.kind()))
+                        .flatMap(way -> way.touches(undo).stream()))
+                .toList();
+    }
 }

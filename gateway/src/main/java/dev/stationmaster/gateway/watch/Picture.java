@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,15 @@ public record Picture(
 
     /// Partitions that nobody answers for now, as people call them.
     public List<String> silent() {
-        return all().stream().flatMap(station -> silent(station).stream()).toList();
+        return silent(_ -> true);
+    }
+
+    /// Those of some stations.
+    public List<String> silent(Predicate<String> isWanted) {
+        return all().stream()
+                .filter(station -> isWanted.test(station.name()))
+                .flatMap(station -> silent(station).stream())
+                .toList();
     }
 
     /// Those of one station.

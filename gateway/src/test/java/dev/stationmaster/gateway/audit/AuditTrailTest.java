@@ -27,7 +27,11 @@ class AuditTrailTest {
 
     private void write(String method, String path, boolean isCertain, Map<String, List<String>> fields) {
         trail.write(
-                Changes.of(method, path).orElseThrow(), "ann", isCertain, name -> fields.getOrDefault(name, List.of()));
+                Changes.of(method, path).orElseThrow(),
+                "ann",
+                "10.0.0.7",
+                isCertain,
+                name -> fields.getOrDefault(name, List.of()));
     }
 
     private List<String> messages() {

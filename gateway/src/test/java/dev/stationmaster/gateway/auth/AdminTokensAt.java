@@ -1,7 +1,6 @@
 package dev.stationmaster.gateway.auth;
 
-import dev.stationmaster.metadata.PasswordHash;
-import dev.stationmaster.metadata.User;
+import dev.stationmaster.metadata.UserStore;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -10,8 +9,8 @@ import java.time.ZoneOffset;
 public final class AdminTokensAt {
     private AdminTokensAt() {}
 
-    public static String rootAt(Instant time, String secret, String refreshSecret) {
+    public static String rootAt(UserStore users, Instant time, String secret, String refreshSecret) {
         return new AdminTokens(secret, refreshSecret, Clock.fixed(time, ZoneOffset.UTC))
-                .access(User.create("root", User.UserType.ROOT, PasswordHash.of("memphis")));
+                .access(users.byName("root").orElseThrow());
     }
 }

@@ -54,6 +54,7 @@ final class MemoryAuditStore implements AuditStore {
     }
 
     private static AuditEntry copy(AuditEntry entry, long id, String station, String user) {
-        return new AuditEntry(id, station, entry.action(), entry.target(), entry.message(), user, entry.at());
+        return new AuditEntry(
+                id, station, entry.action(), entry.target(), entry.message(), user, entry.address(), entry.at());
     }
 }

@@ -22,6 +22,11 @@ final class MemoryUndoStore implements UndoStore {
     }
 
     @Override
+    public synchronized Optional<Undo> byId(long id) {
+        return Optional.ofNullable(undos.get(id));
+    }
+
+    @Override
     public synchronized Optional<Undo> take(long id) {
         return undos.containsKey(id) && taken.add(id) ? Optional.of(undos.get(id)) : Optional.empty();
     }

@@ -20,13 +20,14 @@ final class PostgresAuditStore implements AuditStore {
         database.run(handle -> {
             for (AuditEntry entry : entries) {
                 handle.createUpdate("""
-                                insert into audit_logs (station, action, target, message, created_by, created_at)
-                                values (:station, :action, :target, :message, :user, :at)""")
+                                insert into audit_logs (station, action, target, message, created_by, address, created_at)
+                                values (:station, :action, :target, :message, :user, :address, :at)""")
                         .bind("station", Database.storable(entry.station()))
                         .bind("action", entry.action())
                         .bind("target", Database.storable(entry.target()))
                         .bind("message", Database.storable(entry.message()))
                         .bind("user", Database.storable(entry.user()))
+                        .bind("address", entry.address())
                         .bind("at", entry.at())
                         .execute();
             }
@@ -69,6 +70,7 @@ final class PostgresAuditStore implements AuditStore {
                 row.getString("target"),
                 row.getString("message"),
                 row.getString("created_by"),
+                row.getString("address"),
                 row.getTimestamp("created_at").toInstant());
     }
 }

@@ -29,6 +29,14 @@ final class PostgresUndoStore implements UndoStore {
     }
 
     @Override
+    public Optional<Undo> byId(long id) {
+        return database.call(handle -> handle.createQuery("select * from undos where id = :id")
+                .bind("id", id)
+                .map((row, context) -> undo(row))
+                .findOne());
+    }
+
+    @Override
     public Optional<Undo> take(long id) {
         return database.call(
                 handle -> handle.createQuery("update undos set taken = true where id = :id and not taken returning *")

@@ -1,0 +1,77 @@
+package dev.stationmaster.desktop.cli;
+
+import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.contract.ActivityView;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// Reads the audit log, page after page.
+@Command(
+        name = "audit",
+        mixinStandardHelpOptions = true,
+        description = "Who changed what and from where, newest first. --all --json exports it, an entry a line.")
+final class AuditCommand implements Callable<Integer> {
+    private static final int PAGE = 1_000;
+    private static final String FORM = "%-20s  %-16s %-15s %s%n";
+
+    @Mixin
+    private final Remote remote = new Remote();
+
+    @Option(names = "--limit", paramLabel = "N", description = "Entries at most (default: 100).")
+    private long limit = 100;
+
+    @Option(names = "--all", description = "All that are kept.")
+    private boolean all;
+
+    @Option(names = "--by", paramLabel = "USER", description = "Only what this user did, also if he was removed since.")
+    private @Nullable String by;
+
+    @Override
+    public Integer call() {
+        if (limit < 1) {
+            throw ClusterException.wrongUsage("--limit " + limit + " (expected: 1 or more)");
+        }
+        try (ApiClient api = remote.connect()) {
+            ActivityView first = page(api, Long.MAX_VALUE);
+            if (!remote.json()) {
+                System.out.printf(FORM, "WHEN", "WHO", "FROM", "WHAT");
+            }
+            long left = all ? Long.MAX_VALUE : limit;
+            for (ActivityView page = first; page != null; ) {
+                List<ActivityView.Entry> wanted = page.entries().stream()
+                        .filter(this::isWanted)
+                        .limit(left)
+                        .toList();
+                wanted.forEach(this::print);
+                left -= wanted.size();
+                page = left == 0 || page.next() == null ? null : page(api, page.next());
+            }
+        }
+        return 0;
+    }
+
+    private static ActivityView page(ApiClient api, long before) {
+        return api.get("activity?limit=" + PAGE + "&before=" + before, ActivityView.class);
+    }
+
+    private boolean isWanted(ActivityView.Entry entry) {
+        return by == null || entry.user().replace("(deleted)", "").equalsIgnoreCase(by);
+    }
+
+    private void print(ActivityView.Entry entry) {
+        if (remote.json()) {
+            System.out.println(CommandLineMain.JSON.writeValueAsString(entry));
+        } else {
+            // Callers choose the names in a sentence, and must not forge a line by them.
+            String message = entry.message().replaceAll("\\p{Cc}", " ");
+            System.out.printf(
+                    FORM, Instant.ofEpochSecond(entry.atMillis() / 1000), entry.user(), entry.address(), message);
+        }
+    }
+}

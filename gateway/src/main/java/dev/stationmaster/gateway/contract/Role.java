@@ -1,0 +1,76 @@
+package dev.stationmaster.gateway.contract;
+
+import dev.stationmaster.engine.contract.StationsReply;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// The stations that a user may read and write, as patterns in which `*` is any run of characters. What no allowing
+/// pattern matches is forbidden, and a denying one wins. Body of `POST /api/console/users/{name}/role`, where a list
+/// that is left out is an empty one.
+public record Role(List<String> allowRead, List<String> allowWrite, List<String> denyRead, List<String> denyWrite) {
+    public static final Role NOTHING = new Role(List.of(), List.of(), List.of(), List.of());
+
+    public Role {
+        allowRead = tidy(allowRead);
+        allowWrite = tidy(allowWrite);
+        denyRead = tidy(denyRead);
+        denyWrite = tidy(denyWrite);
+    }
+
+    private static List<String> tidy(@Nullable List<String> patterns) {
+        return patterns == null
+                ? List.of()
+                : patterns.stream()
+                        .map(pattern -> pattern.toLowerCase(Locale.ROOT))
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
+    /// @param name of a station, or of a stream as the API writes it
+    public boolean mayRead(String name) {
+        return readsAll() || allows(allowRead, denyRead, name);
+    }
+
+    /// @param name of a station, a stream or a schema
+    public boolean mayWrite(String name) {
+        return writesAll() || allows(allowWrite, denyWrite, name);
+    }
+
+    public boolean readsAll() {
+        return allowRead.contains("*") && denyRead.isEmpty();
+    }
+
+    public boolean writesAll() {
+        return allowWrite.contains("*") && denyWrite.isEmpty();
+    }
+
+    /// No other spelling of a name may get round a denying pattern, so one with letters beyond ASCII matches nothing.
+    private static boolean allows(List<String> allowing, List<String> denying, String asked) {
+        String lower = asked.toLowerCase(Locale.ROOT);
+        String name = StationsReply.isStream(lower)
+                ? lower.substring(StationsReply.STREAM.length())
+                : lower.replace('#', '.');
+        return !name.isEmpty()
+                && asked.chars().allMatch(letter -> letter > ' ' && letter <= '~')
+                && allowing.stream().anyMatch(pattern -> matches(pattern, name))
+                && denying.stream().noneMatch(pattern -> matches(pattern, name));
+    }
+
+    private static boolean matches(String pattern, String name) {
+        String[] pieces = pattern.split("\\*", -1);
+        if (pieces.length == 1 || !name.startsWith(pieces[0])) {
+            return pattern.equals(name);
+        }
+        int from = pieces[0].length();
+        for (int i = 1; i < pieces.length - 1; i++) {
+            int at = name.indexOf(pieces[i], from);
+            if (at < 0) {
+                return false;
+            }
+            from = at + pieces[i].length();
+        }
+        return name.substring(from).endsWith(pieces[pieces.length - 1]);
+    }
+}

@@ -1,0 +1,177 @@
+package dev.stationmaster.gateway.user;
+
+import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.gateway.contract.Role;
+import dev.stationmaster.gateway.contract.UserKind;
+import dev.stationmaster.gateway.contract.UserRequest;
+import dev.stationmaster.metadata.PasswordHash;
+import dev.stationmaster.metadata.PasswordRule;
+import dev.stationmaster.metadata.Permissions;
+import dev.stationmaster.metadata.User;
+import dev.stationmaster.metadata.UserStore;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes, changes and removes users. Each call returns when the change counts everywhere, so a client can log in at
+/// once. Whether the caller may is decided before. Thread-safe.
+public final class UserAdmin {
+    private static final Logger log = LoggerFactory.getLogger(UserAdmin.class);
+    private static final Pattern NAME = Pattern.compile("(?!\\.+$)[a-z0-9_.-]{1,60}");
+    private static final Pattern STATIONS = Pattern.compile("[a-z0-9_.*-]{1,120}");
+    private static final int PATTERNS_MAX = 200;
+
+    private final UserStore users;
+    private final UserNews news;
+    private final SupervisorClient supervisor;
+    private final String host;
+
+    /// @param host address that the cluster listens on
+    public UserAdmin(UserStore users, UserNews news, SupervisorClient supervisor, String host) {
+        this.users = users;
+        this.news = news;
+        this.supervisor = supervisor;
+        this.host = host;
+    }
+
+    /// By name, without those of the product's own.
+    public List<User> all() {
+        return users.all().stream().filter(user -> !user.name().startsWith("$")).toList();
+    }
+
+    /// @throws Refusal `UNKNOWN`
+    public User get(String name) {
+        return users.byName(name.toLowerCase(Locale.ROOT)).orElseThrow(() -> unknown(name));
+    }
+
+    /// @param profile what is told of him, with who makes him as its owner
+    public UserRequest.Done add(UserRequest request, User.Profile profile) throws InterruptedException {
+        String name = Objects.requireNonNullElse(request.name(), "").toLowerCase(Locale.ROOT);
+        if (!NAME.matcher(name).matches()) {
+            throw refused("the name is \"" + name + "\" (expected: 1 to 60 of a-z, 0-9, _ . and -)");
+        }
+        UserKind kind = Objects.requireNonNullElse(request.kind(), UserKind.APPLICATION);
+        if (kind == UserKind.ROOT) {
+            throw refused("the kind is root (expected: application or management)");
+        }
+        checkLength("the full name", profile.fullName(), 30);
+        checkLength("the team", profile.team(), 20);
+        checkLength("the position", profile.position(), 30);
+        checkLength("the description", profile.description(), 100);
+        Optional<Permissions> permissions = Optional.ofNullable(request.role()).map(UserAdmin::permissions);
+        String password = givenOrMade(request.password());
+        User user = User.create(name, User.UserType.valueOf(kind.name()), PasswordHash.of(password));
+        if (users.create(user.withProfile(profile).withPermissions(permissions)).isEmpty()) {
+            throw new Refusal(Refusal.Kind.EXISTS, "SM-USER-EXISTS", "User " + name + " already exists");
+        }
+        news.spread(name);
+        return new UserRequest.Done(name, request.password() == null ? password : null);
+    }
+
+    /// @param role empty lets him do everything with every station
+    public void setRole(String name, Optional<Role> role) throws InterruptedException {
+        User user = get(name);
+        if (user.type() == User.UserType.ROOT) {
+            throw refused("Root may do everything, and can have no role");
+        }
+        if (!users.setPermissions(user.name(), role.map(UserAdmin::permissions))) {
+            throw unknown(name);
+        }
+        news.spread(user.name());
+    }
+
+    public UserRequest.Done setPassword(String name, UserRequest.Password wish) throws InterruptedException {
+        User user = get(name);
+        boolean isDefault = user.type() == User.UserType.ROOT && PasswordRule.DEFAULT.equals(wish.password());
+        if (isDefault && !isLoopback()) {
+            throw refused("The default password would let anybody in on " + host + "; it is for the loopback alone");
+        }
+        String password = isDefault ? PasswordRule.DEFAULT : givenOrMade(wish.password());
+        store(user, password);
+        news.spread(user.name());
+        return new UserRequest.Done(user.name(), wish.password() == null ? password : null);
+    }
+
+    /// One at a time, so that metadata and data directory end with the same.
+    private synchronized void store(User user, String password) {
+        if (user.type() == User.UserType.ROOT) {
+            try {
+                supervisor.maybeSetRootPassword(password);
+            } catch (Refusal e) {
+                log.warn("root's new password is not kept in the data directory: {}", e.text());
+            }
+        }
+        if (!users.setPasswordHash(user.name(), PasswordHash.of(password))) {
+            throw unknown(user.name());
+        }
+    }
+
+    /// @param by who asks
+    public void remove(String name, String by) throws InterruptedException {
+        User user = get(name);
+        if (user.type() == User.UserType.ROOT) {
+            throw refused("Root can not be removed");
+        }
+        if (user.name().equals(by)) {
+            throw refused("You can not remove your own user, " + by);
+        }
+        if (!users.remove(user.name())) {
+            throw unknown(name);
+        }
+        news.spread(user.name());
+    }
+
+    private boolean isLoopback() {
+        try {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException _) {
+            return false;
+        }
+    }
+
+    private static String givenOrMade(@Nullable String given) {
+        if (given == null) {
+            return PasswordRule.make();
+        }
+        PasswordRule.fault(given).ifPresent(fault -> {
+            throw refused(fault);
+        });
+        return given;
+    }
+
+    private static Permissions permissions(Role role) {
+        for (List<String> patterns : List.of(role.allowRead(), role.allowWrite(), role.denyRead(), role.denyWrite())) {
+            if (patterns.size() > PATTERNS_MAX) {
+                throw refused("a list has " + patterns.size() + " patterns (expected: at most " + PATTERNS_MAX + ")");
+            }
+            for (String pattern : patterns) {
+                if (!STATIONS.matcher(pattern).matches()) {
+                    throw refused("a pattern is \"" + pattern + "\" (expected: 1 to 120 of a-z, 0-9, _ . - and *)");
+                }
+            }
+        }
+        return new Permissions(role.allowRead(), role.allowWrite(), role.denyRead(), role.denyWrite());
+    }
+
+    private static void checkLength(String what, String text, int lengthMax) {
+        if (text.length() > lengthMax) {
+            throw refused(what + " has " + text.length() + " characters (expected: at most " + lengthMax + ")");
+        }
+    }
+
+    private static Refusal refused(String text) {
+        return new Refusal(Refusal.Kind.REFUSED, "SM-USER-REFUSED", text);
+    }
+
+    private static Refusal unknown(String name) {
+        return new Refusal(Refusal.Kind.UNKNOWN, "SM-USER-UNKNOWN", "User " + name + " does not exist");
+    }
+}

@@ -1,0 +1,63 @@
+package dev.stationmaster.gateway.user;
+
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.auth.KnownUsers;
+import dev.stationmaster.gateway.auth.Sessions;
+import dev.stationmaster.gateway.broker.BrokerException;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import java.time.Duration;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/// Sees to it that a stored change of a user counts everywhere. Thread-safe.
+public final class UserNews {
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration ANSWER_TIME = Duration.ofSeconds(3);
+    private static final Duration REST = Duration.ofMillis(40);
+
+    private final KnownUsers known;
+    private final Sessions sessions;
+    private final BrokerLink link;
+
+    public UserNews(KnownUsers known, Sessions sessions, BrokerLink link) {
+        this.known = known;
+        this.sessions = sessions;
+        this.link = link;
+    }
+
+    /// Returns when this gateway and every node that answers know of it.
+    ///
+    /// @throws Refusal `TIMEOUT`
+    void spread(String name) throws InterruptedException {
+        long version = known.look();
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (!brokersHave(version)) {
+            if (System.nanoTime() - end > 0) {
+                throw new Refusal(
+                        Refusal.Kind.TIMEOUT,
+                        "SM-USER-NOT-SPREAD",
+                        "The change of user " + name + " is stored, but the brokers do not know it after "
+                                + PATIENCE.toSeconds()
+                                + " s; they will when most nodes run. Where a password was to be made, set another then");
+            }
+            Thread.sleep(REST);
+        }
+        // Until now the brokers let him open a connection as he was.
+        sessions.close(name);
+    }
+
+    /// A node that is away tells no version, and learns of the users before it takes clients again.
+    private boolean brokersHave(long version) {
+        try {
+            JsonNode cluster =
+                    Json.mapper().readTree(link.request("$SM.API.CLUSTER", Json.bytes(Map.of()), ANSWER_TIME));
+            return cluster.path("nodes")
+                    .valueStream()
+                    .filter(node -> node.has("usersVersion"))
+                    .allMatch(node -> node.path("usersVersion").asLong() >= version);
+        } catch (BrokerException _) {
+            return false;
+        }
+    }
+}

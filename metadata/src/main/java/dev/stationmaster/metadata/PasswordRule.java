@@ -1,0 +1,37 @@
+package dev.stationmaster.metadata;
+
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Which passwords may be set, the same for everybody and wherever it is done.
+public final class PasswordRule {
+    /// Root's until somebody sets another. Everybody knows it, so it is allowed on the loopback alone.
+    public static final String DEFAULT = "memphis";
+
+    private static final int BYTES_MIN = 8;
+    private static final int BYTES_MAX = 256;
+    private static final int MADE_LENGTH = 24;
+    private static final SecureRandom RANDOM = new SecureRandom();
+    /// None that looks like another, and none that a shell or a URL minds.
+    private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
+
+    private PasswordRule() {}
+
+    /// What is wrong with it, in a sentence that does not show it; empty for a good one.
+    public static Optional<String> fault(String password) {
+        int bytes = password.getBytes(StandardCharsets.UTF_8).length;
+        return bytes >= BYTES_MIN && bytes <= BYTES_MAX
+                ? Optional.empty()
+                : Optional.of(
+                        "the password has " + bytes + " bytes (expected: " + BYTES_MIN + " to " + BYTES_MAX + ")");
+    }
+
+    /// One that nobody can guess.
+    public static String make() {
+        return RANDOM.ints(MADE_LENGTH, 0, LETTERS.length())
+                .mapToObj(at -> LETTERS.substring(at, at + 1))
+                .collect(Collectors.joining());
+    }
+}

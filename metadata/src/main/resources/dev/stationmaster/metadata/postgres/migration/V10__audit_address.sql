@@ -1,0 +1,2 @@
+-- Where a change was asked from.
+alter table audit_logs add column address text not null default '';
