@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -48,9 +49,23 @@ class ThreeNodeTest {
     }
 
     @Test
+    @Order(2)
+    void everyCellOfThePermissionTableHolds() {
+        NpmClient.passes(
+                "permissions.mjs",
+                Product.JSON.writeValueAsString(Map.of(
+                        "api",
+                        cluster.ready().get("api"),
+                        "ports",
+                        IntStream.rangeClosed(1, 3)
+                                .mapToObj(cluster::clientPort)
+                                .toList())));
+    }
+
+    @Test
     @Order(3)
     void publishingGoesOnWhenTheLeaderIsKilledAndWhenAnotherFollowsIt() throws InterruptedException {
-        NpmClient.run("station", java.util.Map.of("port", cluster.clientPort(1), "station", "kills", "replicas", 3));
+        NpmClient.run("station", Map.of("port", cluster.clientPort(1), "station", "kills", "replicas", 3));
         List<Integer> ports =
                 IntStream.rangeClosed(1, 3).mapToObj(cluster::clientPort).toList();
         try (AckedPublisher publisher = new AckedPublisher(ports, "kills", 0, true)) {

@@ -8,7 +8,7 @@ import org.flywaydb.core.api.FlywayException;
 /// Brings a database to the schema of this version.
 public final class Migrations {
     /// Number of the newest file. A test holds it against the files.
-    public static final int VERSION = 10;
+    public static final int VERSION = 11;
 
     /// Flyway's table, in which the schema's version is read.
     public static final String HISTORY = "stationmaster_schema_history";
