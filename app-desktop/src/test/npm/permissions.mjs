@@ -51,6 +51,7 @@ const root = await open("root", ports.at(-1), "witness");
 const connections = {};
 for (const column of Object.keys(USERS)) {
   connections[column] = await open(loginOf(column)).catch((refusal) => assert.match(refusal.message, /Authorization Violation/));
+  connections[column]?.closed().then(() => assert.fail(`the connection of ${column} was ended`));
 }
 const [head, , ...rows] = readFileSync(new URL("../../../../broker-engine/docs/permissions.md", import.meta.url), "utf8")
   .split("\n")

@@ -249,7 +249,7 @@ public final class NodeApi {
 
     private JsonNode ownProducers(byte[] request) {
         try {
-            String name = JSON.readValue(request, ProducersRequest.class).station();
+            String name = JSON.readTree(request).path("station").asString("");
             Map<Long, Integer> partitions = StationPages.find(directory, name).stream()
                     .flatMap(station -> station.partitions().stream())
                     .collect(Collectors.toMap(StreamRef::id, stream -> Math.max(1, stream.partition())));
