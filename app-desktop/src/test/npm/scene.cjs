@@ -60,7 +60,7 @@ async function refunds(connection) {
   await consume(connection, "refunds", "bank", "bank-1", 100, 200, (message) => {
     const { refund, amount } = JSON.parse(message.getData().toString());
     if (typeof amount === "string") message.deadLetter(`the amount of refund ${refund} is no number`);
-    else setTimeout(() => message.ack(), refund % 6 === 0 ? 12000 : 0);
+    else setTimeout(() => message.ack(), refund % 6 === 0 ? 25000 : 0);
   });
 }
 

@@ -13,6 +13,7 @@ import dev.stationmaster.gateway.contract.DeadLettersView.DeadLetter;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.LetterSelection;
+import dev.stationmaster.gateway.contract.MendPreview;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -297,21 +298,23 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
     }
 
     /// Some of the chosen letters, to try edits on.
-    List<DeadLetter> samples() {
-        if (!chosenLetters.isEmpty()) {
-            return chosenLetters;
-        }
-        DeadLettersView.Whole shown = inspected.get();
+    void samples(Consumer<List<DeadLetter>> found, Consumer<Throwable> failed) {
         Chosen now = chosen.get();
-        List<DeadLetter> read = state().best().stream()
-                .flatMap(board -> board.open().values().stream())
-                .flatMap(letters -> letters.deadLetters().stream())
-                .filter(letter -> letter.station().equals(now.station())
-                        && now.which().cause() != null
-                        && shown != null
-                        && letter.reason().equals(shown.letter().reason()))
-                .toList();
-        return read.isEmpty() && shown != null ? List.of(shown.letter()) : read;
+        ConsoleLink cluster = link.get();
+        if (!chosenLetters.isEmpty()) {
+            found.accept(chosenLetters);
+        } else if (now.count() > 0) {
+            runner().run(BackgroundTask.quiet(
+                            "samples of a cause",
+                            progress -> cluster.deadLetters(now.which(), "", MendPreview.SAMPLES_MAX))
+                    .onSuccess(page -> {
+                        if (now.which().equals(chosen.get().which())
+                                && !page.deadLetters().isEmpty()) {
+                            found.accept(page.deadLetters());
+                        }
+                    })
+                    .onFailure(failed));
+        }
     }
 
     /// Who reads from stations, so that it can be said who will see what is sent there.

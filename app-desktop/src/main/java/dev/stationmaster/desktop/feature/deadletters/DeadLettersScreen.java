@@ -253,12 +253,13 @@ public final class DeadLettersScreen implements Screen {
     }
 
     private void mend(List<PayloadEdit> edits) {
-        List<DeadLettersView.DeadLetter> samples = model.samples();
-        if (!samples.isEmpty()) {
-            long count = model.chosenProperty().get().count();
-            MendModel mending = new MendModel(samples, count, edits, desk.session()::link, desk.runner());
-            new MendDialog(desk, life, mending, this::sendMended).show();
-        }
+        model.samples(
+                samples -> {
+                    long count = model.chosenProperty().get().count();
+                    MendModel mending = new MendModel(samples, count, edits, desk.session()::link, desk.runner());
+                    new MendDialog(desk, life, mending, this::sendMended).show();
+                },
+                desk.notices()::failed);
     }
 
     /// Back to the groups that failed; what no group had goes to its station.

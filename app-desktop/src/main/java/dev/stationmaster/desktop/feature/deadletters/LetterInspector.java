@@ -148,7 +148,10 @@ final class LetterInspector {
     }
 
     static String kind(DeadLetter letter) {
-        return letter.kind().equals("schema") ? t("dead.kind.schema") : t("dead.kind.poison");
+        if (letter.kind().equals("schema")) {
+            return t("dead.kind.schema");
+        }
+        return letter.reason().isEmpty() ? t("dead.kind.poison") : t("dead.kind.given");
     }
 
     static String why(DeadLetter letter) {

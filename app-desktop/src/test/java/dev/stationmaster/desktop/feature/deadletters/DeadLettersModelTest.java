@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Row;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.task.DirectTaskRunner;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -56,6 +57,14 @@ class DeadLettersModelTest {
                         .id())
                 .as("the newest one is shown")
                 .isEqualTo(13);
+    }
+
+    @Test
+    void editsAreTriedOnSeveralLettersOfACauseThoughItIsClosed() {
+        choose(row -> row.key().equals(DELIVERIES));
+        List<Long> ids = new ArrayList<>();
+        model.samples(letters -> letters.forEach(letter -> ids.add(letter.id())), failure -> {});
+        assertThat(ids).containsExactly(13L, 14L, 15L);
     }
 
     @Test
