@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class IdleCluster {
     private static final long GOAL_MB = 600;
 
-    private record Started(Process process, JsonNode ready, long millis) {}
+    record Started(Process process, JsonNode ready, long millis) {}
 
     public static void main(String[] args) throws Exception {
         Path home = Path.of(args[0]);
@@ -67,7 +67,7 @@ public final class IdleCluster {
         }
     }
 
-    private static Started start(List<String> command) throws Exception {
+    static Started start(List<String> command) throws Exception {
         long start = System.nanoTime();
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -83,7 +83,7 @@ public final class IdleCluster {
         return new Started(process, ready, millis);
     }
 
-    private static void stop(Process process) throws InterruptedException {
+    static void stop(Process process) throws InterruptedException {
         process.destroy();
         if (!process.waitFor(30, TimeUnit.SECONDS)) {
             throw new IllegalStateException("still running 30 s after SIGTERM");

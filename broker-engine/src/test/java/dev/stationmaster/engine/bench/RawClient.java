@@ -30,6 +30,11 @@ final class RawClient implements AutoCloseable {
     }
 
     RawClient(int port) throws IOException {
+        this(port, "");
+    }
+
+    /// @param login further members of `CONNECT`, each with a comma before it
+    RawClient(int port, String login) throws IOException {
         try {
             socket.setTcpNoDelay(true);
             socket.connect(new InetSocketAddress("127.0.0.1", port), 5_000);
@@ -37,7 +42,8 @@ final class RawClient implements AutoCloseable {
             out = socket.getOutputStream();
             readMore();
             put(
-                    "CONNECT {\"verbose\":false,\"pedantic\":false,\"headers\":true,\"no_responders\":true,\"lang\":\"bench\"}\r\n");
+                    "CONNECT {\"verbose\":false,\"pedantic\":false,\"headers\":true,\"no_responders\":true,\"lang\":\"bench\""
+                            + login + "}\r\n");
             flush();
         } catch (IOException e) {
             socket.close();

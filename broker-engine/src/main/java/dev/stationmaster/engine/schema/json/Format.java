@@ -32,8 +32,6 @@ enum Format {
 
     /// All of them take time in step with the text alone.
     private static final class Patterns {
-        static final Pattern TIME = Pattern.compile(
-                "(?:[01]\\d|2[0-3]):[0-5]\\d:[0-5]\\d(?:\\.\\d{1,30})?(?:Z|[+-](?:[01]\\d|2[0-3]):[0-5]\\d)");
         static final Pattern EMAIL = Pattern.compile(
                 "[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]++(?:\\.[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]++)*+@"
                         + "(?:[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?\\.)*[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?");
@@ -106,7 +104,31 @@ enum Format {
     }
 
     private static boolean isTime(String text) {
-        return Patterns.TIME.matcher(text).matches();
+        // Written out, since nearly every message has a time and an expression takes several times as long.
+        if (text.length() < 9 || !isHourAndMinute(text, 0) || text.charAt(5) != ':' || !isBelow(60, text, 6)) {
+            return false;
+        }
+        int zone = text.length() - (text.endsWith("Z") ? 1 : 6);
+        if (zone != 8 && (zone < 10 || zone > 39 || text.charAt(8) != '.')) {
+            return false;
+        }
+        for (int at = 9; at < zone; at++) {
+            if (text.charAt(at) < '0' || text.charAt(at) > '9') {
+                return false;
+            }
+        }
+        return text.endsWith("Z") || ("+-".indexOf(text.charAt(zone)) >= 0 && isHourAndMinute(text, zone + 1));
+    }
+
+    private static boolean isHourAndMinute(String text, int at) {
+        return isBelow(24, text, at) && text.charAt(at + 2) == ':' && isBelow(60, text, at + 3);
+    }
+
+    /// Of two digits.
+    private static boolean isBelow(int limit, String text, int at) {
+        int tens = text.charAt(at) - '0';
+        int ones = text.charAt(at + 1) - '0';
+        return tens >= 0 && ones >= 0 && ones <= 9 && 10 * tens + ones < limit;
     }
 
     private static boolean isIpv6(String text) {

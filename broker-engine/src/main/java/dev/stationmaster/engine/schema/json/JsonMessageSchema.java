@@ -11,11 +11,20 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /// Immutable; each look at a message has a [Judge] of its own.
-record JsonMessageSchema(Shape root, boolean isDynamic) implements MessageSchema {
+record JsonMessageSchema(Shape root, Outline outline, boolean isDynamic) implements MessageSchema {
     private static final byte[] NONE = {};
 
     @Override
     public Optional<Violation> judge(byte[] payload) {
+        try {
+            return !isDynamic && Glance.surelyFits(outline, payload) ? Optional.empty() : judgeTree(payload);
+        } catch (OutOfTime e) {
+            return violation("time", "takes too long to check against its schema");
+        }
+    }
+
+    /// @throws OutOfTime when it takes too long
+    Optional<Violation> judgeTree(byte[] payload) {
         JsonNode message;
         try {
             message = Library.JSON.readTree(payload);
@@ -28,12 +37,8 @@ record JsonMessageSchema(Shape root, boolean isDynamic) implements MessageSchema
         if (message.isMissingNode()) {
             return violation("syntax", "is no JSON: it is empty");
         }
-        try {
-            Fault fault = new Judge(isDynamic, new Effort(payload.length)).check(root, message);
-            return fault == null ? Optional.empty() : Optional.of(fault.violation());
-        } catch (OutOfTime e) {
-            return violation("time", "takes too long to check against its schema");
-        }
+        Fault fault = new Judge(isDynamic, new Effort(payload.length)).check(root, message);
+        return fault == null ? Optional.empty() : Optional.of(fault.violation());
     }
 
     private static Optional<Violation> violation(String rule, String text) {

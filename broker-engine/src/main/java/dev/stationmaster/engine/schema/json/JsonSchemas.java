@@ -16,7 +16,7 @@ public final class JsonSchemas {
     /// @throws SchemaFault when the text is no schema
     public static MessageSchema read(SchemaText schema) throws SchemaFault {
         ShapeReader.Result result = ShapeReader.read(schema);
-        return new JsonMessageSchema(result.root(), result.isDynamic());
+        return new JsonMessageSchema(result.root(), Outline.of(result.root()), result.isDynamic());
     }
 
     /// By the messages that pass. What cannot be decided is told as breaking.

@@ -117,7 +117,8 @@ final class Judge {
                         choices.rule(), () -> "must be " + choices.shown() + ", found " + Values.cut(value.toString()));
     }
 
-    private @Nullable Fault text(Shape.Texts texts, String value) {
+    @Nullable
+    Fault text(Shape.Texts texts, String value) {
         effort.spend(value.length() / 16);
         if (value.length() / 2 < texts.min() || value.length() > texts.max()) {
             int length = value.codePointCount(0, value.length());

@@ -9,6 +9,9 @@ import static com.google.protobuf.WireFormat.WIRETYPE_VARINT;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.stationmaster.engine.schema.protobuf.WirePlan.Field;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /// One walk over the bytes of a message. Each byte is looked at once, and no deeper than protobuf's own readers go.
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class WireWalk {
     private static final int DEPTH_MAX = 100;
     private static final boolean[] NONE = {};
+    private static final long HIGH_BITS = 0x8080808080808080L;
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final byte[] in;
     private int at;
@@ -99,12 +104,26 @@ final class WireWalk {
             int to = length(end);
             int textAt = at;
             at = to;
-            if (!UnsafeByteOperations.unsafeWrap(in, textAt, to - textAt).isValidUtf8()) {
+            if (!isAscii(textAt, to)
+                    && !UnsafeByteOperations.unsafeWrap(in, textAt, to - textAt).isValidUtf8()) {
                 throw new Misfit("type", "", "must be text, found bytes that are not UTF-8", from);
             }
         } else {
             skip(number, wireType, end, depth);
         }
+    }
+
+    /// Whether it surely is: most texts are, and that is seen eight bytes at a time.
+    private boolean isAscii(int from, int toExclusive) {
+        long bits = 0;
+        int next = from;
+        for (; next + 8 < toExclusive; next += 8) {
+            bits |= (long) LONGS.get(in, next);
+        }
+        // The last eight, without those before the text; at the very beginning there are not as many.
+        return toExclusive >= 8
+                && ((bits | ((long) LONGS.get(in, toExclusive - 8) >>> (8 * (next + 8 - toExclusive)))) & HIGH_BITS)
+                        == 0;
     }
 
     private void packed(Field field, int end) throws Misfit {
@@ -143,6 +162,13 @@ final class WireWalk {
     }
 
     private long varint(int end) throws Misfit {
+        if (at < end && in[at] >= 0) {
+            return in[at++];
+        }
+        return longVarint(end);
+    }
+
+    private long longVarint(int end) throws Misfit {
         int from = at;
         long value = 0;
         for (int shift = 0; shift < 70; shift += 7) {

@@ -11,8 +11,10 @@ import dev.stationmaster.engine.schema.SchemaKind;
 import dev.stationmaster.engine.schema.SchemaText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -165,5 +167,86 @@ class JsonSchemaPropertyTest {
             }
         }
         assertThat(promised).as("pairs with a promise").isGreaterThan(500);
+    }
+
+    @Test
+    void aGlanceTakesNothingThatTheJudgeRefuses() throws Exception {
+        String[] odd = {
+            "-0",
+            "-0.0",
+            "2.0",
+            "1e0",
+            "0.99999999999999999999",
+            "12345678901234567890",
+            "1E+400",
+            "false",
+            "'\\u0061'",
+            "'a\\'\\\\'",
+            "'é€😀'",
+            "'a text of more than eight bytes'",
+            "{'a': 1, 'a': 'a'}",
+            "{'\\u0061': 0}"
+        };
+        byte[] signs = "\"\\{}[],:.-+e01 \n\0aé".getBytes(StandardCharsets.UTF_8);
+        int taken = 0;
+        for (int seed = 0; seed < 1500; seed++) {
+            Random random = new Random(seed);
+            String schema = json(schema(random, 2));
+            JsonMessageSchema own = (JsonMessageSchema) JsonSchemas.read(text(schema));
+            for (int i = 0; i < 60; i++) {
+                byte[] payload = message(random, 2)
+                        .replace("true", odd[random.nextInt(odd.length)])
+                        .replace('\'', '"')
+                        .getBytes(StandardCharsets.UTF_8);
+                if (i % 2 == 0) {
+                    payload[random.nextInt(payload.length)] = signs[random.nextInt(signs.length)];
+                } else if (i % 5 == 0) {
+                    payload = Arrays.copyOf(payload, random.nextInt(payload.length));
+                }
+                if (Glance.surelyFits(own.outline(), payload)) {
+                    taken++;
+                    assertThat(own.judgeTree(payload))
+                            .as("seed %d: %s by %s", seed, new String(payload, StandardCharsets.UTF_8), schema)
+                            .isEmpty();
+                }
+            }
+        }
+        assertThat(taken).as("messages taken at a glance").isGreaterThan(6_000);
+    }
+
+    @Test
+    void aTimeIsWhatItsExpressionSays() {
+        Pattern time = Pattern.compile(
+                "(?:[01]\\d|2[0-3]):[0-5]\\d:[0-5]\\d(?:\\.\\d{1,30})?(?:Z|[+-](?:[01]\\d|2[0-3]):[0-5]\\d)");
+        for (String good :
+                List.of("23:59:59Z", "03:04:05.1Z", "19:04:05+23:30", "03:04:05." + "1".repeat(30) + "-01:00")) {
+            for (int at = 0; at < good.length(); at++) {
+                for (String other : List.of("", "0", "2", "4", "6", "11", ":", ".", "/", "+", "Z")) {
+                    for (String rest : List.of("", good.substring(at + 1))) {
+                        String text = good.substring(0, at) + other + rest;
+                        assertThat(Format.TIME.fits(text))
+                                .as(text)
+                                .isEqualTo(time.matcher(text).matches());
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void namesOfAnyLengthAreToldApartInAnyOrder() throws Exception {
+        for (int length = 1; length < 20; length++) {
+            String name = "n".repeat(length);
+            JsonMessageSchema own =
+                    (JsonMessageSchema) JsonSchemas.read(text(json("{'required': ['" + name + "', 'z']}")));
+            for (String form : List.of("{\"%s\":1,\"z\":1}", "{\"z\":1,\"%s\" :1}")) {
+                for (String sent : List.of(name, name + "n", name.substring(1), name.substring(1) + "m")) {
+                    assertThat(Glance.surelyFits(
+                                    own.outline(), form.formatted(sent).getBytes(StandardCharsets.UTF_8)))
+                            .as("%s for %s", sent, name)
+                            .isEqualTo(sent.equals(name));
+                }
+            }
+        }
     }
 }

@@ -1,0 +1,265 @@
+package dev.stationmaster.engine.schema.json;
+
+import java.nio.charset.StandardCharsets;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.DoubleNode;
+import tools.jackson.databind.node.LongNode;
+
+/// One pass over the bytes of a message that tells whether it surely fits. Confined to its caller.
+///
+/// Nearly all messages fit, and to make a tree of one costs a broker about as much as to store it (`bench schemas`).
+/// So this looks first. It never refuses: wherever it is in doubt the [Judge] has the word, on one value or on the
+/// whole message.
+///
+/// Each method takes the offset where a value begins and gives the one behind it, or [#DOUBT].
+final class Glance {
+    private static final int DOUBT = -1;
+
+    /// These three are well within what the parser takes.
+    private static final int DEPTH_MAX = 100;
+
+    private static final int NAME_BYTES_MAX = 1_000;
+    private static final int BYTES_MAX = 16 << 20;
+
+    /// So many digits and each of these powers are exact as doubles, so their quotient is what the parser reads.
+    private static final int DIGITS_MAX = 15;
+
+    private static final double[] TENS = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14};
+    private static final long EACH_BYTE = 0x0101010101010101L;
+
+    private final byte[] in;
+    private final Judge judge;
+
+    private Glance(byte[] in) {
+        this.in = in;
+        judge = new Judge(false, new Effort(in.length));
+    }
+
+    /// @throws OutOfTime as the judge does
+    static boolean surelyFits(Outline root, byte[] payload) {
+        if (!root.isPlain || payload.length > BYTES_MAX) {
+            return false;
+        }
+        Glance glance = new Glance(payload);
+        int end = glance.value(root, glance.blank(0), 0);
+        return end != DOUBT && glance.blank(end) == payload.length;
+    }
+
+    private int value(Outline outline, int from, int depth) {
+        int first = sign(from);
+        if (outline.isPlain) {
+            if (first == '"') {
+                return text(outline, from);
+            }
+            if (first <= '9') {
+                return number(outline, from);
+            }
+        }
+        return other(outline, first, from, depth);
+    }
+
+    private int other(Outline outline, int first, int from, int depth) {
+        if (depth > DEPTH_MAX) {
+            return DOUBT;
+        }
+        if (!outline.isPlain || outline.choices != null) {
+            return judged(outline, from, value(Outline.ANY, from, depth));
+        }
+        return switch (first) {
+            case '{' -> allows(outline, Shape.OBJECT) ? object(outline, from, depth + 1) : DOUBT;
+            case '[' -> allows(outline, Shape.LIST) ? list(outline, from, depth + 1) : DOUBT;
+            case 't' -> allows(outline, Shape.BOOLEAN) ? word("true", from) : DOUBT;
+            case 'f' -> allows(outline, Shape.BOOLEAN) ? word("false", from) : DOUBT;
+            default -> allows(outline, Shape.NULL) ? word("null", from) : DOUBT;
+        };
+    }
+
+    private static boolean allows(Outline outline, int type) {
+        return (outline.types & type) != 0;
+    }
+
+    private int object(Outline outline, int from, int depth) {
+        long missing = outline.required;
+        int at = blank(from + 1);
+        if (sign(at) == '}') {
+            return missing == 0 ? at + 1 : DOUBT;
+        }
+        Outline.Property[] properties = outline.properties;
+        int index = -1;
+        while (sign(at) == '"') {
+            // Mostly they come in the order of the schema.
+            if (++index < properties.length && properties[index].isAt(in, at + 1)) {
+                at += properties[index].length();
+            } else {
+                int quote = plainEnd(at + 1);
+                if (sign(quote) != '"' || quote - at > NAME_BYTES_MAX || sign(blank(quote + 1)) != ':') {
+                    return DOUBT;
+                }
+                index = outline.names.indexOf(in, at + 1, quote);
+                at = blank(quote + 1);
+            }
+            Outline inner = outline.rest;
+            if (index >= 0) {
+                inner = properties[index].outline();
+                missing &= ~properties[index].bit();
+            }
+            at = value(inner, blank(at + 1), depth);
+            if (at == DOUBT) {
+                return DOUBT;
+            }
+            at = blank(at);
+            if (sign(at) != ',') {
+                return sign(at) == '}' && missing == 0 ? at + 1 : DOUBT;
+            }
+            at = blank(at + 1);
+        }
+        return DOUBT;
+    }
+
+    private int list(Outline outline, int from, int depth) {
+        int count = 0;
+        int at = blank(from + 1);
+        while (sign(at) != ']') {
+            if (count > 0 && sign(at++) != ',') {
+                return DOUBT;
+            }
+            at = value(outline.items, blank(at), depth);
+            if (at == DOUBT) {
+                return DOUBT;
+            }
+            at = blank(at);
+            count++;
+        }
+        Shape.Lists lists = outline.shape.lists;
+        boolean fits = lists == null || (count >= lists.min() && count <= lists.max());
+        return fits ? at + 1 : DOUBT;
+    }
+
+    private int text(Outline outline, int from) {
+        int quote = plainEnd(from + 1);
+        if (sign(quote) != '"') {
+            return judged(outline, from, textEnd(quote));
+        }
+        if (!allows(outline, Shape.TEXT)
+                || (outline.choices != null && outline.choices.indexOf(in, from + 1, quote) < 0)) {
+            return DOUBT;
+        }
+        Shape.Texts texts = outline.shape.texts;
+        return (texts == null || fits(texts, from + 1, quote - from - 1)) ? quote + 1 : DOUBT;
+    }
+
+    private boolean fits(Shape.Texts texts, int from, int length) {
+        if (texts.pattern() == null && texts.format() == null) {
+            return length >= texts.min() && length <= texts.max();
+        }
+        return judge.text(texts, new String(in, from, length, StandardCharsets.ISO_8859_1)) == null;
+    }
+
+    /// Where the first quote, backslash, control sign or byte beyond ASCII is, or the message ends. Looks at eight
+    /// bytes at once: a subtraction sets the highest bit of the first one that is below what is taken from it.
+    private int plainEnd(int from) {
+        for (int at = from; ; at += 8) {
+            long bytes = Spellings.eight(in, at);
+            long quotes = (bytes ^ ('"' * EACH_BYTE)) - EACH_BYTE;
+            long backslashes = (bytes ^ ('\\' * EACH_BYTE)) - EACH_BYTE;
+            long found = (bytes | quotes | backslashes | (bytes - ' ' * EACH_BYTE)) & (EACH_BYTE << 7);
+            if (found != 0) {
+                return at + (Long.numberOfTrailingZeros(found) >>> 3);
+            }
+        }
+    }
+
+    /// Behind the quote that ends a text, whether or not its escapes and characters are sound.
+    private int textEnd(int from) {
+        for (int at = from; at < in.length; at += in[at] == '\\' ? 2 : 1) {
+            if (in[at] == '"') {
+                return at + 1;
+            }
+        }
+        return DOUBT;
+    }
+
+    private int number(Outline outline, int from) {
+        int first = sign(from) == '-' ? from + 1 : from;
+        int at = first;
+        long digits = 0;
+        while (isDigit(sign(at))) {
+            digits = 10 * digits + (in[at++] - '0');
+        }
+        if (at == first || (in[first] == '0' && at > first + 1)) {
+            return DOUBT;
+        }
+        int decimals = 0;
+        if (sign(at) == '.' && isDigit(sign(at + 1))) {
+            for (at++; isDigit(sign(at)); decimals++) {
+                digits = 10 * digits + (in[at++] - '0');
+            }
+        }
+        if (at - first > DIGITS_MAX || (sign(at) | ' ') == 'e') {
+            return judged(outline, from, numberEnd(at));
+        }
+        double size = decimals == 0 ? (double) digits : digits / TENS[decimals];
+        double number = first == from ? size : -size;
+        boolean isAllowed = allows(outline, Shape.WHOLE) && (decimals == 0 || allows(outline, Shape.FRACTION));
+        if (isAllowed && number > outline.above && number < outline.below) {
+            return at;
+        }
+        return fits(outline, decimals == 0 ? LongNode.valueOf((long) number) : DoubleNode.valueOf(number)) ? at : DOUBT;
+    }
+
+    private int numberEnd(int from) {
+        int at = from;
+        while (isDigit(sign(at)) || "eE+-".indexOf(sign(at)) >= 0) {
+            at++;
+        }
+        return at;
+    }
+
+    private static boolean isDigit(int sign) {
+        return sign >= '0' && sign <= '9';
+    }
+
+    private int word(String word, int from) {
+        for (int i = 0; i < word.length(); i++) {
+            if (sign(from + i) != word.charAt(i)) {
+                return DOUBT;
+            }
+        }
+        return from + word.length();
+    }
+
+    /// Leaves one value to the parser and the judge.
+    private int judged(Outline outline, int from, int end) {
+        // By a zero as its second byte the parser would take it for UTF-16.
+        if (end == DOUBT || sign(from + 1) == 0) {
+            return DOUBT;
+        }
+        try {
+            return fits(outline, Library.JSON.readTree(in, from, end - from)) ? end : DOUBT;
+        } catch (JacksonException _) {
+            return DOUBT;
+        }
+    }
+
+    private boolean fits(Outline outline, JsonNode value) {
+        return judge.check(outline.shape, value) == null;
+    }
+
+    private int blank(int from) {
+        return sign(from) > ' ' ? from : blankEnd(from);
+    }
+
+    private int blankEnd(int from) {
+        int at = from;
+        while (at < in.length && (in[at] == ' ' || in[at] == '\n' || in[at] == '\r' || in[at] == '\t')) {
+            at++;
+        }
+        return at;
+    }
+
+    /// 0 behind the end.
+    private int sign(int at) {
+        return at < in.length ? in[at] : 0;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.stationmaster.engine.schema.json;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A few texts that are found by their bytes in a message, without a string being made of these. Immutable.
+final class Spellings {
+    /// So many may have to be compared, if all of them begin alike.
+    static final int COUNT_MAX = 256;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    /// @param head its first eight bytes
+    /// @param next another of the same slot
+    private record Spelling(
+            long head,
+            int length,
+            byte[] bytes,
+            int index,
+            @Nullable Spelling next) {}
+
+    private final @Nullable Spelling[] slots;
+
+    Spellings(List<String> texts) {
+        slots = new @Nullable Spelling[8 * Integer.highestOneBit(texts.size() + 1)];
+        for (int index = 0; index < texts.size(); index++) {
+            byte[] bytes = texts.get(index).getBytes(StandardCharsets.UTF_8);
+            // Half a surrogate pair has no bytes of its own: a message can only have it as an escape.
+            if (new String(bytes, StandardCharsets.UTF_8).equals(texts.get(index))) {
+                long head = eight(bytes, 0);
+                int slot = slot(head, bytes.length);
+                slots[slot] = new Spelling(head, bytes.length, bytes, index, slots[slot]);
+            }
+        }
+    }
+
+    /// Which of the texts stands there, -1 for none.
+    int indexOf(byte[] in, int from, int toExclusive) {
+        int length = toExclusive - from;
+        long head = length < 8 ? eight(in, from) & ((1L << (8 * length)) - 1) : eight(in, from);
+        for (Spelling one = slots[slot(head, length)]; one != null; one = one.next) {
+            if (one.head == head
+                    && one.length == length
+                    && (length <= 8 || Arrays.equals(one.bytes, 0, length, in, from, toExclusive))) {
+                return one.index;
+            }
+        }
+        return -1;
+    }
+
+    private int slot(long head, int length) {
+        return (int) (((head + length) * 0x9E3779B97F4A7C15L) >>> 48) & (slots.length - 1);
+    }
+
+    /// Eight bytes, the first one lowest; zeros for those behind the end.
+    static long eight(byte[] in, int from) {
+        return from <= in.length - 8 ? (long) LONGS.get(in, from) : last(in, from);
+    }
+
+    private static long last(byte[] in, int from) {
+        long bytes = 0;
+        for (int at = in.length - 1; at >= from; at--) {
+            bytes = (bytes << 8) | (in[at] & 0xFF);
+        }
+        return bytes;
+    }
+}
