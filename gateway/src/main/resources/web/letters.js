@@ -35,10 +35,12 @@ async function letterAt(cause, cursors) {
   const { deadLetters: [letter], next } =
     await get(`deadletters?limit=1&station=${part(cause.station)}&cause=${part(cause.cause)}&after=${part(cursors.at(-1))}`);
   const compared = letter ? await get(`deadletters/${letter.id}/compare`) : { fields: [], edits: [] };
+  // What is JSON needs no schema to be read.
+  const { fields } = letter && compared.fields.length === 0 ? await get(`deadletters/${letter.id}`) : {};
   const marks = new Map(compared.fields.filter(field => field.mark === 'type' || field.mark === 'missing')
     .map(field => [field.path, field.mark === 'type' ? t.letters.expected(field.expected) : t.letters.missing]));
   const mended = compared.fields.filter(field => field.mark === 'type').map(field => field.path);
-  return { key: keyOf(cause), cursors, letter: letter ?? null, next, marks, edits: compared.edits, mended };
+  return { key: keyOf(cause), cursors, letter: letter ?? null, fields, next, marks, edits: compared.edits, mended };
 }
 
 const turn = (cause, cursors) => attempt(async () => {
@@ -97,7 +99,7 @@ function letter(cause) {
       <span class="right">${t.letters.of(cursors.length, Math.max(cause.count, cursors.length))}
         ${cursors.length > 1 ? html`<button class="link" @click=${turn(cause, cursors.slice(0, -1))}>${t.letters.previous}</button>` : nothing}
         ${next ? html`<button class="link" @click=${turn(cause, [...cursors, next])}>${t.letters.next}</button>` : nothing}</span></h2>
-    ${payload(one.payload, marks)}
+    ${payload(one.payload, marks, open.fields)}
     ${Object.entries(one.headers).length === 0 ? nothing : html`<dl class="headers mono">${Object.entries(one.headers).map(([name, value]) =>
       html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`}
     <div class="pad way">

@@ -17,9 +17,9 @@ export function text(base64) {
   }
 }
 
-/** One line of a payload, for a list. */
-export function preview(base64) {
-  const whole = text(base64);
+/** One line of a payload, for a list; of its fields where a schema has read them. */
+export function preview(base64, fields) {
+  const whole = fields?.json ?? text(base64);
   return whole === null ? t.letters.binary(bytes(raw(base64).length)) : whole.replace(/\s+/g, ' ').trim().slice(0, 120);
 }
 
@@ -45,9 +45,12 @@ function lines(value, path = '', before = '', after = '', depth = 0, out = []) {
 /** Whether numbers are shown as they were sent: JavaScript rounds long ones. */
 const isExact = whole => !/\d{16,}/.test(whole);
 
-/** @param marks what is wrong, by path of the field */
-export function payload(base64, marks = new Map()) {
-  const whole = text(base64);
+/**
+ * @param marks what is wrong, by path of the field
+ * @param fields what a schema has read of it, if any
+ */
+export function payload(base64, marks = new Map(), fields = null) {
+  const whole = fields?.json ?? text(base64);
   if (whole === null) {
     const head = Array.from(raw(base64).slice(0, HEX_MAX), byte => byte.toString(16).padStart(2, '0')).join(' ');
     return html`<p class="pad muted">${t.letters.binary(bytes(raw(base64).length))}</p><pre class="pad mono fold">${head}</pre>`;

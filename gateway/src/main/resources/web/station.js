@@ -78,6 +78,6 @@ function view(figures, place, width) {
       <section class="card minor"><h2>${t.station.newest}</h2>${messages.length === 0 ? html`<p class="pad muted">${t.station.noMessages}</p>`
         : html`<table class="newest"><colgroup><col><col><col></colgroup><thead class="unseen"><tr><th>${t.columns.stored}</th><th>${t.columns.sequence}</th><th>${t.columns.value}</th></tr></thead>
           <tbody>${messages.map(message => html`<tr><td class="mono muted">${time(message.storedMillis)}</td>
-            <td class="mono">${count(message.sequence)}</td><td class="mono">${preview(message.payload)}</td></tr>`)}</tbody></table>`}</section>
+            <td class="mono">${count(message.sequence)}</td><td class="mono">${preview(message.payload, message.fields)}</td></tr>`)}</tbody></table>`}</section>
     </div>`;
 }

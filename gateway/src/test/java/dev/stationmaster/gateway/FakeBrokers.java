@@ -7,6 +7,7 @@ import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DeliveryEvents;
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.broker.BrokerException;
@@ -669,6 +670,17 @@ final class FakeBrokers implements Brokers {
             station.put("dlsStation", "");
             station.put("schema", schemas.getOrDefault(name, ""));
             station.put("partitions", parts);
+            station.put(
+                    "terms",
+                    schemas.containsKey(name)
+                            ? List.of(new SchemaTerm(
+                                    schemas.get(name),
+                                    "avro",
+                                    schemaVersions.getOrDefault(name, 1),
+                                    0,
+                                    0,
+                                    SchemaTerm.OPEN))
+                            : List.of());
             list.add(station);
         });
         return Map.of("stations", list);

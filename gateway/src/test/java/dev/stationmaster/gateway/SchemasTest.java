@@ -3,6 +3,7 @@ package dev.stationmaster.gateway;
 import static dev.stationmaster.gateway.RunningGateway.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaChange;
 import dev.stationmaster.gateway.contract.SchemaRequest;
@@ -16,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -236,6 +238,70 @@ class SchemasTest {
                 "POST",
                 "schemas/order/try",
                 new SchemaTrial.Request(1, null, "shop", 1001));
+    }
+
+    @Test
+    void clientsOfSchemasThatReferToItAreToldOfAVersionToo() {
+        put(avro("order", ORDER));
+        put(avro("basket", record("basket", "{\"name\":\"first\",\"type\":\"order\"}")));
+        put(avro("day", record("day", "{\"name\":\"best\",\"type\":\"basket\"}")));
+        put(avro("other", "\"int\""));
+        put(avro("order", MORE));
+        gateway.brokers.schemas.putAll(Map.of("shop", "day", "eu#shop", "other"));
+
+        assertThat(get(SchemaActivation.Done.class, "POST", "schemas/order/activate", new SchemaActivation(2))
+                        .stations())
+                .containsExactly("shop");
+        assertThat(gateway.brokers.schemaRequests)
+                .extracting(request -> request.path("name").asString())
+                .containsExactly("day");
+    }
+
+    @Test
+    void whatTheConsoleSendsIsHeldAgainstTheSchema() {
+        put(avro("order", ORDER));
+        gateway.brokers.schemas.put("shop", "order");
+        refuses(
+                406,
+                "version 1 of schema order: id is required and missing (rule required, field id)",
+                "POST",
+                "stations/shop/messages",
+                Map.of("text", "{}"));
+        get(JsonNode.class, "POST", "stations/shop/messages", Map.of("text", "{\"id\":1}"));
+        assertThat(gateway.brokers.messages("shop$1")).hasSize(1);
+    }
+
+    @Test
+    void aSchemaThatBrokersCouldNotKeepIsRefusedByItsSize() {
+        refuses(
+                406,
+                "the schema has 1,000,000 bytes (expected: 250,000 at most)",
+                "POST",
+                "schemas",
+                avro("order", ORDER + " ".repeat(1_000_000 - ORDER.length())));
+    }
+
+    @Test
+    void aPayloadIsReadByAnyVersionOrByATextThatIsSentAlong() {
+        put(avro("order", ORDER));
+        put(avro("order", MORE));
+        String path = "stations/shop/fields";
+        String payload = Base64.getEncoder().encodeToString(new byte[] {8, 6});
+        assertThat(get(PayloadFields.class, "POST", path, Map.of("payload", payload, "schema", "order", "version", 2))
+                        .json())
+                .isEqualTo("{\"id\":4,\"sum\":3}");
+        assertThat(get(PayloadFields.class, "POST", path, Map.of("payload", payload, "schema", "order", "version", 1))
+                        .position())
+                .isEqualTo(1);
+        String proto = "syntax = \"proto3\"; message A { string a = 1; } message B { int32 b = 1; }";
+        assertThat(get(
+                        PayloadFields.class,
+                        "POST",
+                        path,
+                        new PayloadFields.Request(payload, null, null, "protobuf", proto, "B")))
+                .isEqualTo(new PayloadFields("", 0, List.of("B", "A"), "{\"b\":6}", "", null));
+        refuses(406, "Line 1", "POST", path, Map.of("kind", "protobuf", "text", "message {"));
+        refuses(400, "schema and version, or kind and text", "POST", path, Map.of("payload", payload));
     }
 
     private JsonNode old(int status, String method, String path, String body) {

@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MendPreview;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -352,8 +353,12 @@ final class DeadLetterCommand implements Runnable {
                         delivery -> out.println("delivered   " + CLOCK.format(Instant.ofEpochMilli(delivery.atMillis()))
                                 + " to " + delivery.group() + " " + delivery.client() + ": " + delivery.outcome()));
         whole.headers().forEach(header -> out.println("header      " + header.name() + ": " + header.value()));
+        PayloadFields fields = whole.fields();
+        if (fields != null) {
+            out.println("schema      " + SchemaWords.readWith(fields));
+        }
         out.println();
-        byte[] payload = Base64.getDecoder().decode(letter.payload());
+        byte[] payload = PayloadFields.readable(letter.payload(), fields);
         out.write(payload, 0, payload.length);
         out.println();
     }

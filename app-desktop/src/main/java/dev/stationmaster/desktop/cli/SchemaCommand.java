@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.contract.SchemaActivation;
+import dev.stationmaster.gateway.contract.SchemaHistoryView;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.SchemaRule;
 import dev.stationmaster.gateway.contract.SchemaTrial;
@@ -46,7 +47,7 @@ final class SchemaCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "a word is missing (expected: ls, show, add, diff, activate, undo, attach, detach, try or rm)");
+                "a word is missing (expected: ls, show, add, diff, activate, undo, attach, detach, history, try or rm)");
     }
 
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "Lists all schemas.")
@@ -81,6 +82,22 @@ final class SchemaCommand implements Runnable {
                 SchemaWords.print(view, System.out);
                 System.out.println();
                 System.out.println(version(view, number).text().stripTrailing());
+            }
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "history",
+            mixinStandardHelpOptions = true,
+            description = "Says which version was in force on a station from which message on.")
+    int history(@Mixin Remote remote, @Parameters(paramLabel = "STATION") String station) {
+        try (ApiClient api = remote.connect()) {
+            JsonNode history = api.call("GET", "stations/" + ApiClient.encoded(station) + "/schema", null);
+            if (remote.json()) {
+                System.out.println(history);
+            } else {
+                SchemaWords.print(CommandLineMain.JSON.treeToValue(history, SchemaHistoryView.class), System.out);
             }
         }
         return 0;

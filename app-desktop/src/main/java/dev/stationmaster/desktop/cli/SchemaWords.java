@@ -1,7 +1,10 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.gateway.contract.MessagePlace;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.SchemaChange;
+import dev.stationmaster.gateway.contract.SchemaHistoryView;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.SchemaRule;
 import dev.stationmaster.gateway.contract.SchemaTrial;
@@ -102,6 +105,34 @@ final class SchemaWords {
         }
         if (trial.failed() > trial.failures().size()) {
             out.println("… and " + (trial.failed() - trial.failures().size()) + " more");
+        }
+    }
+
+    /// What a payload was read with, and where it does not fit.
+    static String readWith(PayloadFields fields) {
+        return fields.schema() + ", version " + fields.version()
+                + (fields.position() == null ? "" : ", at byte " + fields.position())
+                + (fields.problem().isEmpty() ? "" : ": " + fields.problem());
+    }
+
+    static void print(SchemaHistoryView history, PrintStream out) {
+        if (history.terms().isEmpty()) {
+            out.println("It has never had a schema.");
+            return;
+        }
+        String form = "%-32s %7s  %-20s %-20s %s%n";
+        out.printf(form, "SCHEMA", "VERSION", "FROM", "UNTIL", "FIRST MESSAGES");
+        for (SchemaHistoryView.Term term : history.terms()) {
+            Long until = term.untilMillis();
+            out.printf(
+                    form,
+                    term.schema(),
+                    term.version(),
+                    Figures.day(term.fromMillis()),
+                    until == null ? "now" : Figures.day(until),
+                    term.first().isEmpty()
+                            ? "none"
+                            : term.first().stream().map(MessagePlace::written).collect(Collectors.joining(" ")));
         }
     }
 }

@@ -15,6 +15,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class Payload {
     /// How the bytes are read.
     public enum Form {
+        /// As a schema reads them.
+        FIELDS,
         JSON,
         TEXT,
         MESSAGEPACK,

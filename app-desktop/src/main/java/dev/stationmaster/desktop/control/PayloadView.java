@@ -6,12 +6,17 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.gateway.contract.PayloadFields;
+import java.io.File;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
+import javafx.geometry.Side;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -24,6 +29,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.TransferMode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -32,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The bytes of a message as text: the form is guessed, shown as such, and can be switched. Large ones are prepared on
 /// another thread; until then their beginning is shown.
+///
+/// Protobuf and Avro are shown as fields: by the version that they were written with, or by another one or a dropped
+/// file, which then counts for the next messages of that station too.
 public final class PayloadView extends VBox {
     private static final int SMALL = 32 * 1024;
     private static final int HITS_MAX = 1_000;
@@ -46,6 +55,16 @@ public final class PayloadView extends VBox {
     private final Label problem = Labels.paragraph("", "tone-text-warn", "small");
     private final Label note = Labels.text("", "faint", "small");
     private final TextField find = new TextField();
+    private final Button readWith = Labels.iconButton("payload-schema", Glyph.BRACES, t("payload.schema"), this::offer);
+    private @Nullable PayloadSchemas schemas;
+    private Optional<SchemaChoice> choice = Optional.empty();
+
+    /// By the version that the bytes were written with.
+    private @Nullable PayloadFields written;
+
+    /// Those, or by the choice.
+    private @Nullable PayloadFields fields;
+
     private byte[] bytes = new byte[0];
     private boolean isTruncated;
     private boolean isGuessed;
@@ -89,7 +108,11 @@ public final class PayloadView extends VBox {
         note.setId("payload-note");
         note.setMinWidth(USE_PREF_SIZE);
         Button copy = Labels.iconButton("payload-copy", Glyph.COPY, t("payload.copy"), this::copy);
-        HBox foot = Labels.row(8, form, find, note, copy);
+        setOnDragOver(event -> schemaAmong(event.getDragboard().getFiles())
+                .ifPresent(_ -> event.acceptTransferModes(TransferMode.COPY)));
+        setOnDragDropped(
+                event -> event.setDropCompleted(drop(event.getDragboard().getFiles())));
+        HBox foot = Labels.row(8, form, readWith, find, note, copy);
         foot.getStyleClass().add("payload-foot");
         picture.setPreserveRatio(true);
         StackPane shown = new StackPane(picture);
@@ -130,9 +153,86 @@ public final class PayloadView extends VBox {
 
     /// Shows other bytes, in the form that fits them best.
     public void show(byte[] next, boolean truncated) {
+        show(next, truncated, null, null);
+    }
+
+    /// Shows a payload of a station.
+    ///
+    /// @param own its fields by the version that it was written with, null where there was none
+    /// @param others what else it can be read with
+    public void show(byte[] next, boolean truncated, @Nullable PayloadFields own, @Nullable PayloadSchemas others) {
+        boolean isSameStation = others != null && others.equals(schemas);
         bytes = next;
         isTruncated = truncated;
-        read(Optional.empty());
+        written = own;
+        schemas = others;
+        readWith.setDisable(others == null);
+        choose(isSameStation ? choice : Optional.empty());
+    }
+
+    /// Reads with the first of these that is a schema; returns whether there is one.
+    boolean drop(List<File> files) {
+        Optional<SchemaChoice> file = schemaAmong(files);
+        if (file.isPresent()) {
+            choose(file);
+        }
+        return file.isPresent();
+    }
+
+    private static Optional<SchemaChoice> schemaAmong(List<File> files) {
+        return files.stream()
+                .map(File::toPath)
+                .filter(SchemaChoice.OfFile::isOne)
+                .findFirst()
+                .map(file -> new SchemaChoice.OfFile(file, ""));
+    }
+
+    private void offer() {
+        PayloadSchemas source = schemas;
+        if (source != null) {
+            runner.run(BackgroundTask.quiet("schemas", progress -> source.all())
+                    .onSuccess(all -> {
+                        if (getScene() != null) {
+                            new SchemaMenu(all, choice, fields == null ? List.of() : fields.messages(), this::choose)
+                                    .show(readWith, Side.TOP, 0, -4);
+                        }
+                    })
+                    .onFailure(failure -> problem.setText(Problem.of(failure).message())));
+        }
+    }
+
+    private void choose(Optional<SchemaChoice> next) {
+        choice = next;
+        PayloadSchemas source = schemas;
+        if (next.isEmpty() || source == null) {
+            read(written);
+            return;
+        }
+        if (isTruncated) {
+            read(PayloadFields.unread("", 0, t("payload.schema.head")));
+            return;
+        }
+        byte[] stored = bytes;
+        fields = null;
+        int turn = ++shown;
+        Consumer<PayloadFields> done = read -> {
+            if (turn == shown) {
+                read(read);
+            }
+        };
+        showMeanwhile(new TextRows("", false));
+        runner.run(BackgroundTask.quiet(
+                        "fields",
+                        progress -> source.read(
+                                next.get().request(Base64.getEncoder().encodeToString(stored))))
+                .onSuccess(done)
+                .onFailure(failure -> done.accept(
+                        PayloadFields.unread("", 0, Problem.of(failure).message()))));
+    }
+
+    private void read(@Nullable PayloadFields next) {
+        fields = next;
+        read(next == null ? Optional.<Payload.Form>empty() : Optional.of(Payload.Form.FIELDS));
     }
 
     private void read(Optional<Payload.Form> wanted) {
@@ -140,15 +240,25 @@ public final class PayloadView extends VBox {
         boolean isHead = isTruncated;
         shown++;
         int turn = shown;
-        if (stored.length <= SMALL && !Reading.isSlow(stored)) {
-            show(Reading.of(stored, isHead, wanted), wanted.isEmpty());
+        PayloadFields known = wanted.equals(Optional.of(Payload.Form.FIELDS)) ? fields : null;
+        Optional<SchemaChoice> chosen = choice;
+        Supplier<Reading> work = () -> known == null
+                ? Reading.of(stored, isHead, wanted)
+                : Reading.of(
+                        stored,
+                        isHead,
+                        known,
+                        chosen.orElse(new SchemaChoice.Version(known.schema(), known.version()))
+                                .name());
+        int size = known == null || known.json() == null
+                ? stored.length
+                : known.json().length();
+        if (size <= SMALL && !Reading.isSlow(stored)) {
+            show(work.get(), wanted.isEmpty());
             return;
         }
-        about.setText("");
-        problem.setText("");
-        show(Reading.isSlow(stored) ? new TextRows("", false) : Payload.head(stored), null);
-        note.setText(t("payload.preparing"));
-        runner.run(BackgroundTask.quiet("payload", progress -> Reading.of(stored, isHead, wanted))
+        showMeanwhile(known != null || Reading.isSlow(stored) ? new TextRows("", false) : Payload.head(stored));
+        runner.run(BackgroundTask.quiet("payload", progress -> work.get())
                 .onSuccess(done -> {
                     if (turn == shown) {
                         show(done, wanted.isEmpty());
@@ -162,6 +272,13 @@ public final class PayloadView extends VBox {
                 }));
     }
 
+    private void showMeanwhile(CodeRows rows) {
+        about.setText("");
+        problem.setText("");
+        show(rows, null);
+        note.setText(t("payload.preparing"));
+    }
+
     private void show(Reading next, boolean guessed) {
         reading = next;
         isGuessed = guessed;
@@ -169,6 +286,7 @@ public final class PayloadView extends VBox {
         form.getItems()
                 .setAll(Stream.of(Payload.Form.values())
                         .filter(one -> one != Payload.Form.STORED || next.isPacked())
+                        .filter(one -> one != Payload.Form.FIELDS || fields != null)
                         .toList());
         form.setValue(next.form());
         isTelling = false;

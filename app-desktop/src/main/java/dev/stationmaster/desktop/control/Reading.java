@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.Payload.Form;
 import dev.stationmaster.desktop.control.Unpacked.Packing;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -61,6 +62,35 @@ record Reading(
                 unpacked.problem().isEmpty() ? read.problem : unpacked.problem());
     }
 
+    /// What a schema made of the bytes; where they do not fit it, these themselves.
+    ///
+    /// @param name of the schema, as people know it
+    static Reading of(byte[] stored, boolean isHead, PayloadFields fields, String name) {
+        String about = t(
+                "payload.schema.by",
+                fields.messages().isEmpty()
+                        ? name
+                        : name + " · " + fields.messages().getFirst());
+        String json = fields.json();
+        if (json != null) {
+            return new Reading(
+                    Form.FIELDS,
+                    false,
+                    json.getBytes(StandardCharsets.UTF_8),
+                    Payload.rows(json, Form.JSON),
+                    json,
+                    null,
+                    about,
+                    "");
+        }
+        Integer at = fields.position();
+        CodeRows rows = Payload.rows(stored, guess(stored, isHead) == Form.JSON ? Form.JSON : Form.HEX);
+        String problem = at == null
+                ? t("payload.schema.unread", fields.problem())
+                : t("payload.schema.wrong", Figures.count((long) at), Integer.toHexString(at), fields.problem());
+        return new Reading(Form.FIELDS, false, stored, rows, "", null, about, problem);
+    }
+
     private static Form guess(byte[] bytes, boolean isHead) {
         Form form = Payload.guess(bytes);
         boolean isBegun = isHead && form == Form.TEXT && Payload.looksLikeJson(text(bytes));
@@ -85,7 +115,7 @@ record Reading(
                         isShown ? picture.about() : "",
                         isShown ? "" : picture.about());
             }
-            case HEX, STORED -> new Reading(form, false, bytes, new HexRows(bytes), "", null, "", "");
+            case FIELDS, HEX, STORED -> new Reading(form, false, bytes, new HexRows(bytes), "", null, "", "");
         };
     }
 

@@ -23,6 +23,7 @@ import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
 import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaRequest;
@@ -169,6 +170,9 @@ public interface ConsoleLink {
 
     /// Which messages would fit a version.
     SchemaTrial trySchema(String name, SchemaTrial.Request request);
+
+    /// A payload of a station as another version reads it, or a text.
+    PayloadFields fields(String station, PayloadFields.Request request);
 
     void removeSchema(String name);
 

@@ -24,6 +24,7 @@ import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
 import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaRequest;
@@ -265,6 +266,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public void setSchema(String station, StationSchema schema) {
         api.send("POST", "stations/" + ApiClient.encoded(station) + "/schema", schema);
+    }
+
+    @Override
+    public PayloadFields fields(String station, PayloadFields.Request request) {
+        return api.send("POST", "stations/" + ApiClient.encoded(station) + "/fields", request, PayloadFields.class);
     }
 
     private static String schemaPath(String name) {

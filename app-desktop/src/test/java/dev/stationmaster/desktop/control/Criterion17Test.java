@@ -6,18 +6,40 @@ import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.task.TimedTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
+import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaKind;
+import dev.stationmaster.engine.schema.SchemaText;
+import dev.stationmaster.engine.schema.Schemas;
+import dev.stationmaster.gateway.contract.PayloadFields;
+import dev.stationmaster.gateway.contract.SchemasView;
+import dev.stationmaster.gateway.message.FieldReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javafx.application.Platform;
+import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
+import javafx.stage.Window;
+import javafx.util.Subscription;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxToolkit;
 
 /// Acceptance criterion 17 of the console: whatever a message holds, its value is shown or an error with its place, its
@@ -28,6 +50,11 @@ class Criterion17Test {
     private static final int TIMES_MAX = 10;
 
     private static final int ROUNDS = 5;
+    private static final String PROTO =
+            "syntax = \"proto3\"; message P { int32 id = 1; string name = 2; repeated P more = 3; }";
+    private static final String AVRO = """
+            {"type": "record", "name": "P", "fields": [{"name": "id", "type": "int"}, {"name": "name", "type": "string"}]}
+            """;
 
     private final TimedTaskRunner runner = new TimedTaskRunner();
     private PayloadView view;
@@ -80,8 +107,110 @@ class Criterion17Test {
                 .allMatch(nanos -> nanos < TIMES_MAX * small, "within " + TIMES_MAX + " times of " + small);
     }
 
+    @Test
+    void protobufAndAvroAreFieldsOrAnErrorWithItsPlaceAndHoldUpNothing() throws Exception {
+        record Sample(String kind, String schema, String good, String broken) {}
+        for (Sample sample : List.of(
+                new Sample("protobuf", PROTO, "08071203416461", "0807120341"),
+                new Sample("avro", AVRO, "0e06416461", "80010641"))) {
+            byte[] good = HexFormat.of().parseHex(sample.good);
+            show(good, fields(sample.kind, sample.schema, good), null);
+            assertThat(label("payload-about")).isEqualTo("Read with person v1");
+            assertThat(Camera.onFx(view::shown)).containsExactly("{", "  \"id\": 7,", "  \"name\": \"Ada\"", "}");
+            assertThat(raw()).isEqualTo(new HexRows(good).row(0));
+
+            byte[] broken = HexFormat.of().parseHex(sample.broken);
+            show(broken, fields(sample.kind, sample.schema, broken), null);
+            assertThat(label("payload-problem"))
+                    .startsWith("Does not fit at byte " + (broken.length - 2))
+                    .contains("name is cut off");
+            assertThat(Camera.onFx(view::shown)).containsExactly(new HexRows(broken).row(0));
+        }
+        byte[] many = HexFormat.of().parseHex("1a020807".repeat(1 << 17));
+        assertThat(longestJobNanos(many, fields("protobuf", PROTO, many)))
+                .isLessThan(TIMES_MAX * longestJobNanos(json(4 << 10)));
+    }
+
+    @Test
+    void anotherVersionOrADroppedFileReadsThisMessageAndTheNext(@TempDir Path folder) throws Exception {
+        PayloadSchemas schemas = new PayloadSchemas() {
+            @Override
+            public List<SchemasView.Row> all() {
+                return List.of(new SchemasView.Row("person", "protobuf", 1, 2, List.of(), "ana", 0));
+            }
+
+            @Override
+            public PayloadFields read(PayloadFields.Request request) {
+                String text = request.text() == null ? PROTO.replace("id", "id" + request.version()) : request.text();
+                return fields(
+                        request.kind() == null ? "protobuf" : request.kind(),
+                        text,
+                        Base64.getDecoder().decode(request.payload()));
+            }
+        };
+        byte[] payload = {8, 7};
+        show(payload, fields("protobuf", PROTO, payload), schemas);
+        choose(menu -> ((Menu) menu.getItems().get(1)).getItems().getFirst());
+        assertThat(label("payload-about")).isEqualTo("Read with person v2");
+        assertThat(Camera.onFx(view::shown)).contains("  \"id2\": 7");
+        choose(menu -> menu.getItems().getFirst());
+        assertThat(Camera.onFx(view::shown)).contains("  \"id\": 7");
+
+        Path file = Files.writeString(folder.resolve("person.avsc"), AVRO);
+        assertThat(Camera.onFx(() -> view.drop(List.of(folder.resolve("a.png").toFile()))))
+                .isFalse();
+        assertThat(Camera.onFx(() -> view.drop(List.of(file.toFile())))).isTrue();
+        show(new byte[] {8, 0}, null, schemas);
+        assertThat(label("payload-about")).isEqualTo("Read with person.avsc");
+        assertThat(Camera.onFx(view::shown)).contains("  \"id\": 4,");
+    }
+
+    private void choose(Function<SchemaMenu, MenuItem> item) throws Exception {
+        // Heard of as it opens: a menu closes by itself when its window loses the focus.
+        CompletableFuture<SchemaMenu> opened = new CompletableFuture<>();
+        Subscription windows = Camera.onFx(() -> {
+            Subscription made = Window.getWindows()
+                    .subscribe(() -> Window.getWindows().stream()
+                            .filter(SchemaMenu.class::isInstance)
+                            .forEach(menu -> opened.complete((SchemaMenu) menu)));
+            ((Button) view.lookup("#payload-schema")).fire();
+            return made;
+        });
+        SchemaMenu menu = opened.get(2, TimeUnit.MINUTES);
+        Camera.onFx(() -> {
+            windows.unsubscribe();
+            item.apply(menu).fire();
+            menu.hide();
+            return 0;
+        });
+        settled();
+    }
+
+    private void show(byte[] payload, @Nullable PayloadFields fields, @Nullable PayloadSchemas schemas)
+            throws Exception {
+        Camera.onFx(() -> {
+            view.show(payload, false, fields, schemas);
+            return 0;
+        });
+        settled();
+    }
+
+    /// As the gateway reads it.
+    private static PayloadFields fields(String kind, String schema, byte[] payload) {
+        try {
+            return FieldReader.read(
+                    Schemas.read(SchemaText.of(SchemaKind.of(kind).orElseThrow(), schema)), "person", 1, payload);
+        } catch (SchemaFault fault) {
+            throw new AssertionError(fault);
+        }
+    }
+
     /// The CPU time of the longest job of the FX thread; of some rounds the best, since the first ones load classes.
     private long longestJobNanos(byte[] payload) throws Exception {
+        return longestJobNanos(payload, null);
+    }
+
+    private long longestJobNanos(byte[] payload, @Nullable PayloadFields fields) throws Exception {
         long best = Long.MAX_VALUE;
         for (int round = 0; round < ROUNDS; round++) {
             Camera.onFx(() -> {
@@ -91,7 +220,7 @@ class Criterion17Test {
             settled();
             Camera.onFx(() -> {
                 runner.longestNanos();
-                runner.timed(() -> view.show(payload, false));
+                runner.timed(() -> view.show(payload, false, fields, null));
                 return 0;
             });
             settled();

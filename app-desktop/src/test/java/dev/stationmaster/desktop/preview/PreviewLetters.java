@@ -136,7 +136,8 @@ final class PreviewLetters {
                 letter.groups().stream()
                         .map(group ->
                                 new DeadLettersView.Delivery(group, letter.firstMillis(), "billing-2::root", "expired"))
-                        .toList());
+                        .toList(),
+                null);
     }
 
     int drop(LetterSelection which) {

@@ -34,6 +34,7 @@ import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
 import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaChange;
@@ -463,7 +464,8 @@ public class PreviewLink implements ConsoleLink {
                             new MessagesView.Delivery("audit", "waiting"),
                             new MessagesView.Delivery("billing", i < 4 ? "inflight" : i == 9 ? "dead" : "settled"),
                             new MessagesView.Delivery("mailer", i < 2 ? "inflight" : "settled")),
-                    StationsView.isStream(station) ? "orders." + regions[i % 3] + ".new" : ""));
+                    StationsView.isStream(station) ? "orders." + regions[i % 3] + ".new" : "",
+                    null));
         }
         return query.isSearch() ? found(messages, query) : new MessagesView(messages, "cursor", null, ENDS);
     }
@@ -782,6 +784,11 @@ public class PreviewLink implements ConsoleLink {
                 ? new SchemaTrial(
                         3, 1, 1, List.of(new SchemaTrial.Failure(null, "required", "region", "region is missing")))
                 : new SchemaTrial(version, 1, 0, List.of());
+    }
+
+    @Override
+    public PayloadFields fields(String station, PayloadFields.Request request) {
+        return new PayloadFields("payment", 2, List.of(), "{\"station\":\"" + station + "\"}", "", null);
     }
 
     @Override

@@ -32,6 +32,7 @@ public record StationsReply(
     /// @param dlsStation station that dead letters are copied to, `""` for none
     /// @param schema `""` for none
     /// @param enforced whether brokers refuse messages that do not fit the schema
+    /// @param terms of its schemas, the oldest first; told only where this one station was asked for
     public record Station(
             String name,
             String internalName,
@@ -47,10 +48,13 @@ public record StationsReply(
             String dlsStation,
             String schema,
             boolean enforced,
-            List<Partition> partitions) {
+            List<Partition> partitions,
+            List<SchemaTerm> terms) {
 
         public Station {
             partitions = List.copyOf(partitions);
+            // Older brokers tell none.
+            terms = terms == null ? List.of() : List.copyOf(terms);
         }
 
         public List<Partition> partitionList() {

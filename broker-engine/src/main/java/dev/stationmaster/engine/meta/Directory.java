@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,11 @@ public interface Directory {
     /// The schema that brokers hold the stream's messages against, null where they do not. Asked for each message.
     @Nullable
     ActiveSchema enforced(StreamRef stream);
+
+    /// Which versions of schemas the station has had in force, the oldest first.
+    default List<SchemaTerm> schemaTerms(StationRef station) {
+        return List.of();
+    }
 
     /// Raft index of the last applied change.
     long version();

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamSource;
 import dev.stationmaster.engine.subject.SubjectPattern;
@@ -38,6 +39,7 @@ public final class MetaDirectory implements Directory {
     private volatile long usersVersion;
     private volatile Runnable onUsers = () -> {};
     private volatile Map<String, ActiveSchema> schemas = Map.of();
+    private volatile Map<Long, List<SchemaTerm>> terms = Map.of();
     private volatile long index;
 
     /// What is shown now, by id. Confined to the meta group's loop.
@@ -55,6 +57,7 @@ public final class MetaDirectory implements Directory {
         Map<String, ActiveSchema> both = new HashMap<>(schemas);
         both.putAll(attached);
         schemas = both;
+        terms = state.terms();
         state.takeChanged().forEach((id, owner) -> {
             MetaState.Owner before = shown.remove(id);
             MetaState.Owner now = owner != null && owner.phase() == MetaState.Phase.READY ? owner : null;
@@ -239,6 +242,11 @@ public final class MetaDirectory implements Directory {
     public @Nullable ActiveSchema enforced(StreamRef stream) {
         String schema = enforced.isEmpty() ? null : enforced.get(stream.id());
         return schema == null ? null : schemas.get(schema);
+    }
+
+    @Override
+    public List<SchemaTerm> schemaTerms(StationRef station) {
+        return terms.getOrDefault(station.id(), List.of());
     }
 
     /// Version of the users' copy; 0 when none has come yet.

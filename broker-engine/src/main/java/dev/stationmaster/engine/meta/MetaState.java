@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.replication.GroupId;
@@ -106,12 +107,14 @@ final class MetaState {
     /// The image as JSON.
     ///
     /// @param schemas ascending by name; null in images of older versions
+    /// @param terms by the id of the station; null likewise
     record Image(
             long nextId,
             List<Owner> owners,
             long usersVersion,
             List<UserRef> users,
-            @Nullable List<SchemaRef> schemas) {}
+            @Nullable List<SchemaRef> schemas,
+            @Nullable Map<Long, List<SchemaTerm>> terms) {}
 
     /// Another update of the stream is under way; who asks again in a moment may begin.
     static final JetStreamError BEING_CHANGED =
@@ -131,6 +134,8 @@ final class MetaState {
     /// Those that stations have, by name.
     private final Map<String, SchemaRef> schemas = new TreeMap<>();
 
+    private final SchemaTerms terms = new SchemaTerms();
+
     /// What became of a command: an owner, nothing to say, or an error.
     sealed interface Answer {
         record Of(Owner owner, boolean existed) implements Answer {}
@@ -149,15 +154,16 @@ final class MetaState {
             case MetaCommand.UpdateStation update -> changeStation(update.name(), old -> update.settings());
             case MetaCommand.Delete delete -> delete(delete, groupTimeNanos);
             case MetaCommand.Forget forget -> forget(forget.id());
-            case MetaCommand.ForgetStation forget -> keepingSchemas(null, forgetStation(forget.id()));
+            case MetaCommand.ForgetStation forget -> keepingSchemas(null, forgetStation(forget.id()), groupTimeNanos);
             case MetaCommand.PutUsers put -> putUsers(put);
             case MetaCommand.BeginUpdate begin -> beginUpdate(begin, groupTimeNanos);
             case MetaCommand.EndUpdate end -> endUpdate(end);
             case MetaCommand.ChangeStation change ->
-                keepingSchemas(change.change().copy(), changeStation(change.name(), change.change()::applyTo));
+                keepingSchemas(
+                        change.change().copy(), changeStation(change.name(), change.change()::applyTo), groupTimeNanos);
             case MetaCommand.BeginStationUpdate begin ->
-                keepingSchemas(begin.change().copy(), beginStationUpdate(begin, groupTimeNanos));
-            case MetaCommand.PutSchema put -> keepingSchemas(put.schema(), new Answer.Nothing());
+                keepingSchemas(begin.change().copy(), beginStationUpdate(begin, groupTimeNanos), groupTimeNanos);
+            case MetaCommand.PutSchema put -> keepingSchemas(put.schema(), new Answer.Nothing(), groupTimeNanos);
         };
     }
 
@@ -218,6 +224,8 @@ final class MetaState {
                 create.createdNanos(),
                 null);
         put(owner);
+        // From its first message on, whatever the clock of its partitions says.
+        noteSchema(owner, 0);
         return new Answer.Of(owner, false);
     }
 
@@ -347,6 +355,7 @@ final class MetaState {
         Owner gone = owners.get(id);
         if (gone != null && gone.phase() == Phase.DELETING) {
             remove(gone);
+            terms.forget(id);
             for (Owner other : List.copyOf(owners.values())) {
                 StationRef.Settings settings = other.station();
                 if (settings != null && settings.dlsStation().equals(gone.name())) {
@@ -367,7 +376,7 @@ final class MetaState {
 
     /// After a change of stations: takes in a copy that is not older than the one there is, and leaves out what no
     /// station has.
-    private Answer keepingSchemas(@Nullable SchemaRef copy, Answer answer) {
+    private Answer keepingSchemas(@Nullable SchemaRef copy, Answer answer, long now) {
         if (copy != null) {
             schemas.merge(copy.name(), copy, (old, next) -> next.revision() < old.revision() ? old : next);
         }
@@ -379,7 +388,15 @@ final class MetaState {
             }
             schemas.keySet().retainAll(attached);
         }
+        stationsByName.values().forEach(owner -> noteSchema(owner, now));
         return answer;
+    }
+
+    private void noteSchema(Owner owner, long now) {
+        StationRef.Settings settings = owner.station();
+        if (settings != null) {
+            terms.note(owner.id(), settings.schema(), schemas.get(settings.schema()), now);
+        }
     }
 
     /// The allowed group with the fewest streams; the first by name among equals.
@@ -482,8 +499,13 @@ final class MetaState {
         return schemas;
     }
 
+    /// By the id of the station. Immutable.
+    Map<Long, List<SchemaTerm>> terms() {
+        return terms.all();
+    }
+
     Image image() {
-        return new Image(nextId, owners(), usersVersion, users, List.copyOf(schemas.values()));
+        return new Image(nextId, owners(), usersVersion, users, List.copyOf(schemas.values()), terms.all());
     }
 
     void restore(Image image) {
@@ -501,6 +523,11 @@ final class MetaState {
         List<SchemaRef> kept = image.schemas();
         if (kept != null) {
             kept.forEach(schema -> schemas.put(schema.name(), schema));
+        }
+        Map<Long, List<SchemaTerm>> keptTerms = image.terms();
+        terms.restore(keptTerms == null ? Map.of() : keptTerms);
+        if (keptTerms == null) {
+            stationsByName.values().forEach(owner -> noteSchema(owner, 0));
         }
     }
 

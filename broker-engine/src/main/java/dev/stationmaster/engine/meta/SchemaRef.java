@@ -21,8 +21,6 @@ public record SchemaRef(
         String message,
         Map<String, String> references,
         long revision) {
-    /// What fits into one command of the meta group, whatever characters have to be escaped there.
-    public static final int TEXT_BYTES_MAX = 250_000;
 
     public SchemaRef {
         references = Map.copyOf(references);

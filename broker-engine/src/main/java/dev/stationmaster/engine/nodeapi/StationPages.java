@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.nodeapi;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StationsRequest;
 import dev.stationmaster.engine.meta.Directory;
@@ -29,7 +30,7 @@ final class StationPages {
             directory.stations().stream()
                     .filter(station -> station.name().compareTo(after) > 0)
                     .limit(limit + 1L)
-                    .forEach(station -> found.add(form(station)));
+                    .forEach(station -> found.add(form(station, List.of())));
         }
         if (Boolean.TRUE.equals(request.streams())) {
             String stream = isPastStations ? after.substring(StationsReply.STREAM.length()) : "";
@@ -40,7 +41,10 @@ final class StationPages {
     }
 
     private static List<StationsReply.Station> one(Directory directory, String name) {
-        return find(directory, name).map(found -> StationsReply.isStream(name) ? ofStream(found) : form(found)).stream()
+        return find(directory, name)
+                .map(found ->
+                        StationsReply.isStream(name) ? ofStream(found) : form(found, directory.schemaTerms(found)))
+                .stream()
                 .toList();
     }
 
@@ -53,14 +57,15 @@ final class StationPages {
     }
 
     private static StationsReply.Station ofStream(StationRef stream) {
-        return form(stream, StationsReply.STREAM + stream.name(), stream.name());
+        return form(stream, StationsReply.STREAM + stream.name(), stream.name(), List.of());
     }
 
-    private static StationsReply.Station form(StationRef station) {
-        return form(station, station.name(), station.internalName());
+    private static StationsReply.Station form(StationRef station, List<SchemaTerm> terms) {
+        return form(station, station.name(), station.internalName(), terms);
     }
 
-    private static StationsReply.Station form(StationRef station, String name, String internalName) {
+    private static StationsReply.Station form(
+            StationRef station, String name, String internalName, List<SchemaTerm> terms) {
         StationRef.Settings settings = station.settings();
         return new StationsReply.Station(
                 name,
@@ -83,6 +88,7 @@ final class StationPages {
                                 stream.name(),
                                 Long.toString(stream.id()),
                                 stream.group().name()))
-                        .toList());
+                        .toList(),
+                terms);
     }
 }

@@ -8,6 +8,9 @@ import java.util.Map;
 ///     for the other kinds
 /// @param references texts of other registered schemas of the same kind, by name: all that this one may refer to
 public record SchemaText(SchemaKind kind, String text, String message, Map<String, String> references) {
+    /// What fits into one command of the meta group, whatever characters have to be escaped there.
+    public static final int BYTES_MAX = 250_000;
+
     public SchemaText {
         references = Map.copyOf(references);
     }

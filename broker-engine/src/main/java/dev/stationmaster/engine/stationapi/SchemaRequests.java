@@ -44,6 +44,15 @@ final class SchemaRequests {
         return stores.schemas().byName(schema).isPresent();
     }
 
+    /// Gives brokers the schema of a new station at once, so that it is known with which version that began.
+    void copy(String schema) {
+        try {
+            SchemaRef.read(stores.schemas(), schema).ifPresent(stations::copy);
+        } catch (MetadataException _) {
+            // The meta group's leader copies it when the database is back.
+        }
+    }
+
     Problem create(RequestBody body, ClientIdentity from) {
         String name = body.string("name").toLowerCase(Locale.ROOT);
         String text = body.string("schema_content");
@@ -81,8 +90,8 @@ final class SchemaRequests {
             return "schema type can be one of the following protobuf/json/graphql/avro";
         }
         int bytes = text.getBytes(StandardCharsets.UTF_8).length;
-        return bytes > SchemaRef.TEXT_BYTES_MAX
-                ? "your schema content is invalid: it has " + bytes + " bytes (max: " + SchemaRef.TEXT_BYTES_MAX + ")"
+        return bytes > SchemaText.BYTES_MAX
+                ? "your schema content is invalid: it has " + bytes + " bytes (max: " + SchemaText.BYTES_MAX + ")"
                 : "";
     }
 

@@ -48,10 +48,14 @@ final class StationRequests {
         if (!dls.isEmpty() && !(access.mayRead(from, name) && access.mayWrite(from, dls))) {
             return Problem.notAllowed(from, "copy dead letters of station " + name + " to station " + dls);
         }
-        return Problem.refused(request.problem())
+        Problem made = Problem.refused(request.problem())
                 .or(() -> schemaProblem(request.settings().schema()))
                 .or(() -> Problem.refused(request.settingsProblem()))
                 .or(() -> stations.create(name, request.settings(), Access.actor(from, request.username())));
+        if (made.isNone() && !request.settings().schema().isEmpty()) {
+            schemas.copy(request.settings().schema());
+        }
+        return made;
     }
 
     private Problem schemaProblem(String schema) {

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.meta.ActiveSchema;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.MetaClient;
 import dev.stationmaster.engine.meta.MetaClient.Result;
+import dev.stationmaster.engine.meta.SchemaRef;
 import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.station.StationPlan;
@@ -139,6 +140,11 @@ final class Stations {
             }
             case Result.Failed<StationRef> failed -> Problem.of(failed.error());
         };
+    }
+
+    /// Where it fails, the meta group's leader does it a moment later.
+    void copy(SchemaRef schema) {
+        await(meta.putSchema(schema));
     }
 
     private CompletableFuture<Result<StationRef>> ask(StationRef before, StationRef.Change change) {

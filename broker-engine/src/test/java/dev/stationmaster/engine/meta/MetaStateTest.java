@@ -2,6 +2,7 @@ package dev.stationmaster.engine.meta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -196,5 +197,44 @@ class MetaStateTest {
                 .returns(false, StationRef.Settings::dlsPoison)
                 .returns(true, StationRef.Settings::dlsSchemaverse)
                 .returns("dead", StationRef.Settings::dlsStation);
+    }
+
+    private static SchemaRef order(int version, long revision) {
+        return new SchemaRef("order", "json", version, "{}", "", Map.of(), revision);
+    }
+
+    @Test
+    void aStationKeepsWhichVersionWasInForceWhen() {
+        long id = idOf(apply(station("orders", 1)));
+        apply(new MetaCommand.Ready(id));
+        state.apply(new MetaCommand.ChangeStation("orders", StationRef.Change.ofSchema("order")), 10);
+        state.apply(new MetaCommand.PutSchema(order(1, 1)), 15);
+        state.apply(new MetaCommand.PutSchema(order(2, 2)), 20);
+        state.apply(new MetaCommand.PutSchema(order(2, 3)), 25);
+        state.apply(new MetaCommand.ChangeStation("orders", StationRef.Change.ofSchema("")), 30);
+        apply(new MetaCommand.ChangeStation(
+                "orders", StationRef.Change.ofSchema("order").with(order(1, 4))));
+
+        assertThat(directory.schemaTerms(directory.station("orders")))
+                .containsExactly(
+                        new SchemaTerm("order", "json", 1, "{}".hashCode(), 10, 20),
+                        new SchemaTerm("order", "json", 2, "{}".hashCode(), 20, 30),
+                        new SchemaTerm("order", "json", 1, "{}".hashCode(), 1_000, SchemaTerm.OPEN));
+        MetaState restored = new MetaState();
+        ObjectNode image = MetaCodec.JSON.valueToTree(state.image());
+        restored.restore(MetaCodec.JSON.readValue(image.toString(), MetaState.Image.class));
+        assertThat(restored.terms()).isEqualTo(state.terms());
+        restored.restore(MetaCodec.JSON.treeToValue(image.without("terms"), MetaState.Image.class));
+        assertThat(restored.terms().get(id))
+                .as("from an older image")
+                .containsExactly(new SchemaTerm("order", "json", 1, "{}".hashCode(), 0, SchemaTerm.OPEN));
+
+        for (int version = 5; version < 200; version++) {
+            state.apply(new MetaCommand.PutSchema(order(version, version)), 1_000 + version);
+        }
+        assertThat(state.terms().get(id)).hasSize(SchemaTerms.TERMS_MAX);
+        apply(new MetaCommand.Delete("orders", true));
+        apply(new MetaCommand.ForgetStation(id));
+        assertThat(state.terms()).isEmpty();
     }
 }

@@ -19,7 +19,8 @@ class SchemaCopierTest {
             schemas.addVersion("order", "ana", new SchemaStore.Content("{ }", "", new byte[0]));
             world.ask(
                     "$memphis_station_creations",
-                    "{\"name\":\"orders\",\"partitions_number\":1,\"username\":\"root\",\"schema_name\":\"order\"}");
+                    "{\"name\":\"orders\",\"partitions_number\":1,\"username\":\"root\"}");
+            world.updateStation("orders", StationRef.Change.ofSchema("order"));
             assertThat(world.schema("order")).isNull();
             LeaderDuty duty = SchemaCopier.duty(world.stores, world, () -> world);
             duty.start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,5 +129,31 @@ class AvroSchemaTest {
         assertThat(comparison.differences())
                 .containsExactly(new Comparison.Difference(
                         "in.a", true, false, "in.a of old messages can not be read: long is written, int expected"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0e046162000000         | 6: the message ends here, but more bytes follow
+            0e046162000202020000   | 10: next is cut off
+            0e0461620000           | {"id":7,"name":"ab","gaps":[],"next":null}
+            0e00040000             | {"id":7,"name":"","gaps":[null,null],"next":null}
+            0efeffffff07           | 1: name is cut off
+            0e000004               | 3: next names choice 2 (expected: 0 to 1)
+            0e0080897a             | 5: gaps has too many values for 5 bytes
+            {"id":7,"name":5}      | 15: name must be text, found 5
+            """)
+    void readsTheBinaryFormTooAndSaysWhereAMessageStopsFitting(String message, String expected) throws Exception {
+        MessageSchema schema = Schemas.read(record("""
+                {"name": "id", "type": "int"}, {"name": "name", "type": "string"},
+                {"name": "gaps", "type": {"type": "array", "items": "null"}}, {"name": "next", "type": ["null", "R"]}
+                """));
+        String read;
+        try {
+            read = schema.readable(
+                    message.startsWith("{") ? bytes(message) : HexFormat.of().parseHex(message));
+        } catch (UnreadableException e) {
+            read = e.position() + ": " + e.getMessage();
+        }
+        assertThat(read).isEqualTo(expected);
     }
 }

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.protobuf.Any;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -236,5 +237,36 @@ class ProtobufSchemaTest {
         assertThat(Schemas.compare(proto2(text.formatted("")), proto2(text.formatted("")))
                         .differences())
                 .isEmpty();
+    }
+
+    @Test
+    void printsWhatIsPackedWithoutEnd() throws Exception {
+        MessageSchema schema = Schemas.read(
+                proto3("import \"google/protobuf/any.proto\"; message Box { google.protobuf.Any in = 2; }"));
+        // With `in` as number 2, a box has the wire form of an `Any`.
+        Any box = Any.getDefaultInstance();
+        for (int depth = 0; depth < 6_000; depth++) {
+            box = Any.newBuilder()
+                    .setTypeUrl("/Box")
+                    .setValue(box.toByteString())
+                    .build();
+        }
+        assertThat(schema.readable(box.toByteArray()))
+                .startsWith("{\"in\":{\"@type\":\"/Box\",\"in\":{\"@type\":\"/Box\",\"value\":");
+    }
+
+    @Test
+    void findsAByteThatIsNoTextWhereverItStands() throws Exception {
+        MessageSchema schema = Schemas.read(proto3("message Note { string text = 1; }"));
+        for (int length = 1; length < 26; length++) {
+            for (int at = 0; at < length; at++) {
+                byte[] payload = Arrays.copyOf(new byte[] {0x0a, (byte) length}, 2 + length);
+                assertThat(schema.judge(payload)).isEmpty();
+                payload[2 + at] = (byte) 0x80;
+                assertThat(schema.judge(payload))
+                        .as("byte %d of %d", at, length)
+                        .isPresent();
+            }
+        }
     }
 }

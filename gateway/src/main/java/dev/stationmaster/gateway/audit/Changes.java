@@ -21,6 +21,7 @@ public final class Changes {
             "POST /api/console/logout",
             "POST /api/console/deadletters/preview",
             "POST /api/console/schemas/{name}/try",
+            "POST /api/console/stations/{name}/fields",
             "POST /api/schemas/validateSchema",
             // Clicks that an older console tells; nobody keeps them.
             "POST /api/usermgmt/sendTrace");

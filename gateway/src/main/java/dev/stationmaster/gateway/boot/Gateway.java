@@ -56,6 +56,7 @@ public final class Gateway implements AutoCloseable {
 
     private final Brokers brokers;
     private final MetadataStores metadata;
+    private final SchemaShelf shelf;
     private final Passwords passwords;
     private final Watching watching;
     private final Sessions sessions;
@@ -90,6 +91,7 @@ public final class Gateway implements AutoCloseable {
             throws IOException {
         this.brokers = brokers;
         this.metadata = metadata;
+        this.shelf = new SchemaShelf(metadata.schemas());
         this.passwords = new Passwords(metadata.users(), clock);
         this.watching = Watching.start(
                 Optional.ofNullable(config.dataDirectory()).map(Path::of),
@@ -103,6 +105,7 @@ public final class Gateway implements AutoCloseable {
                         List.of(new ResendKind(
                                 metadata.deadLetters(),
                                 brokers.internal(),
+                                shelf::check,
                                 new StationAdmin(brokers.internal())::find)))
                 .start();
         this.audit = new AuditTrail(metadata.audit(), clock);
@@ -120,13 +123,13 @@ public final class Gateway implements AutoCloseable {
     }
 
     private Addresses open(GatewayConfig config, RestSettings settings, Clock clock) throws IOException {
-        SchemaShelf shelf = new SchemaShelf(metadata.schemas());
+
         RestSite rest = new RestSite(
                 logins(config, settings, clock),
                 new RestRules(users),
                 settings,
                 new Consume(brokers.internal()),
-                new Tails(brokers.internal()),
+                new Tails(brokers.internal(), shelf),
                 shelf,
                 new Readiness(brokers),
                 config.webPages());

@@ -54,6 +54,7 @@ import dev.stationmaster.gateway.openapi.OpenApi;
 import dev.stationmaster.gateway.permission.Rules;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
 import dev.stationmaster.gateway.schema.SchemaQuery;
+import dev.stationmaster.gateway.schema.SchemaReadings;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.schema.SchemaTrials;
 import dev.stationmaster.gateway.schema.StationSchemas;
@@ -86,6 +87,7 @@ final class Sites {
     private final Ports ports;
     private final StationSchemas stationSchemas;
     private final SchemaAdmin schemaAdmin;
+    private final SchemaShelf shelf;
 
     /// Where this gateway listens, once that is known.
     static final class Ports {
@@ -108,6 +110,7 @@ final class Sites {
         this.watching = watching;
         this.watch = watching.watch();
         this.ports = ports;
+        this.shelf = shelf;
         this.stationSchemas = new StationSchemas(new StationAdmin(brokers.internal()), metadata.schemas());
         this.schemaAdmin = new SchemaAdmin(metadata.schemas(), stationSchemas, shelf, metadata.undos());
     }
@@ -124,14 +127,14 @@ final class Sites {
         UserLogin login = new UserLogin(metadata.users(), passwords, tokens, known);
         UserAdmin userAdmin = new UserAdmin(metadata.users(), news, supervisor(), config.host());
         StationAdmin stations = new StationAdmin(brokers.internal());
-        MessageBrowser browser = new MessageBrowser(brokers.internal());
+        MessageBrowser browser = new MessageBrowser(brokers.internal(), shelf);
         StationForms forms = new StationForms(watch, metadata, deadLetters);
         StationOverview overview = new StationOverview(stations, browser, watch, metadata, deadLetters);
         UserRoutes users = new UserRoutes(login, this::endpoints);
         StationRoutes stationRoutes = new StationRoutes(
                 stations, stationSchemas, forms, deadLetters, browser, new LetterForms(watch, metadata));
         MonitoringRoutes monitoring = new MonitoringRoutes(watch, forms, overview, deadLetters, VERSION);
-        MessagesQuery messages = new MessagesQuery(brokers.internal(), browser, stations, watch, metadata);
+        MessagesQuery messages = new MessagesQuery(brokers.internal(), browser, shelf, stations, watch, metadata);
         ClusterQuery cluster = cluster(deadLetters);
         StationsQuery list = new StationsQuery(watch, metadata, deadLetters);
         GroupsQuery groups = new GroupsQuery(watch, watching.history(), metadata);
@@ -183,6 +186,7 @@ final class Sites {
                 new SchemaQuery(metadata.schemas(), stationSchemas),
                 schemaAdmin,
                 new SchemaTrials(metadata.schemas(), stations, browser),
+                new SchemaReadings(metadata.schemas(), shelf, stations, browser),
                 stationSchemas);
     }
 

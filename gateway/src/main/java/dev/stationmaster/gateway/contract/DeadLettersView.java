@@ -53,7 +53,12 @@ public record DeadLettersView(
     /// @param letter with its whole payload
     /// @param headers the sender's, in order, repetitions included
     /// @param deliveries that led here, the oldest first; not all of them after a change of leader
-    public record Whole(DeadLetter letter, List<MessagesView.Header> headers, List<Delivery> deliveries) {
+    /// @param fields by the version of Protobuf or Avro that it was written with; null where there was none
+    public record Whole(
+            DeadLetter letter,
+            List<MessagesView.Header> headers,
+            List<Delivery> deliveries,
+            @Nullable PayloadFields fields) {
         public Whole {
             headers = List.copyOf(headers);
             deliveries = List.copyOf(deliveries);

@@ -45,6 +45,7 @@ public record MessagesView(
     /// @param headers in the order stored, repetitions included, without those that begin with `$memphis`
     /// @param payload base64; the head only when `truncated`
     /// @param subject what it was published to, in a stream; `""` in a station
+    /// @param fields by the version of Protobuf or Avro that it was written with; null where there was none
     public record Message(
             int partition,
             long sequence,
@@ -55,7 +56,8 @@ public record MessagesView(
             String payload,
             boolean truncated,
             List<Delivery> delivery,
-            String subject) {
+            String subject,
+            @Nullable PayloadFields fields) {
         /// A message of a station.
         public Message(
                 int partition,
@@ -67,7 +69,12 @@ public record MessagesView(
                 String payload,
                 boolean truncated,
                 List<Delivery> delivery) {
-            this(partition, sequence, storedMillis, producer, size, headers, payload, truncated, delivery, "");
+            this(partition, sequence, storedMillis, producer, size, headers, payload, truncated, delivery, "", null);
+        }
+
+        /// Its fields as JSON where a schema reads it, else its payload.
+        public byte[] readable() {
+            return PayloadFields.readable(payload, fields);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.jobs.Jobs;
 import dev.stationmaster.gateway.undo.TakesBack;
 import dev.stationmaster.metadata.DeadLetter;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,7 +135,7 @@ public final class DeadLetterAdmin implements TakesBack {
     }
 
     /// @throws Refusal `UNKNOWN`
-    public DeadLettersView.Whole whole(long id) {
+    public DeadLettersView.Whole whole(long id, Function<DeadLetter, Optional<PayloadFields>> fields) {
         DeadLetter letter = metadata.deadLetters().byId(id).orElseThrow(() -> unknown(id));
         List<MessagesView.Header> headers = new ArrayList<>();
         letter.headers().forEach((name, values) -> {
@@ -153,7 +155,8 @@ public final class DeadLetterAdmin implements TakesBack {
                                         .name()
                                         .toLowerCase(Locale.ROOT)
                                         .replace('_', ' ')))
-                        .toList());
+                        .toList(),
+                fields.apply(letter).orElse(null));
     }
 
     public static Refusal unknown(long id) {

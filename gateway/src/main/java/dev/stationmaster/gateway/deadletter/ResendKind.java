@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// Sends dead letters once more: to the groups that failed, or to a station.
@@ -31,13 +32,19 @@ public final class ResendKind implements JobKind {
 
     private final DeadLetterStore letters;
     private final BrokerLink link;
+    private final BiConsumer<StationsReply.Station, byte[]> schemaCheck;
     private final Function<String, Optional<StationsReply.Station>> stations;
 
+    /// @param schemaCheck throws a [Refusal] for a payload that does not fit the station's schema
     /// @param stations finds one by its name
     public ResendKind(
-            DeadLetterStore letters, BrokerLink link, Function<String, Optional<StationsReply.Station>> stations) {
+            DeadLetterStore letters,
+            BrokerLink link,
+            BiConsumer<StationsReply.Station, byte[]> schemaCheck,
+            Function<String, Optional<StationsReply.Station>> stations) {
         this.letters = letters;
         this.link = link;
+        this.schemaCheck = schemaCheck;
         this.stations = stations;
     }
 
@@ -87,7 +94,7 @@ public final class ResendKind implements JobKind {
         List<PayloadEdit> edits = MendQuery.edits(wish.edits());
         LetterSender sender = wish.toStation().isEmpty()
                 ? new GroupSender(letters, link, edits, job.createdAt().minus(SAME_MOMENT))
-                : new StationSender(letters, link, stations, edits, job, wish.toStation());
+                : new StationSender(letters, link, schemaCheck, stations, edits, job, wish.toStation());
         return (position, itemsMax) -> {
             List<Long> next = named.isEmpty()
                     ? letters.ids(fit(chosen, wish.toStation()), until, position, itemsMax)

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// Sends dead letters to a station as new messages. One that is stored there is no dead letter any more; until then it
@@ -41,6 +42,7 @@ final class StationSender implements LetterSender {
 
     private final DeadLetterStore letters;
     private final BrokerLink link;
+    private final BiConsumer<StationsReply.Station, byte[]> schemaCheck;
     private final Function<String, Optional<StationsReply.Station>> stations;
     private final List<PayloadEdit> edits;
     private final Job job;
@@ -50,12 +52,14 @@ final class StationSender implements LetterSender {
     StationSender(
             DeadLetterStore letters,
             BrokerLink link,
+            BiConsumer<StationsReply.Station, byte[]> schemaCheck,
             Function<String, Optional<StationsReply.Station>> stations,
             List<PayloadEdit> edits,
             Job job,
             String target) {
         this.letters = letters;
         this.link = link;
+        this.schemaCheck = schemaCheck;
         this.stations = stations;
         this.edits = edits;
         this.job = job;
@@ -80,12 +84,10 @@ final class StationSender implements LetterSender {
 
     private CompletableFuture<PubAck> publish(DeadLetter letter, String name, Optional<StationsReply.Station> station) {
         try {
-            return link.publish(
-                    new Outgoing(
-                            subject(letter, station.orElseThrow(() -> Refusal.unknownStation(name))),
-                            headers(letter),
-                            mended(letter.payload())),
-                    TIMEOUT);
+            StationsReply.Station to = station.orElseThrow(() -> Refusal.unknownStation(name));
+            byte[] payload = mended(letter.payload());
+            schemaCheck.accept(to, payload);
+            return link.publish(new Outgoing(subject(letter, to), headers(letter), payload), TIMEOUT);
         } catch (BrokerException | Refusal e) {
             return CompletableFuture.failedFuture(e);
         }

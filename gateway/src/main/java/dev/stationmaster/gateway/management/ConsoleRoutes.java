@@ -188,7 +188,9 @@ public final class ConsoleRoutes {
                         .with(STATION, GROUP, CAUSE, TEXT, PAGE, LETTERS)
                         .answers(DeadLettersView.class)
                         .refuses(400))
-                .add(Route.get("/api/console/deadletters/{id}", request -> json(deadLetters.whole(LETTER.of(request))))
+                .add(Route.get(
+                                "/api/console/deadletters/{id}",
+                                request -> json(deadLetters.whole(LETTER.of(request), messages::fields)))
                         .says("One dead letter, whole")
                         .with(LETTER)
                         .answers(DeadLettersView.Whole.class)

@@ -4,7 +4,9 @@ import static dev.stationmaster.gateway.management.ConsoleRoutes.json;
 
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.DoneView;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.SchemaActivation;
+import dev.stationmaster.gateway.contract.SchemaHistoryView;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.SchemaTrial;
 import dev.stationmaster.gateway.contract.SchemaView;
@@ -16,6 +18,7 @@ import dev.stationmaster.gateway.http.Route;
 import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
 import dev.stationmaster.gateway.schema.SchemaQuery;
+import dev.stationmaster.gateway.schema.SchemaReadings;
 import dev.stationmaster.gateway.schema.SchemaTrials;
 import dev.stationmaster.gateway.schema.StationSchemas;
 
@@ -24,12 +27,19 @@ public final class SchemaRoutes {
     private final SchemaQuery schemas;
     private final SchemaAdmin admin;
     private final SchemaTrials trials;
+    private final SchemaReadings readings;
     private final StationSchemas stations;
 
-    public SchemaRoutes(SchemaQuery schemas, SchemaAdmin admin, SchemaTrials trials, StationSchemas stations) {
+    public SchemaRoutes(
+            SchemaQuery schemas,
+            SchemaAdmin admin,
+            SchemaTrials trials,
+            SchemaReadings readings,
+            StationSchemas stations) {
         this.schemas = schemas;
         this.admin = admin;
         this.trials = trials;
+        this.readings = readings;
         this.stations = stations;
     }
 
@@ -63,6 +73,17 @@ public final class SchemaRoutes {
                         .takes(SchemaTrial.Request.class)
                         .answers(SchemaTrial.class)
                         .refuses(400, 404, 406))
+                .add(Route.get(
+                                "/api/console/stations/{name}/schema",
+                                request -> json(readings.history(request.pathValue("name"))))
+                        .says("Which version of which schema was in force from which sequence on")
+                        .answers(SchemaHistoryView.class)
+                        .refuses(404))
+                .add(Route.post("/api/console/stations/{name}/fields", this::fields)
+                        .says("Reads a payload by any version of a schema, or by a text that is sent along")
+                        .takes(PayloadFields.Request.class)
+                        .answers(PayloadFields.class)
+                        .refuses(400, 404, 406))
                 .add(Route.post("/api/console/stations/{name}/schema", this::attach)
                         .says("Attaches a schema to a station, takes it off, or says who checks")
                         .takes(StationSchema.class)
@@ -89,6 +110,10 @@ public final class SchemaRoutes {
 
     private Response attempt(Request request) throws InterruptedException {
         return json(trials.run(request.pathValue("name"), Bodies.read(request, SchemaTrial.Request.class)));
+    }
+
+    private Response fields(Request request) {
+        return json(readings.read(request.pathValue("name"), Bodies.read(request, PayloadFields.Request.class)));
     }
 
     private Response attach(Request request) {

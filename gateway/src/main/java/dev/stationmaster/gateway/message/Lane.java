@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Function;
 
 /// One partition's messages on their way into a page, read ahead in pieces. For one thread at a time.
 final class Lane {
@@ -23,7 +24,8 @@ final class Lane {
             .thenComparing(Lane::isBehind, Comparator.reverseOrder())
             .thenComparing(Lane::partition, Comparator.reverseOrder());
 
-    private final PartitionReader reader;
+    private final int partition;
+    private final Function<BrowseRequest, BrowsePage> reader;
     private final Deque<StoredMessage> ahead = new ArrayDeque<>();
     private final List<Long> damaged = new ArrayList<>();
     private BrowseRequest request;
@@ -34,19 +36,20 @@ final class Lane {
     private long last = -1;
 
     /// @param first asks for the first piece; those after it are as large
-    Lane(PartitionReader reader, BrowseRequest first) {
+    Lane(int partition, Function<BrowseRequest, BrowsePage> reader, BrowseRequest first) {
+        this.partition = partition;
         this.reader = reader;
         this.request = first;
         this.reachedNanos = first.direction() == Direction.UP ? Long.MIN_VALUE : Long.MAX_VALUE;
     }
 
     int partition() {
-        return reader.number();
+        return partition;
     }
 
     /// Reads the next piece. It may have no messages, although there are more.
     void read() {
-        BrowsePage piece = reader.read(request);
+        BrowsePage piece = reader.apply(request);
         piece.messages().forEach(message -> ahead.add(new StoredMessage(partition(), message)));
         damaged.addAll(piece.damaged());
         more = piece.more();

@@ -4,11 +4,14 @@ import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.BrowseRequest.Direction;
 import dev.stationmaster.engine.contract.BrowseRequest.Start;
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -66,10 +70,12 @@ public final class MessageBrowser {
     private record Extent(int messages, int headBytes, int bytes, boolean isOfWhole) {}
 
     private final BrokerLink link;
+    private final MessageSchemas schemas;
     private final Semaphore room = new Semaphore(ROOM, true);
 
-    public MessageBrowser(BrokerLink link) {
+    public MessageBrowser(BrokerLink link, MessageSchemas schemas) {
         this.link = link;
+        this.schemas = schemas;
     }
 
     /// @param partition 0 for all
@@ -123,16 +129,27 @@ public final class MessageBrowser {
         }
     }
 
-    private static List<Lane> lanes(List<PartitionReader> readers, BrowsePosition from, Extent extent, String where) {
+    private List<Lane> lanes(List<PartitionReader> readers, BrowsePosition from, Extent extent, String where) {
         int partitions = Math.max(1, readers.size());
         int limit = extent.messages();
         // Partitions have about as many messages each; who has more is asked again.
         int messages = partitions == 1 ? limit : Math.min(limit, Math.max(PIECE_MESSAGES_MIN, 2 * limit / partitions));
         int bytes = Math.max(PIECE_BYTES_MIN, extent.bytes() / partitions);
         return readers.stream()
-                .map(reader ->
-                        new Lane(reader, from.request(reader.number(), messages, bytes, extent.headBytes(), where)))
+                .map(reader -> new Lane(
+                        reader.number(),
+                        pieces(reader, where),
+                        from.request(reader.number(), messages, bytes, extent.headBytes(), where)))
                 .toList();
+    }
+
+    private Function<BrowseRequest, BrowsePage> pieces(PartitionReader reader, String where) {
+        FieldReader fields = new FieldReader(schemas, reader.station());
+        if (where.isEmpty() || !fields.isNeeded()) {
+            return reader::read;
+        }
+        MessageFilter filter = MessageFilter.parse(where, ZoneOffset.UTC);
+        return filter.readsPayload() ? new FieldSearch(reader, fields, filter)::read : reader::read;
     }
 
     private static Page merge(List<Lane> lanes, boolean down, Extent extent, long endTicks) {
@@ -204,6 +221,16 @@ public final class MessageBrowser {
             ends.put(reader.number(), sequence + 1);
         }
         return ends;
+    }
+
+    /// Of each partition the first message that was stored in a term, where one is still there.
+    public List<MessagePlace> firstOf(StationsReply.Station station, SchemaTerm term) {
+        BrowseRequest first = new BrowseRequest(Direction.UP, Start.TIME, term.fromNanos(), 1, 1, 0);
+        return readers(station, 0).stream()
+                .flatMap(reader -> reader.read(first).messages().stream()
+                        .filter(message -> term.covers(message.storedNanos()))
+                        .map(message -> new MessagePlace(reader.number(), message.sequence())))
+                .toList();
     }
 
     /// One message with its whole payload.

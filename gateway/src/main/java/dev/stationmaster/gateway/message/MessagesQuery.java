@@ -4,10 +4,12 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.broker.Outgoing;
 import dev.stationmaster.gateway.broker.PubAck;
 import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.gateway.sdk.PartitionChoice;
@@ -22,7 +24,9 @@ import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -47,15 +51,22 @@ public final class MessagesQuery {
     private final BrokerLink link;
     private final StationAdmin stations;
     private final MessageBrowser browser;
+    private final MessageSchemas schemas;
     private final Watch watch;
     private final MetadataStores metadata;
     private final AtomicInteger turn = new AtomicInteger();
 
     public MessagesQuery(
-            BrokerLink link, MessageBrowser browser, StationAdmin stations, Watch watch, MetadataStores metadata) {
+            BrokerLink link,
+            MessageBrowser browser,
+            MessageSchemas schemas,
+            StationAdmin stations,
+            Watch watch,
+            MetadataStores metadata) {
         this.link = link;
         this.stations = stations;
         this.browser = browser;
+        this.schemas = schemas;
         this.watch = watch;
         this.metadata = metadata;
     }
@@ -66,8 +77,8 @@ public final class MessagesQuery {
     public MessagesView page(String name, int partition, String from, int limit, String where, Duration wait)
             throws InterruptedException {
         Optional<StationFigures> figures = watch.look().station(name);
-        // Only one made a moment ago is not in the picture yet.
-        StationsReply.Station station = figures.map(StationFigures::facts).orElseGet(() -> stations.get(name));
+        // The picture lacks the terms of its schemas.
+        StationsReply.Station station = stations.get(name);
         String filter = checked(where, station.name());
         int atMost = Math.clamp(limit, 1, LIMIT_MAX);
         BrowsePosition position = BrowsePosition.parse(from);
@@ -82,9 +93,12 @@ public final class MessagesQuery {
             page = browser.search(station, partition, reached, atMost, HEAD_BYTES, filter);
         }
         Map<At, List<String>> dead = page.messages().isEmpty() ? Map.of() : dead(station.name());
+        // While it waited, another version may have come into force.
+        FieldReader fields =
+                new FieldReader(schemas, isFollowing && !page.messages().isEmpty() ? stations.get(name) : station);
         return new MessagesView(
                 page.messages().stream()
-                        .map(message -> view(station.name(), message, figures, dead))
+                        .map(message -> view(station.name(), message, fields, figures, dead))
                         .toList(),
                 isFollowing ? page.position() : page.next().orElse(null),
                 where.isEmpty() ? null : searched(page),
@@ -116,7 +130,24 @@ public final class MessagesQuery {
     public MessagesView.Message whole(String name, int partition, long sequence) throws InterruptedException {
         StationsReply.Station station = stations.get(name);
         StoredMessage message = browser.message(station, partition, sequence);
-        return view(station.name(), message, watch.look().station(station.name()), dead(station.name()));
+        return view(
+                station.name(),
+                message,
+                new FieldReader(schemas, station),
+                watch.look().station(station.name()),
+                dead(station.name()));
+    }
+
+    /// The fields of a dead letter, by the version that it was written with.
+    public Optional<PayloadFields> fields(DeadLetter letter) {
+        long sentNanos = ChronoUnit.NANOS.between(Instant.EPOCH, letter.sentAt());
+        try {
+            return stations.find(letter.station())
+                    .flatMap(station -> new FieldReader(schemas, station).of(sentNanos, letter.payload()));
+        } catch (BrokerException _) {
+            // Dead letters can be looked at while the brokers are away.
+            return Optional.empty();
+        }
     }
 
     private Map<At, List<String>> dead(String station) {
@@ -133,7 +164,11 @@ public final class MessagesQuery {
     }
 
     private static MessagesView.Message view(
-            String station, StoredMessage message, Optional<StationFigures> figures, Map<At, List<String>> dead) {
+            String station,
+            StoredMessage message,
+            FieldReader fields,
+            Optional<StationFigures> figures,
+            Map<At, List<String>> dead) {
         List<String> deadFor = dead.getOrDefault(new At(message.partition(), message.sequence()), List.of());
         return new MessagesView.Message(
                 message.partition(),
@@ -147,7 +182,8 @@ public final class MessagesQuery {
                 Base64.getEncoder().encodeToString(message.payload()),
                 !message.isWhole(),
                 figures.map(one -> deliveries(one, message, deadFor)).orElse(List.of()),
-                StationsReply.isStream(station) ? message.stored().subject() : "");
+                StationsReply.isStream(station) ? message.stored().subject() : "",
+                fields.of(message).orElse(null));
     }
 
     private static List<MessagesView.Delivery> deliveries(
@@ -186,6 +222,7 @@ public final class MessagesQuery {
         int partition = partition(choice, partitions, asked);
         Outgoing message =
                 new Outgoing(Name.ofStation(station.name()).subject(partition), headers(request), payload(request));
+        schemas.check(station, message.payload());
         PubAck ack = Retry.whileNothingHappened(Duration.ofSeconds(8), () -> publish(message));
         return new ProduceRequest.Produced(partition, ack.sequence());
     }

@@ -25,9 +25,9 @@ public final class Tails {
     private final StationAdmin stations;
     private final MessageBrowser browser;
 
-    public Tails(BrokerLink internal) {
+    public Tails(BrokerLink internal, MessageSchemas schemas) {
         this.stations = new StationAdmin(internal);
-        this.browser = new MessageBrowser(internal);
+        this.browser = new MessageBrowser(internal, schemas);
     }
 
     /// @param caller the user's own connection: the brokers decide by it whether he may read

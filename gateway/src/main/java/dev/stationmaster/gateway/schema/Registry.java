@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.schema;
 
 import dev.stationmaster.engine.schema.Comparison;
+import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.SchemaFault;
 import dev.stationmaster.engine.schema.SchemaKind;
 import dev.stationmaster.engine.schema.SchemaText;
@@ -10,6 +11,7 @@ import dev.stationmaster.gateway.contract.SchemaChange;
 import dev.stationmaster.metadata.Schema;
 import dev.stationmaster.metadata.SchemaStore;
 import dev.stationmaster.metadata.SchemaVersion;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -101,6 +103,23 @@ final class Registry {
         } catch (SchemaFault _) {
             return false;
         }
+    }
+
+    /// Reads a text that somebody brings.
+    static MessageSchema readNew(SchemaText text) throws SchemaFault {
+        int bytes = text.text().getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > SchemaText.BYTES_MAX) {
+            throw new SchemaFault(
+                    String.format(
+                            Locale.ROOT,
+                            "the schema has %,d bytes (expected: %,d at most)",
+                            bytes,
+                            SchemaText.BYTES_MAX),
+                    0,
+                    0,
+                    "");
+        }
+        return Schemas.read(text);
     }
 
     static SchemaChange change(SchemaText older, SchemaText newer) throws SchemaFault {

@@ -17,6 +17,7 @@ import dev.stationmaster.metadata.SchemaStore;
 import dev.stationmaster.metadata.SchemaVersion;
 import dev.stationmaster.metadata.Undo;
 import dev.stationmaster.metadata.UndoStore;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -67,7 +68,7 @@ public final class SchemaAdmin implements TakesBack {
     /// @throws Refusal `REFUSED` with what is wrong with it
     public static void check(String kind, String text) {
         try {
-            Schemas.read(SchemaText.of(kind(kind), text));
+            Registry.readNew(SchemaText.of(kind(kind), text));
         } catch (SchemaFault fault) {
             throw Faults.refusal(fault);
         }
@@ -118,7 +119,7 @@ public final class SchemaAdmin implements TakesBack {
         return kind;
     }
 
-    private static SchemaKind kind(String word) {
+    static SchemaKind kind(String word) {
         return SchemaKind.of(word)
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.REFUSED,
@@ -138,7 +139,7 @@ public final class SchemaAdmin implements TakesBack {
     }
 
     private static Draft draft(Registry registry, Optional<Schema> known, SchemaText text) throws SchemaFault {
-        MessageSchema schema = Schemas.read(text);
+        MessageSchema schema = Registry.readNew(text);
         Optional<SchemaVersion> active = known.flatMap(Schema::activeVersion);
         return new Draft(
                 text, schema, active.isEmpty() ? null : change(registry, known.orElseThrow(), active.get(), text));
@@ -185,7 +186,7 @@ public final class SchemaAdmin implements TakesBack {
         Schema schema = registry.get(name);
         SchemaVersion wanted = Registry.version(schema, number);
         if (wanted.active()) {
-            return new SchemaActivation.Done(stations.tell(schema.name(), user), null);
+            return new SchemaActivation.Done(tell(schema.name(), user), null);
         }
         check(registry, schema, wanted);
         Long undo = schema.activeVersion()
@@ -245,7 +246,15 @@ public final class SchemaAdmin implements TakesBack {
                     Refusal.Kind.UNKNOWN, "SM-SCHEMA-UNKNOWN", "Schema " + name + " has no version " + number);
         }
         shelf.forget();
-        return stations.tell(name, user);
+        return tell(name, user);
+    }
+
+    /// What clients have of a schema includes those that it refers to.
+    private List<String> tell(String name, String user) {
+        Registry registry = new Registry(store);
+        List<String> changed = new ArrayList<>(registry.brokenBy(registry.get(name), null));
+        changed.addFirst(name);
+        return stations.tell(changed, user);
     }
 
     /// @throws Refusal `UNKNOWN`; `REFUSED` while stations have it, or other schemas refer to it

@@ -1,9 +1,13 @@
 package dev.stationmaster.gateway.schema;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaText;
 import dev.stationmaster.engine.schema.Schemas;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.message.MessageSchemas;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.Schema;
 import dev.stationmaster.metadata.SchemaStore;
@@ -11,13 +15,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Schemas for who checks many messages: each version is read once. Thread-safe.
-public final class SchemaShelf {
+public final class SchemaShelf implements MessageSchemas {
     private static final int SCHEMAS_MAX = 1000;
 
     private record Key(String name, int version) {}
 
+    private record Read(MessageSchema schema, int textHash) {}
+
     private final SchemaStore store;
-    private final Map<Key, MessageSchema> schemas = new ConcurrentHashMap<>();
+    private final Map<Key, Read> schemas = new ConcurrentHashMap<>();
 
     public SchemaShelf(SchemaStore store) {
         this.store = store;
@@ -25,17 +31,56 @@ public final class SchemaShelf {
 
     /// @throws Refusal `UNKNOWN`, `REFUSED` when its text is no schema, `UNAVAILABLE` while the database is away
     public MessageSchema get(String name, int version) {
+        return known(name, version).schema;
+    }
+
+    @Override
+    public MessageSchema of(SchemaTerm term) {
+        Read read = known(term.schema(), term.version());
+        if (read.textHash != term.textHash()) {
+            throw new Refusal(
+                    Refusal.Kind.UNKNOWN,
+                    "SM-SCHEMA-UNKNOWN",
+                    "Schema " + term.schema() + " was removed, and the one of that name is another");
+        }
+        return read.schema;
+    }
+
+    @Override
+    public void check(StationsReply.Station station, byte[] payload) {
+        if (station.schema().isEmpty()) {
+            return;
+        }
+        SchemaTerm term = station.terms().isEmpty() ? null : station.terms().getLast();
+        if (term == null || term.version() == 0) {
+            throw new Refusal(
+                    Refusal.Kind.UNAVAILABLE,
+                    "SM-SCHEMA-UNAVAILABLE",
+                    "The brokers do not have schema " + station.schema() + " yet; try again in a moment");
+        }
+        get(term.schema(), term.version()).judge(payload).ifPresent(violation -> {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    "SM-SCHEMA-MISFIT",
+                    "The message does not fit version " + term.version() + " of schema " + term.schema() + ": "
+                            + violation.text() + " (rule " + violation.rule()
+                            + (violation.field().isEmpty() ? "" : ", field " + violation.field()) + ")");
+        });
+    }
+
+    private Read known(String name, int version) {
         if (schemas.size() >= SCHEMAS_MAX) {
             schemas.clear();
         }
         return schemas.computeIfAbsent(new Key(name, version), this::read);
     }
 
-    private MessageSchema read(Key key) {
+    private Read read(Key key) {
         try {
             Registry registry = new Registry(store);
             Schema schema = registry.get(key.name);
-            return Schemas.read(registry.text(schema, Registry.version(schema, key.version)));
+            SchemaText text = registry.text(schema, Registry.version(schema, key.version));
+            return new Read(Schemas.read(text), text.text().hashCode());
         } catch (SchemaFault fault) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,

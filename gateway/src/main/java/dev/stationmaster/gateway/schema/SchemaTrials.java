@@ -95,7 +95,7 @@ public final class SchemaTrials {
         return count;
     }
 
-    private static byte[] bytes(String payload) {
+    static byte[] bytes(String payload) {
         try {
             return Base64.getDecoder().decode(payload);
         } catch (IllegalArgumentException _) {

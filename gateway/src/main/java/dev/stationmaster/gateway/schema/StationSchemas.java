@@ -71,17 +71,20 @@ public final class StationSchemas {
     ///
     /// @return stations whose clients were told
     /// @throws Refusal `UNAVAILABLE` naming those where that failed, after all were tried
-    List<String> tell(String schema, String user) {
+    List<String> tell(List<String> schemas, String user) {
         List<String> told = new ArrayList<>();
         List<String> failed = new ArrayList<>();
         String why = "";
-        for (String station : having(schema)) {
-            try {
-                stations.attachSchema(station, schema, null, user);
-                told.add(station);
-            } catch (Refusal | BrokerException e) {
-                failed.add(station);
-                why = String.valueOf(e.getMessage());
+        Map<String, List<String>> having = bySchema();
+        for (String schema : schemas) {
+            for (String station : having.getOrDefault(schema, List.of())) {
+                try {
+                    stations.attachSchema(station, schema, null, user);
+                    told.add(station);
+                } catch (Refusal | BrokerException e) {
+                    failed.add(station);
+                    why = String.valueOf(e.getMessage());
+                }
             }
         }
         if (!failed.isEmpty()) {

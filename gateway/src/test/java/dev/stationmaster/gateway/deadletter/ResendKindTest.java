@@ -30,7 +30,7 @@ class ResendKindTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {BrokerLink.class},
                 (proxy, method, arguments) -> answer.getBytes(StandardCharsets.UTF_8));
-        ResendKind kind = new ResendKind(stores.deadLetters(), link, _ -> Optional.empty());
+        ResendKind kind = new ResendKind(stores.deadLetters(), link, (_, _) -> {}, _ -> Optional.empty());
         JobKind.Plan plan = kind.plan(JobRequest.resend(LetterSelection.ofIds(List.of(1L, 2L, 3L, 4L, 5L))));
         Job job = stores.jobs().create(new NewJob(kind.name(), "", plan.request(), 0, plan.total(), "ann"));
         return kind.open(job, plan.request());

@@ -18,7 +18,9 @@ import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.ExportView;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.station.StationAdmin;
+import dev.stationmaster.metadata.MetadataStores;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,6 +47,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Pages of messages from a broker of ours: what the gateway asks is what a leader answers.
 class MessageBrowserTest {
+    private static final SchemaShelf SCHEMAS =
+            new SchemaShelf(MetadataStores.inMemory().schemas());
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @TempDir
@@ -63,7 +68,7 @@ class MessageBrowserTest {
         brokers = new NatsBrokers(List.of(broker.url()), "root", "x").start();
         link = brokers.internal();
         Awaitility.await().atMost(PATIENCE).until(link::isConnected);
-        browser = new MessageBrowser(link);
+        browser = new MessageBrowser(link, SCHEMAS);
     }
 
     @AfterAll
@@ -96,7 +101,8 @@ class MessageBrowserTest {
                 "",
                 "",
                 false,
-                list);
+                list,
+                List.of());
     }
 
     private static void ask(String subject, Map<String, ?> body) {
@@ -233,7 +239,7 @@ class MessageBrowserTest {
         publish("shared-1", new byte[900 * 1024]).join();
         CountDownLatch asked = new CountDownLatch(1);
         CountDownLatch answered = new CountDownLatch(1);
-        MessageBrowser slow = new MessageBrowser(wholeMessagesWait(asked, answered));
+        MessageBrowser slow = new MessageBrowser(wholeMessagesWait(asked, answered), SCHEMAS);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<StoredMessage> whole = threads.submit(() -> slow.message(shared, 1, 1));
             assertThat(asked.await(60, TimeUnit.SECONDS)).isTrue();

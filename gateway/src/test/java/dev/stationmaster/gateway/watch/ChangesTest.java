@@ -65,7 +65,8 @@ class ChangesTest {
                 "",
                 "",
                 false,
-                list);
+                list,
+                List.of());
     }
 
     private void looks(int count) {

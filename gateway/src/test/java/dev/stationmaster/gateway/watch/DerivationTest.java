@@ -29,7 +29,8 @@ class DerivationTest {
             false,
             List.of(
                     new StationsReply.Partition(1, "a#b$1", "1", "g1"),
-                    new StationsReply.Partition(2, "a#b$2", "2", "g2")));
+                    new StationsReply.Partition(2, "a#b$2", "2", "g2")),
+            List.of());
 
     private static GroupStats.Stream stream(String name, long last, long delivered) {
         return new GroupStats.Stream(

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.shell.LinkedSchemas;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.DeadLettersView.DeadLetter;
 import java.util.Base64;
@@ -100,7 +101,11 @@ final class LetterInspector {
                             "link"));
         }
         compare.show(now.id(), letters);
-        payload.show(Base64.getDecoder().decode(now.payload()), false);
+        payload.show(
+                Base64.getDecoder().decode(now.payload()),
+                false,
+                whole.fields(),
+                new LinkedSchemas(desk.session(), now.station()));
         reason.getChildren()
                 .setAll(
                         pair(t("dead.why"), why(now)),

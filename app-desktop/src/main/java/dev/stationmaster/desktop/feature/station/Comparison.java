@@ -9,7 +9,6 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
-import java.util.Base64;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -20,13 +19,10 @@ final class Comparison {
 
     static void open(Desk desk, Message before, Message after) {
         desk.runner()
-                .run(BackgroundTask.quiet("compare", progress -> Difference.between(bytes(before), bytes(after)))
+                .run(BackgroundTask.quiet(
+                                "compare", progress -> Difference.between(before.readable(), after.readable()))
                         .onSuccess(difference -> show(desk, before, after, difference))
                         .onFailure(desk.notices()::failed));
-    }
-
-    private static byte[] bytes(Message message) {
-        return Base64.getDecoder().decode(message.payload());
     }
 
     private static void show(Desk desk, Message before, Message after, Difference difference) {

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Payload;
+import dev.stationmaster.desktop.control.PayloadSchemas;
 import dev.stationmaster.desktop.control.PayloadView;
 import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.TabStrip;
@@ -19,9 +20,11 @@ import dev.stationmaster.gateway.contract.MessagesView.Header;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -45,6 +48,7 @@ final class MessageInspector {
     private final Card card = new Card();
     private final Label title = Labels.text("", "mono-medium");
     private final PayloadView payload;
+    private final Supplier<PayloadSchemas> schemas;
     private final VBox headers = new VBox();
     private final VBox delivery = new VBox();
     private final VBox why = new VBox(3);
@@ -67,11 +71,13 @@ final class MessageInspector {
     /// @param sendAgain empty where messages are not sent from here
     MessageInspector(
             TaskRunner runner,
+            Supplier<PayloadSchemas> schemas,
             Consumer<Message> loadWhole,
             Consumer<Message> openJourney,
             BiConsumer<Message, Message> compareBoth,
             Optional<Consumer<Message>> sendAgain) {
         this.compareBoth = compareBoth;
+        this.schemas = schemas;
         payload = new PayloadView(runner);
         journey = Labels.button(
                 "act-journey",
@@ -161,14 +167,16 @@ final class MessageInspector {
             compare.setText(t(
                     "messages.compare", COMPARE.getDisplayText(), other.partition(), Figures.count(other.sequence())));
         }
-        boolean sameBytes = before != null && before.payload().equals(message.payload());
+        boolean sameBytes = before != null
+                && before.payload().equals(message.payload())
+                && Objects.equals(before.fields(), message.fields());
         shown = message;
         title.setText(t("messages.at", message.partition(), Figures.count(message.sequence())));
         whole.setVisible(message.truncated());
         byte[] bytes = Base64.getDecoder().decode(message.payload());
         again.setVisible(canSend && !message.truncated() && Payload.isText(bytes));
         if (!sameBytes) {
-            payload.show(bytes, message.truncated());
+            payload.show(bytes, message.truncated(), message.fields(), schemas.get());
         }
         headers(message.headers());
         delivery(message);

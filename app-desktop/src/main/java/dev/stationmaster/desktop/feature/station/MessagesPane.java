@@ -17,16 +17,17 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.shell.LinkedSchemas;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Delivery;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
+import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.StationView;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,7 @@ final class MessagesPane {
         more.setMinWidth(Region.USE_PREF_SIZE);
         inspector = new MessageInspector(
                 desk.runner(),
+                () -> new LinkedSchemas(desk.session(), model.station()),
                 this::loadWhole,
                 message -> desk.navigator()
                         .go(new Place.Journey(model.station(), message.partition(), message.sequence())),
@@ -380,7 +382,7 @@ final class MessagesPane {
 
     private static String preview(Message message) {
         String head = message.payload().substring(0, Math.min(message.payload().length(), PREVIEW / 3 * 4 + 4) / 4 * 4);
-        String text = new String(Base64.getDecoder().decode(head), StandardCharsets.UTF_8);
+        String text = new String(PayloadFields.readable(head, message.fields()), StandardCharsets.UTF_8);
         StringBuilder line = new StringBuilder();
         text.chars().limit(PREVIEW).forEach(sign -> line.append(Character.isISOControl(sign) ? '·' : (char) sign));
         return line.toString();

@@ -17,7 +17,6 @@ import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -234,8 +233,7 @@ final class SearchBar {
         for (Message message : messages.subList(0, Math.min(LOOKED_AT, messages.size()))) {
             try {
                 if (!message.truncated()) {
-                    names.addAll(JSON.readTree(Base64.getDecoder().decode(message.payload()))
-                            .propertyNames());
+                    names.addAll(JSON.readTree(message.readable()).propertyNames());
                 }
             } catch (JacksonException _) {
                 // A message that is no JSON has no fields.

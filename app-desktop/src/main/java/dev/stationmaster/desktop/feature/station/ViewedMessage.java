@@ -4,7 +4,6 @@ import dev.stationmaster.engine.contract.filter.Candidate;
 import dev.stationmaster.gateway.contract.MessagesView.Header;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 
 /// A message of the list, as a filter looks at it here: so it can be told why it matches.
@@ -41,6 +40,6 @@ record ViewedMessage(Message message) implements Candidate {
 
     @Override
     public byte[] payload() {
-        return Base64.getDecoder().decode(message.payload());
+        return message.readable();
     }
 }

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.avro.Schema;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// An Avro schema and its messages, which are JSON text.
+/// An Avro schema and its messages, which are JSON text. Avro's binary form does not fit, but can be read.
 final class AvroSchema implements MessageSchema {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -37,16 +39,44 @@ final class AvroSchema implements MessageSchema {
     @Override
     public String readable(byte[] payload) throws UnreadableException {
         Optional<Violation> violation = judge(payload);
-        if (violation.isPresent()) {
-            throw new UnreadableException(violation.get().text(), position(payload));
+        String text = new String(payload, StandardCharsets.UTF_8);
+        if (violation.isEmpty()) {
+            return text;
         }
-        return new String(payload, StandardCharsets.UTF_8);
+        int position = position(payload, violation.get().field());
+        if (isJson(payload)) {
+            throw new UnreadableException(violation.get().text(), position);
+        }
+        try {
+            return BinaryPrinter.print(schema, payload);
+        } catch (UnreadableException e) {
+            throw text.startsWith("{") ? new UnreadableException(violation.get().text(), position) : e;
+        }
     }
 
-    private static int position(byte[] payload) {
+    private static boolean isJson(byte[] payload) {
         try {
-            JSON.readTree(payload);
-            return -1;
+            return !JSON.readTree(payload).isMissingNode();
+        } catch (JacksonException _) {
+            return false;
+        }
+    }
+
+    /// Where the text is no JSON any more; else where the field begins, or the last value on the way to it.
+    private static int position(byte[] payload, String field) {
+        String wanted = "/" + field.replaceAll("^\\[|]", "").replaceAll("[.\\[]", "/") + "/";
+        int position = 0;
+        try (JsonParser parser = JSON.createParser(payload)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token.isScalarValue() || token.isStructStart()) {
+                    if (wanted.startsWith(parser.streamReadContext().pathAsPointer() + "/")) {
+                        position = (int) parser.currentTokenLocation().getByteOffset();
+                    } else {
+                        parser.skipChildren();
+                    }
+                }
+            }
+            return position;
         } catch (JacksonException e) {
             TokenStreamLocation place = e.getLocation();
             return place == null ? -1 : (int) place.getByteOffset();

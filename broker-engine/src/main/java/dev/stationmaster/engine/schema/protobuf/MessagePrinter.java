@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -29,8 +30,16 @@ final class MessagePrinter {
     private final Map<String, Descriptor> types;
     private final ExtensionRegistry extensions = ExtensionRegistry.newInstance();
 
+    /// Prints what is in an `Any`. It unpacks no further one, since the parser's limit of depth begins anew with each.
+    private final @Nullable MessagePrinter packed;
+
     MessagePrinter(Descriptor sent) {
+        this(sent, new MessagePrinter(sent, null));
+    }
+
+    private MessagePrinter(Descriptor sent, @Nullable MessagePrinter packed) {
         this.sent = sent;
+        this.packed = packed;
         KnownTypes known = new KnownTypes(sent.getFile());
         types = known.messages();
         for (FieldDescriptor field : known.extensions().values()) {
@@ -176,9 +185,9 @@ final class MessagePrinter {
         ByteString content = (ByteString) part(message, 2);
         ObjectNode out = JSON.objectNode().put("@type", url);
         Descriptor type = types.get(url.substring(url.lastIndexOf('/') + 1));
-        if (type != null) {
+        if (type != null && packed != null) {
             try {
-                JsonNode inner = message(DynamicMessage.parseFrom(type, content, extensions));
+                JsonNode inner = packed.message(DynamicMessage.parseFrom(type, content, extensions));
                 return inner instanceof ObjectNode parts ? out.setAll(parts) : out.set("value", inner);
             } catch (InvalidProtocolBufferException e) {
                 // Shown as the bytes that it is.
