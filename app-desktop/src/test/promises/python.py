@@ -634,17 +634,65 @@ async def _(t):
 promise("sdk 44 protobuf")(created("protobuf"))
 
 
+# Of each kind a message that fits and one that does not.
+MESSAGES = {
+    "json": ('{"id":1}', '{"id":"x"}'),
+    "avro": ('{"id":1}', '{"id":"x"}'),
+    "graphql": ("{ person(id: 1) }", "{ nobody }"),
+    "protobuf": ("\n\x03Ada\x10\x01", "\n\x03Ada\x10"),
+}
+
+
+async def is_refused(producer, message):
+    return "schema validation has failed" in (await wrong(producer.produce(bytearray(message, "utf-8")))).lower()
+
+
+async def is_taken(producer, message):
+    return not await wrong(producer.produce(bytearray(message, "utf-8")))
+
+
 @promise("sdk 46", "sdk 47", "semantics 15")
 async def _(t):
     memphis = await t.sdk()
+    for kind, (good, bad) in MESSAGES.items():
+        name = t.name()
+        await memphis.station(name)
+        await memphis.enforce_schema(await schema(t, memphis, kind), name)
+        # What this SDK makes of a good message has to pass the broker too.
+        await Http.ask("POST", f"/api/console/stations/{name}/schema", {"enforced": True})
+        producer = await fill(memphis, name, [good])
+        yes(await is_refused(producer, bad), f"{kind}: a bad message is taken")
+        [row] = await t.letters_of(name, 1)
+        eq([row["kind"], base64.b64decode(row["payload"]).decode()], ["schema", bad], kind)
+        await memphis.detach_schema(name)
+        yes(await until(lambda: is_taken(producer, bad)), f"{kind}: the schema is not lifted")
+
+
+@promise("sdk 49")
+async def _(t):
+    memphis = await t.sdk()
+    name, schema_name = t.name(), await schema(t, memphis, "protobuf")
+    second = SCHEMAS["protobuf"][0].replace("}", "Person boss = 3; }")
+    await memphis.create_schema(schema_name, "protobuf", t.file(second, ".proto"))
+    await Http.ask("POST", f"/api/console/schemas/{schema_name}/activate", {"version": 2})
+    await memphis.station(name, schema_name=schema_name)
+    producer = await fill(memphis, name, ["\x1a\x02\x10\x01"])
+    yes(await is_refused(producer, "\x1a\x01\x10"), "a boss that is cut off is taken, as version 1 would")
+
+
+@promise("sdk 48")
+async def _(t):
+    memphis = await t.sdk()
     name = t.name()
-    await fill(memphis, name, ["free"])
-    await memphis.enforce_schema(await schema(t, memphis), name)
-    producer = await fill(await t.sdk(), name, ['{"id":1}'])
-    error = await wrong(producer.produce(bytearray(b'{"id":"x"}')))
-    yes("schema validation has failed" in error.lower(), error or "a bad message is taken")
-    [row] = await t.letters_of(name, 1)
-    eq([row["kind"], base64.b64decode(row["payload"])], ["schema", b'{"id":"x"}'])
+
+    async def produced():
+        return not await wrong(memphis.produce(name, "p", bytearray(b"x")))
+
+    await memphis.station(name, partitions_number=2)
+    yes(await until(produced), "nothing is taken")
+    await Http.ask("DELETE", "/api/stations/removeStation", {"station_names": [name]})
+    yes(await until(produced), "it is not made again")
+    yes("error" in await t.stream(name, 2), "the default station has a second partition")
 
 
 @promise("sdk 7", "sdk 50", "semantics 18")

@@ -1,7 +1,7 @@
 // The promises to SDKs that are not here (Go, Java, .NET), in their own wire forms, and those that no SDK can put to the
 // test because it refuses to misbehave. Started by promises.mjs.
 const { randomUUID } = require("node:crypto");
-const { promise, start, eq, yes, until, sleep, nodes, ready } = require("./common.cjs");
+const { promise, start, eq, yes, until, http, sleep, nodes, ready } = require("./common.cjs");
 const { spawnSync } = require("node:child_process");
 
 const account = { user: "root$1", pass: "memphis" };
@@ -282,8 +282,11 @@ promise("sdk 49", async (t) => {
   const wire = await connected(t, GO());
   const name = await station(t, wire);
   const schemaName = await schema(t, wire, "protobuf");
+  await http("POST", "/api/console/schemas", { name: schemaName, text: CONTENT.protobuf.replace("}", "int32 age = 2; }") });
+  await http("POST", `/api/console/schemas/${schemaName}/activate`, { version: 2 });
   eq(await wire.ask("$memphis_schema_attachments", { name: schemaName, station_name: name, username: "root" }), "");
   const { active_version: active } = JSON.parse(await wire.ask("$memphis_producer_creations", producerOf(wire, name))).schema_update;
+  eq(active.version_number, 2, "version");
   yes(Buffer.from(active.descriptor, "base64").includes(`${schemaName}_${active.version_number}.proto`), "the descriptor names another file");
 });
 

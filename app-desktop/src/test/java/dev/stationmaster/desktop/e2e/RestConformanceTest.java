@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// What clients of the REST gateway rely on, against the started product: one test for each requirement,
 /// whose number stands first in its name. The table of them is printed at the end.
 ///
-/// Numbers 8 (schemas) and 12 (users who may only write or only read) come with what they are about.
+/// Number 12 (users who may only write or only read) comes with what it is about.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ConformanceTable.class)
 class RestConformanceTest {
@@ -293,6 +293,54 @@ class RestConformanceTest {
         }
         assertThat(json(consume("heads", "{\"consumer_name\":\"c\",\"batch_max_wait_time_ms\":1000}")))
                 .hasSize(1);
+    }
+
+    @Test
+    @DisplayName("8 Schemas of each kind refuse single messages and those of a batch: counts, order, dead letters")
+    void schemas() {
+        record Kind(String word, String schema, String good, String bad) {}
+        ConsoleCalls console = new ConsoleCalls(cluster);
+        String avro = "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"id\",\"type\":\"int\"}]}";
+        for (Kind kind : List.of(
+                new Kind("json", "{\"required\":[\"id\"]}", "{\"id\":1}", "{}"),
+                new Kind("avro", avro, "{\"id\":1}", "{}"),
+                new Kind("graphql", "type Query { name: Int }", "{ name }", "{ id }"),
+                new Kind("protobuf", "syntax = \"proto3\"; message R { int32 id = 1; }", "\b\1", "\b"))) {
+            console.stationWithSchema(kind.word, kind.word, kind.schema);
+            String[] type = {"Content-Type", "application/octet-stream"};
+            assertThat(produce(kind.word, bytes(kind.good), type).statusCode())
+                    .as(kind.word)
+                    .isEqualTo(200);
+            HttpResponse<String> refused = produce(kind.word, bytes(kind.bad), type);
+            assertThat(refused.statusCode()).as(kind.word).isEqualTo(400);
+            assertThat(json(refused).path("error").asString()).startsWith("Schema validation has failed: ");
+            assertThat(json(refused).path("rule").asString()).isNotEmpty();
+            assertThat(json(refused).path("field").asString()).isEqualTo("id");
+            assertThat(console.letters(kind.word, 1).getFirst().payload())
+                    .asBase64Decoded()
+                    .isEqualTo(bytes(kind.bad));
+            assertThat(console.messages(kind.word, "")).hasSize(1);
+        }
+        for (String station : List.of("json", "avro")) {
+            JsonNode batch = json(post(
+                    "/stations/" + station + "/produce/batch",
+                    "[{\"id\":2},{\"a\":1},{\"id\":3},{\"b\":1},{\"id\":4}]",
+                    "Authorization",
+                    bearer(),
+                    "Content-Type",
+                    JSON));
+            assertThat(List.of(
+                            batch.path("sent").asInt(),
+                            batch.path("fail").asInt(),
+                            batch.path("errors").size()))
+                    .containsExactly(3, 2, 2);
+            assertThat(console.messages(station, ""))
+                    .extracting(message ->
+                            Product.JSON.readTree(message.readable()).path("id").asInt())
+                    .containsExactly(1, 2, 3, 4);
+            assertThat(console.letters(station, 3))
+                    .allMatch(letter -> letter.kind().equals("schema"));
+        }
     }
 
     @Test
