@@ -102,6 +102,8 @@ public final class Rules {
                 "GET /api/console/stations/{name}/messages/{partition}/{sequence}",
                 "GET /api/console/stations/{name}/messages/{partition}/{sequence}/journey",
                 "GET /api/console/stations/{name}/export",
+                "GET /api/console/stations/{name}/schema",
+                "POST /api/console/stations/{name}/fields",
                 "GET /api/console/history/stations/{name}");
         on(
                 call -> call.reads(call.path("station")),
