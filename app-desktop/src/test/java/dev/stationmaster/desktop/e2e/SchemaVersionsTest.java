@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.e2e;
 
+import dev.stationmaster.gateway.contract.SchemaHistoryView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -75,9 +76,8 @@ class SchemaVersionsTest {
                 .containsExactly("{euros:9}", "{euros:20}", "{euros:100}", "{cents:30}", "{euros:40}", "\bx");
         assertThat(read("euros > 10")).containsExactly("{euros:20}", "{euros:100}", "{euros:40}");
         assertThat(read("cents exists or sequence = 6")).containsExactly("{cents:30}", "\bx");
-        assertThat(cluster.run("schema", "history", "fares").out().lines().skip(1))
-                .map(line -> line.replaceAll("fares +(\\d) .*\\D(\\d+)", "version $1 from $2"))
-                .containsExactly("version 1 from 1", "version 2 from 4", "version 1 from 5");
+        String history = cluster.run("schema", "history", "fares").out();
+assertThat(Product.JSON.readValue(history, SchemaHistoryView.class).terms()).map(term -> "version " + term.version() + " from " + term.first().getFirst().sequence()).containsExactly("version 1 from 1", "version 2 from 4", "version 1 from 5");
 
         console.delete("schemas/fares");
         console.post("schemas", Map.of("name", "fares", "kind", "protobuf", "text", SECOND));
