@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.e2e;
 
-import dev.stationmaster.gateway.contract.SchemaHistoryView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.PayloadFields;
+import dev.stationmaster.gateway.contract.SchemaHistoryView;
 import io.nats.client.Connection;
 import io.nats.client.api.ConsumerConfiguration;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +77,10 @@ class SchemaVersionsTest {
         assertThat(read("euros > 10")).containsExactly("{euros:20}", "{euros:100}", "{euros:40}");
         assertThat(read("cents exists or sequence = 6")).containsExactly("{cents:30}", "\bx");
         String history = cluster.run("schema", "history", "fares").out();
-assertThat(Product.JSON.readValue(history, SchemaHistoryView.class).terms()).map(term -> "version " + term.version() + " from " + term.first().getFirst().sequence()).containsExactly("version 1 from 1", "version 2 from 4", "version 1 from 5");
+        assertThat(Product.JSON.readValue(history, SchemaHistoryView.class).terms())
+                .map(term -> "version " + term.version() + " from "
+                        + term.first().getFirst().sequence())
+                .containsExactly("version 1 from 1", "version 2 from 4", "version 1 from 5");
 
         console.delete("schemas/fares");
         console.post("schemas", Map.of("name", "fares", "kind", "protobuf", "text", SECOND));
