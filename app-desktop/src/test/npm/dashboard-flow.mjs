@@ -66,6 +66,22 @@ out('saw them read');
 
 await page.locator('.wants').getByRole('link', { name: 'Look' }).click();
 await page.locator('.json', { hasText: '"parcel": 7' }).waitFor();
+
+const call = async (path, body, jwt) => (await fetch(`${api}/api/${path}`, {
+  method: 'POST', body: JSON.stringify(body), headers: { Authorization: `Bearer ${jwt}` } })).json();
+const { jwt } = await call('usermgmt/login', { username: 'root', password: 'memphis' });
+const guest = await call('console/users', { name: `guest${size}`, kind: 'management', role: { allowRead: ['*'] } }, jwt);
+const looking = await open(browser, size, faults);
+await looking.goto(`${api}/`);
+await signIn(looking, guest.name, guest.password);
+for (const place of ['stations', `stations/${station}`, 'dead-letters']) {
+  await looking.goto(`${api}/${place}`);
+  await looking.locator('main', { hasText: station }).waitFor();
+  const offered = await looking.locator('main button.btn').allTextContents();
+  faults.push(...offered.map(text => `who may only read is offered "${text}" at ${place}`));
+}
+await looking.close();
+
 refuses = false;
 await page.getByRole('button', { name: 'Send 1 again' }).click();
 await says('One letter was sent again.');

@@ -109,6 +109,18 @@ export async function open(method, path, { body, signal, headers } = {}) {
 
 export const get = async path => result(await open('GET', `/api/console/${path}`));
 export const post = async (path, body = {}) => result(await open('POST', `/api/console/${path}`, { body }));
+let role = null;
+
+/** Asks what the user may do. It decides what is offered; what is done the gateway decides. */
+export async function readRights() {
+  role = user() === 'root' ? null : (await get('me')).role;
+}
+
+const matches = (patterns, name) => patterns.some(pattern => new RegExp(`^${pattern.replaceAll('.', '\\.').replace(/\*+/g, '.*')}$`, 'i').test(name.replace(/^stream:/, '')));
+export const manages = () => role === null;
+export const mayWrite = station => manages() || (matches(role.allowWrite, station) && !matches(role.denyWrite, station));
+export const writesSome = () => manages() || (role.allowWrite.length > 0 && !role.denyWrite.includes('*'));
+
 export const live = async () => result(await send('GET', '/live.json'));
 
 /** A name as part of an address. */

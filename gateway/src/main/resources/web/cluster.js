@@ -1,6 +1,6 @@
 // The nodes, what one more failure would stop, and what happened.
 import { html, nothing } from './lit-html.js';
-import { get, post } from './api.js';
+import { get, manages, post } from './api.js';
 import { bytes, count, day, rate, time } from './figures.js';
 import { attempt, head, mark, tell } from './parts.js';
 import { t, trouble } from './texts.js';
@@ -50,7 +50,7 @@ function view(figures) {
         <th class="num wide">${t.columns.leads}</th></tr></thead>
       <tbody>${nodes.map(node => html`<tr><th scope="row">${t.cluster.node(node.id)}</th>
         <td>${stateOf(node)}${node.reason ? html` <span class="muted small">${node.reason}</span>` : nothing}
-          ${['stopped', 'killed', 'crashed'].includes(node.state)
+          ${manages() && ['stopped', 'killed', 'crashed'].includes(node.state)
             ? html` <button class="btn" @click=${start(node)}>${t.cluster.start(node.id)}</button>` : nothing}</td>
         <td class="num">${core(node) ?? '–'}</td><td class="num">${bytes(node.memoryBytes)}</td>
         <td class="num wide">${bytes(node.diskFreeBytes)}</td><td class="num wide">${count(node.connections)}</td>

@@ -1,6 +1,6 @@
 // Dead letters by cause: what is in them, what is wrong with them, and ways out.
 import { html, nothing } from './lit-html.js';
-import { get, part, post } from './api.js';
+import { get, mayWrite, part, post } from './api.js';
 import { count, day, time } from './figures.js';
 import { ask, attempt, head, nothingHere, redraw, shownName, tell } from './parts.js';
 import { payload } from './payload.js';
@@ -102,12 +102,12 @@ function letter(cause) {
     ${payload(one.payload, marks, open.fields)}
     ${Object.entries(one.headers).length === 0 ? nothing : html`<dl class="headers mono">${Object.entries(one.headers).map(([name, value]) =>
       html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`}
-    <div class="pad way">
+    ${mayWrite(one.station) ? html`<div class="pad way">
       ${edits.length > 0 ? html`<p><b>${t.letters.fixAsk(mended, cause.count)}</b></p><p class="muted">${t.letters.fixText}</p>` : nothing}
       <p class="muted">${t.letters.againTo(one.groups, shownName(one.station))}</p>
       <div class="acts">
         ${edits.length > 0 ? html`<button class="btn main" @click=${again(cause, one, edits)}>${t.letters.fixAct(cause.count)}</button>` : nothing}
         <button class="btn ${edits.length > 0 ? '' : 'main'}" @click=${again(cause, one, [])}>${edits.length > 0 ? t.letters.unchanged : t.letters.again(cause.count)}</button>
         <button class="btn bad" @click=${drop(cause)}>${t.letters.drop(cause.count)}</button>
-      </div></div></section>`;
+      </div></div>` : nothing}</section>`;
 }

@@ -1,6 +1,6 @@
 // Finds the page of an address, keeps its figures fresh as long as somebody can see them, and draws it.
 import { html, nothing, render } from './lit-html.js';
-import { Refused, SignedOut, Unreachable, get, now, user } from './api.js';
+import { Refused, SignedOut, Unreachable, get, now, readRights, user } from './api.js';
 import { cluster } from './cluster.js';
 import { follow } from './events.js';
 import { groups } from './groups.js';
@@ -79,7 +79,7 @@ async function refresh() {
   const asked = place;
   try {
     // The frame and the page tell of the same moment.
-    const [read, frame] = await Promise.all([asked.page?.read(asked) ?? null, asked.page === overview ? null : get('overview')]);
+    const [read, frame] = await Promise.all([asked.page?.read(asked) ?? null, asked.page === overview ? null : get('overview'), readRights()]);
     if (own !== turn) {
       return;
     }

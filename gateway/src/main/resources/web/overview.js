@@ -1,6 +1,6 @@
 // How things are, what wants a look, and the figures that say so.
 import { html, nothing } from './lit-html.js';
-import { get, now, part } from './api.js';
+import { get, now, part, writesSome } from './api.js';
 import { spark } from './chart.js';
 import { isUp, nodeLine } from './cluster.js';
 import { count, rate } from './figures.js';
@@ -53,7 +53,7 @@ function view(figures) {
     </div>
     <div class="columns">
       ${busiest.length === 0 ? nothingHere(t.overview.empty, t.overview.emptyText,
-        html`<button class="btn main" @click=${createStation}>${t.stations.create}</button>`)
+        writesSome() ? html`<button class="btn main" @click=${createStation}>${t.stations.create}</button>` : nothing)
         : html`<div class="card major"><table>
         <thead><tr><th>${t.columns.station}</th><th class="num">${t.columns.in}</th><th class="num">${t.columns.waiting}</th>
           <th class="num">${t.columns.dead}</th><th class="wide">${t.columns.recent}</th></tr></thead>

@@ -1,6 +1,6 @@
 // All stations, and a new one.
 import { html, nothing } from './lit-html.js';
-import { get, part, post } from './api.js';
+import { get, part, post, writesSome } from './api.js';
 import { count, rate } from './figures.js';
 import { ROWS, ask, filterField, head, matches, nothingHere, redraw, shownName } from './parts.js';
 import { t } from './texts.js';
@@ -27,7 +27,7 @@ const sum = (rows, figure) => rows.reduce((all, row) => all + (row[figure] ?? 0)
 
 function view(rows) {
   const found = rows.filter(row => matches(row.name, filter));
-  const create = html`<button class="btn main" @click=${createStation}>${t.stations.create}</button>`;
+  const create = writesSome() ? html`<button class="btn main" @click=${createStation}>${t.stations.create}</button>` : nothing;
   if (rows.length === 0) {
     return html`${head(t.overview.empty, '')}${nothingHere(t.overview.empty, t.overview.emptyText, create)}`;
   }

@@ -2,6 +2,8 @@ package dev.stationmaster.desktop.action;
 
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.i18n.Texts;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.UserKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,6 +43,12 @@ public enum Action {
     SCHEMA_ATTACH(Glyph.PLUS, Guard.NONE, null, "schema attach {1} {0} {2*}"),
     SCHEMA_DETACH(Glyph.CROSS, Guard.NONE, null, "schema detach {0}"),
     SCHEMA_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "schema rm {0} --yes"),
+    USER_ADD(Glyph.PLUS, Guard.NONE, KeyCode.N, "user add {0}"),
+    PERSON_ADD(Glyph.PLUS, Guard.NONE, null, "user add {0} --kind=management"),
+    USER_ROLE(Glyph.SETTINGS, Guard.NONE, null, "user role {*}"),
+    /// Its dialog asks itself.
+    USER_PASSWORD(Glyph.LIVE, Guard.NONE, null, "user passwd {0}"),
+    USER_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "user rm {0} --yes"),
     LETTERS_RESEND(Glyph.RIGHT, Guard.NONE, null, "dls resend {*}"),
     LETTERS_MOVE(Glyph.UP_RIGHT, Guard.NONE, null, "dls resend {*}"),
     LETTERS_FIX(Glyph.SETTINGS, Guard.NONE, null, "dls resend {*}"),
@@ -95,6 +103,41 @@ public enum Action {
     /// Whether the command line can do it only on the computer of the cluster: it asks the supervisor there.
     public boolean isLocal() {
         return this == CLUSTER_STOP || this == NODE_START || this == NODE_STOP || this == NODE_KILL;
+    }
+
+    /// Whether it is offered to somebody. The gateway has the last word, and knows more where the stations are not
+    /// named here.
+    ///
+    /// @param on as in a [Deed]; empty where it is not chosen yet
+    public boolean isOpenTo(Rights rights, List<String> on) {
+        return switch (this) {
+            case OPEN, MESSAGES_EXPORT -> true;
+            // It connects to the brokers, which no other user of the console does.
+            case SAMPLE_START -> rights.kind() == UserKind.ROOT;
+            case USER_PASSWORD -> rights.kind() == UserKind.ROOT || on.isEmpty() || on.contains(rights.user());
+            case CLUSTER_STOP,
+                    NODE_START,
+                    NODE_STOP,
+                    NODE_KILL,
+                    NOTIFY,
+                    NOTIFY_SET,
+                    NOTIFY_TEST,
+                    NOTIFY_REMOVE,
+                    LETTERS_KEEP,
+                    USER_ADD,
+                    PERSON_ADD,
+                    USER_ROLE,
+                    USER_REMOVE -> rights.manages();
+            case STATION_CREATE,
+                    JOB_PAUSE,
+                    JOB_RESUME,
+                    JOB_CANCEL,
+                    LETTERS_RESEND,
+                    LETTERS_MOVE,
+                    LETTERS_FIX,
+                    LETTERS_DROP -> rights.writesSome();
+            default -> on.isEmpty() ? rights.writesSome() : rights.mayWrite(on.getFirst());
+        };
     }
 
     /// The same on the command line, as it is typed into a shell.

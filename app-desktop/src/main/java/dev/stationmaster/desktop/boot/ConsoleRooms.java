@@ -34,6 +34,8 @@ import dev.stationmaster.desktop.feature.station.StationScreens;
 import dev.stationmaster.desktop.feature.stations.StationDeeds;
 import dev.stationmaster.desktop.feature.stations.StationsModel;
 import dev.stationmaster.desktop.feature.stations.StationsScreen;
+import dev.stationmaster.desktop.feature.users.UsersModel;
+import dev.stationmaster.desktop.feature.users.UsersScreen;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
@@ -208,6 +210,8 @@ public final class ConsoleRooms {
                         new ConnectModel(desk.session()::link, desk.runner(), clock),
                         events.events(),
                         clock.millis());
+            case Place.Users() ->
+                new UsersScreen(desk, life, new UsersModel(desk.session()::link, desk.runner(), clock));
             case Place.Settings() ->
                 new SettingsScreen(desk, local.defaultData(), Preferences.usualFile(), notifying(life));
         };

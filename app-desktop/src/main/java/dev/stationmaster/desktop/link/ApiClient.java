@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.ErrorView;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MessagePlace;
+import dev.stationmaster.gateway.contract.UserRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,9 +17,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -36,6 +39,9 @@ public final class ApiClient implements AutoCloseable {
             : HttpResponse.BodySubscribers.mapping(
                     HttpResponse.BodySubscribers.ofByteArray(), ByteArrayInputStream::new);
 
+    /// A console asks several times a second: with a password of yesterday it would lock its user out.
+    private static final Duration REFUSED_REST = Duration.ofSeconds(30);
+
     private final Credentials credentials;
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -44,7 +50,13 @@ public final class ApiClient implements AutoCloseable {
     /// Written by any caller that logged in; read by all; an old one is only refused.
     private volatile @Nullable String token;
 
+    /// Written by who changed his own; read at each login.
+    private volatile String password;
+    /// Written by a login that was refused; read by the next ones.
+    private volatile long refusedNanos = System.nanoTime() - REFUSED_REST.toNanos();
+
     public ApiClient(Credentials credentials) {
+        this.password = credentials.password();
         this.credentials = credentials;
     }
 
@@ -55,6 +67,19 @@ public final class ApiClient implements AutoCloseable {
 
     public Credentials credentials() {
         return credentials;
+    }
+
+    String password() {
+        return password;
+    }
+
+    /// Gives a user another password; who changes his own stays logged in.
+    synchronized UserRequest.Done setPassword(String user, UserRequest.Password wish) {
+        UserRequest.Done done = send("POST", "users/" + encoded(user) + "/password", wish, UserRequest.Done.class);
+        if (user.equalsIgnoreCase(credentials.user())) {
+            password = Objects.requireNonNull(done.password() == null ? wish.password() : done.password());
+        }
+        return done;
     }
 
     public String address() {
@@ -170,14 +195,18 @@ public final class ApiClient implements AutoCloseable {
                 : response;
     }
 
-    private String login() {
-        Map<String, String> user = Map.of("username", credentials.user(), "password", credentials.password());
+    /// One at a time, and none while a password is changed.
+    private synchronized String login() {
+        if (System.nanoTime() - refusedNanos < REFUSED_REST.toNanos()) {
+            throw notAccepted(401);
+        }
+        Map<String, String> user = Map.of("username", credentials.user(), "password", password);
         HttpResponse<String> response = send(request("POST", "/api/usermgmt/login", user), TEXT);
         if (response.statusCode() / 100 != 2) {
-            throw LinkException.refused(
-                    "SM-LOGIN",
-                    "%s does not accept user %s (%d)"
-                            .formatted(credentials.api(), credentials.user(), response.statusCode()));
+            if (response.statusCode() == 401) {
+                refusedNanos = System.nanoTime();
+            }
+            throw notAccepted(response.statusCode());
         }
         String jwt = tree(response.body()).path("jwt").asString("");
         if (jwt.isEmpty()) {
@@ -185,6 +214,11 @@ public final class ApiClient implements AutoCloseable {
         }
         token = jwt;
         return jwt;
+    }
+
+    private LinkException notAccepted(int status) {
+        return LinkException.refused(
+                "SM-LOGIN", "%s does not accept user %s (%d)".formatted(credentials.api(), credentials.user(), status));
     }
 
     private HttpRequest.Builder request(String method, String path, @Nullable Object body) {

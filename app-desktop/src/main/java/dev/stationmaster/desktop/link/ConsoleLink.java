@@ -25,6 +25,8 @@ import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.SchemaTrial;
@@ -37,7 +39,10 @@ import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.UndoneView;
+import dev.stationmaster.gateway.contract.UserRequest;
+import dev.stationmaster.gateway.contract.UsersView;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// One cluster as the console sees it, whether it runs on this computer or not.
@@ -155,6 +160,20 @@ public interface ConsoleLink {
 
     /// What the cluster works on and has worked on, the newest first.
     JobsView jobs();
+
+    /// Who is logged in, and what he may do.
+    Rights rights();
+
+    UsersView users();
+
+    UserRequest.Done addUser(UserRequest request);
+
+    /// @param role empty lets him do everything
+    void setRole(String user, Optional<Role> role);
+
+    UserRequest.Done setPassword(String user, UserRequest.Password wish);
+
+    void removeUser(String user);
 
     void changeJob(long id, JobAction action);
 

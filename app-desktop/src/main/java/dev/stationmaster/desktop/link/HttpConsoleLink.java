@@ -26,6 +26,8 @@ import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.SchemaTrial;
@@ -38,8 +40,11 @@ import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.UndoneView;
+import dev.stationmaster.gateway.contract.UserRequest;
+import dev.stationmaster.gateway.contract.UsersView;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// A cluster behind the management API of its gateway. Thread-safe.
@@ -223,6 +228,36 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public Rights rights() {
+        return api.credentials().user().equals(Rights.ROOT.user()) ? Rights.ROOT : api.get("me", Rights.class);
+    }
+
+    @Override
+    public UsersView users() {
+        return api.get("users", UsersView.class);
+    }
+
+    @Override
+    public UserRequest.Done addUser(UserRequest request) {
+        return api.send("POST", "users", request, UserRequest.Done.class);
+    }
+
+    @Override
+    public void setRole(String user, Optional<Role> role) {
+        api.send(role.isPresent() ? "POST" : "DELETE", "users/" + encode(user) + "/role", role.orElse(null));
+    }
+
+    @Override
+    public UserRequest.Done setPassword(String user, UserRequest.Password wish) {
+        return api.setPassword(user, wish);
+    }
+
+    @Override
+    public void removeUser(String user) {
+        api.send("DELETE", "users/" + encode(user), null);
+    }
+
+    @Override
     public JobsView jobs() {
         return api.get("jobs", JobsView.class);
     }
@@ -304,7 +339,7 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public String password() {
-        return api.credentials().password();
+        return api.password();
     }
 
     @Override

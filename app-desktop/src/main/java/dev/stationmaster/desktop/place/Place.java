@@ -55,6 +55,8 @@ public sealed interface Place {
 
     record Connect() implements Place {}
 
+    record Users() implements Place {}
+
     record Settings() implements Place {}
 
     /// The entries of the sidebar, in the order of Ctrl+1…9.
@@ -66,6 +68,7 @@ public sealed interface Place {
         SCHEMAS(Glyph.BRACES, new Schemas("")),
         CONNECT(Glyph.CONNECT, new Connect()),
         ACTIVITY(Glyph.BELL, new Activity()),
+        USERS(Glyph.USER, new Users()),
         SETTINGS(Glyph.SETTINGS, new Settings());
 
         private final Glyph glyph;
@@ -108,6 +111,7 @@ public sealed interface Place {
             case Schemas(var _) -> Entry.SCHEMAS;
             case Activity() -> Entry.ACTIVITY;
             case Connect() -> Entry.CONNECT;
+            case Users() -> Entry.USERS;
             case Settings() -> Entry.SETTINGS;
         };
     }
@@ -151,6 +155,7 @@ public sealed interface Place {
             case Schemas(var name) -> name.isEmpty() ? Address.of("schemas") : Address.of("schemas", name);
             case Activity() -> Address.of("activity");
             case Connect() -> Address.of("connect");
+            case Users() -> Address.of("users");
             case Settings() -> Address.of("settings");
         };
         return address.toString();
@@ -174,6 +179,7 @@ public sealed interface Place {
                     case "schemas" -> Optional.of(new Schemas(""));
                     case "activity" -> Optional.of(new Activity());
                     case "connect" -> Optional.of(new Connect());
+                    case "users" -> Optional.of(new Users());
                     case "settings" -> Optional.of(new Settings());
                     default -> Optional.empty();
                 };

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Control;
@@ -59,14 +60,39 @@ public final class Actions {
                 () -> run(deed),
                 styles);
         allow(button, deed);
-        return button;
+        return isOpen(deed) ? button : withheld(button);
     }
 
     /// A button that does what is possible at the moment; with nothing to do it to, it is disabled.
     public Button button(Lifetime life, Action action, ObservableValue<@Nullable Deed> now, String... styles) {
         Button button = Labels.button("act-" + action.id(), action.text(".button"), () -> run(now.getValue()), styles);
         life.follow(now, deed -> allow(button, deed));
-        return button;
+        return leadingTo(action, button);
+    }
+
+    /// Something that leads to an action in a way of its own: it is not there for who may not do that.
+    public <T extends Node> T leadingTo(Action action, T node, String... on) {
+        return isOpen(action, on) ? node : withheld(node);
+    }
+
+    /// Whether the user may do it; without `on`, to anything at all.
+    public boolean isOpen(Action action, String... on) {
+        return action.isOpenTo(session.rights(), List.of(on));
+    }
+
+    boolean isPossible(Deed deed) {
+        return deed.isPossible() && isOpen(deed);
+    }
+
+    private boolean isOpen(Deed deed) {
+        return deed.action().isOpenTo(session.rights(), deed.on());
+    }
+
+    private static <T extends Node> T withheld(T node) {
+        node.setDisable(true);
+        node.setVisible(false);
+        node.setManaged(false);
+        return node;
     }
 
     /// The menu of a right click: what can be done, and how it is said on the command line.
@@ -80,7 +106,7 @@ public final class Actions {
 
     /// Asks what the guard of the action asks, and does it.
     public void run(@Nullable Deed deed) {
-        if (deed == null || !deed.isPossible()) {
+        if (deed == null || !isPossible(deed)) {
             return;
         }
         Action action = deed.action();
@@ -124,9 +150,9 @@ public final class Actions {
     private List<MenuItem> items(List<Deed> deeds) {
         List<MenuItem> items = new ArrayList<>();
         Menu commands = new Menu(t("action.copy"));
-        for (Deed deed : deeds) {
+        for (Deed deed : deeds.stream().filter(this::isOpen).toList()) {
             MenuItem item = new MenuItem(deed.label(), new Icon(deed.action().glyph(), 12, "tone-muted"));
-            item.setDisable(!deed.isPossible());
+            item.setDisable(!isPossible(deed));
             item.setOnAction(event -> run(deed));
             items.add(item);
             command(deed).ifPresent(command -> {
@@ -143,8 +169,8 @@ public final class Actions {
         return items;
     }
 
-    private static void allow(Button button, @Nullable Deed deed) {
-        button.setDisable(deed == null || !deed.isPossible());
-        button.setAccessibleHelp(deed == null ? "" : deed.refusal());
+    private void allow(Button button, @Nullable Deed deed) {
+        button.setDisable(deed == null || !isPossible(deed));
+        button.setAccessibleHelp(deed == null ? "" : isOpen(deed) ? deed.refusal() : t("rights.none"));
     }
 }

@@ -39,7 +39,7 @@ final class PaletteCommands {
                 all.add(to(
                         Glyph.TABLE, t("palette.messages", name), t("palette.station"), Place.Messages.newest(name)));
             }
-            deeds.get().stream().filter(Deed::isPossible).forEach(deed -> addTo(all, deed));
+            deeds.get().stream().filter(desk.actions()::isPossible).forEach(deed -> addTo(all, deed));
             addTo(all, desk.actions().open(desk.navigator().place()));
             all.add(act(Glyph.COPY, t("act.copy.address"), this::copyAddress));
         }

@@ -1,17 +1,21 @@
 package dev.stationmaster.desktop.shell;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.gateway.contract.Rights;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
 
 /// The cluster that the console is connected to, if any, and whether its figures are live. Owned by the FX thread.
 public final class Session {
     private final ReadOnlyObjectWrapper<Optional<ConsoleLink>> link = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final BooleanProperty live = new SimpleBooleanProperty(true);
+    private final ObjectProperty<Rights> rights = new SimpleObjectProperty<>(Rights.ROOT);
     private List<String> commandOptions = List.of();
 
     public ReadOnlyObjectProperty<Optional<ConsoleLink>> linkProperty() {
@@ -21,6 +25,15 @@ public final class Session {
     /// False while the user has paused the refreshing.
     public BooleanProperty liveProperty() {
         return live;
+    }
+
+    /// What the user may do. When it changes the screen is opened anew, so screens need not follow it.
+    public ObjectProperty<Rights> rightsProperty() {
+        return rights;
+    }
+
+    public Rights rights() {
+        return rights.get();
     }
 
     /// The link of now; screens that need a cluster are opened only while there is one.

@@ -37,6 +37,7 @@ public final class ShellView extends StackPane {
 
     private final Desk desk;
     private final ShellModel model;
+    private final RightsModel rights;
     private final ScreenFactory screens;
     private final StackPane middle = new StackPane();
     private final CommandPalette palette;
@@ -55,6 +56,7 @@ public final class ShellView extends StackPane {
         this.desk = desk;
         this.everywhere = everywhere;
         this.model = model;
+        this.rights = new RightsModel(desk.session(), desk.runner());
         this.screens = screens;
         PaletteCommands commands = new PaletteCommands(desk, stationNames, this::refreshAll, this::offered);
         this.palette = new CommandPalette(commands::all, commands::address);
@@ -75,6 +77,9 @@ public final class ShellView extends StackPane {
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::mouse);
         desk.navigator().openWith(this::open);
         desk.navigator().placeProperty().subscribe(this::remember);
+        desk.session()
+                .rightsProperty()
+                .subscribe((_, _) -> open(desk.navigator().place()));
     }
 
     /// One beat of the clock: asks for what is seen, unless paused or not connected.
@@ -94,6 +99,7 @@ public final class ShellView extends StackPane {
             return;
         }
         model.refresh();
+        rights.refresh();
         if (screen != null) {
             screen.live().forEach(LiveModel::refresh);
         }

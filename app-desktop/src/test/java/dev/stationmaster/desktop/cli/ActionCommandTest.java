@@ -32,6 +32,7 @@ class ActionCommandTest {
         List<String> where = action.isLocal() ? List.of("--data", "/a folder") : List.of("--api", "http://far:9000");
         List<String> on = switch (action) {
             case GROUP_RESET -> List.of("7", "8", "--back=9");
+            case USER_ROLE -> List.of("7", "--read=8*");
             case STATION_EDIT -> List.of("7", "--retention=age=8d");
             case MESSAGES_EXPORT -> List.of("7", "--to=8.csv", "--only=1/2,3/4");
             case MESSAGES_DELETE -> List.of("7", "2", "1/2", "3/4");
@@ -60,6 +61,8 @@ class ActionCommandTest {
             words.add(word.group(1) == null ? word.group() : word.group(1));
         }
         assertThat(words.removeFirst()).isEqualTo("stationmaster");
-        return new CommandLine(new CommandLineMain()).parseArgs(words.toArray(String[]::new));
+        return new CommandLine(new CommandLineMain())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .parseArgs(words.toArray(String[]::new));
     }
 }

@@ -225,6 +225,22 @@ class SupervisorTest {
     }
 
     @Test
+    void whoOwnsTheFolderSetsRootsPasswordWhetherItRunsOrNot() {
+        start(1);
+        assertThatThrownBy(() -> RootPassword.reset(data(), "short"))
+                .hasMessageContaining("5 bytes (expected: 8 to 256)");
+        assertThat(RootPassword.reset(data(), "while it runs")).isTrue();
+        supervisors.getLast().stop();
+        start(1);
+        // It stands there only when the database has the same.
+        assertThat(Credentials.read(data()).orElseThrow().rootPassword()).isEqualTo("while it runs");
+        supervisors.getLast().stop();
+        assertThat(RootPassword.reset(data(), "x".repeat(256))).isFalse();
+        start(1);
+        assertThat(Credentials.read(data()).orElseThrow().rootPassword()).isEqualTo("x".repeat(256));
+    }
+
+    @Test
     void chosenPortsAreKeptWhileFreeAndReplacedWhenTaken() throws IOException {
         StartedCluster first = start(1);
         supervisors.getFirst().stop();

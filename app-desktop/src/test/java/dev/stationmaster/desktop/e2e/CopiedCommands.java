@@ -24,12 +24,16 @@ import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.StationsView;
+import dev.stationmaster.gateway.contract.UserKind;
+import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.User;
 import io.nats.client.Connection;
 import io.nats.client.Message;
 import io.nats.client.PullSubscribeOptions;
@@ -46,6 +50,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 
@@ -91,7 +96,11 @@ final class CopiedCommands implements AutoCloseable {
     void check(Action action) {
         String clicked = "clicked-" + action.id();
         String typed = "typed-" + action.id();
-        if (action != Action.STATION_CREATE) {
+        if (Set.of(Action.USER_ROLE, Action.USER_PASSWORD, Action.USER_REMOVE).contains(action)) {
+            List.of(clicked, typed)
+                    .forEach(name -> stores.users().create(User.create(name, User.UserType.APPLICATION, "")));
+        } else if (!Set.of(Action.STATION_CREATE, Action.USER_ADD, Action.PERSON_ADD)
+                .contains(action)) {
             try {
                 prepare(clicked, action);
                 prepare(typed, action);
@@ -155,6 +164,7 @@ final class CopiedCommands implements AutoCloseable {
             case LETTERS_RESEND, LETTERS_DROP ->
                 letters(station).stream().map(String::valueOf).toList();
             case LETTERS_FIX -> List.of("--station=" + station, "--set=/m/n/", "--to-station=.");
+            case USER_ROLE -> List.of(station, "--read=a*", "--deny-write=b");
             case LETTERS_KEEP -> List.of("24h");
             case LETTERS_MOVE -> List.of("--station=" + station, "--to-station=.");
             default -> List.of(station);
@@ -193,6 +203,12 @@ final class CopiedCommands implements AutoCloseable {
             case SCHEMA_ACTIVATE -> link.activateSchema(station, 2);
             case SCHEMA_REMOVE -> link.removeSchema(station);
             case NOTIFY_SET -> notifyOf(station);
+            case USER_ADD -> link.addUser(new UserRequest(station, UserKind.APPLICATION, null, null, null));
+            case PERSON_ADD -> link.addUser(new UserRequest(station, UserKind.MANAGEMENT, null, null, null));
+            case USER_ROLE ->
+                link.setRole(station, Optional.of(new Role(List.of("a*"), List.of(), List.of(), List.of("b"))));
+            case USER_PASSWORD -> link.setPassword(station, new UserRequest.Password(null));
+            case USER_REMOVE -> link.removeUser(station);
             case NOTIFY_TEST -> link.tryNotification(station);
             case NOTIFY_REMOVE -> link.removeNotification(station);
             case NODE_START, NODE_STOP, NODE_KILL, CLUSTER_STOP, SAMPLE_START, NOTIFY, OPEN ->
@@ -304,7 +320,11 @@ final class CopiedCommands implements AutoCloseable {
                 .findFirst()
                 .orElse(null);
         if (row == null) {
-            return "no station";
+            return stores.users()
+                    .byName(station)
+                    .map(user -> user.type() + " " + user.permissions() + " "
+                            + user.passwordHash().length())
+                    .orElse("no station");
         }
         Optional<JobView> job = job(station);
         if (job.isPresent()) {

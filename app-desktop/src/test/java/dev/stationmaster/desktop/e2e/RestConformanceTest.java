@@ -37,8 +37,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// What clients of the REST gateway rely on, against the started product: one test for each requirement,
 /// whose number stands first in its name. The table of them is printed at the end.
-///
-/// Number 12 (users who may only write or only read) comes with what it is about.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ConformanceTable.class)
 class RestConformanceTest {
@@ -434,6 +432,30 @@ class RestConformanceTest {
         assertThat(cluster.run("node", "kill", "1").exit()).isZero();
         assertThat(cluster.run("node", "start", "1").exit()).isZero();
         works();
+    }
+
+    @Test
+    @DisplayName("12 Who may only write cannot consume, who may only read cannot produce")
+    void roles() {
+        HttpLogin writer = userWho("allowWrite");
+        HttpLogin reader = userWho("allowRead");
+        String station = cluster.rest() + "/stations/roles/";
+        String fetch = "{\"consumer_name\":\"c\",\"batch_size\":1,\"batch_max_wait_time_ms\":30000}";
+        assertThat(reader.call("POST", station + "produce/single", "[1]").status())
+                .isEqualTo(403);
+        assertThat(writer.call("POST", station + "produce/single", "[2]").status())
+                .isEqualTo(200);
+        assertThat(writer.call("POST", station + "consume/batch", fetch).status())
+                .isEqualTo(403);
+        assertThat(reader.call("POST", station + "consume/batch", fetch).body()).contains("[2]");
+    }
+
+    private HttpLogin userWho(String may) {
+        String user = Product.JSON.writeValueAsString(Map.of("name", may, "role", Map.of(may, List.of("roles"))));
+        JsonNode made = HttpLogin.ofApi(cluster, "root", "memphis")
+                .call("POST", cluster.ready().get("api").asString() + "/api/console/users", user)
+                .json();
+        return HttpLogin.ofRest(cluster, may, made.get("password").asString());
     }
 
     private void works() {

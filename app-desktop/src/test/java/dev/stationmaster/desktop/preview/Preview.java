@@ -23,7 +23,7 @@ import javafx.scene.control.TableView;
 /// Draws every screen from invented figures, for looking at while designing: `Preview DIR [place…]`. `place!id`
 /// presses the button of that id first, or chooses the second row of such a table; there may be more of them.
 /// `place@state` shows one of the states that a view has: `loading`, `empty` (of dead letters), `failed`, `stale`,
-/// `partial`.
+/// `partial`; or, with `reader`, what somebody sees who may change nothing.
 public final class Preview {
     private Preview() {}
 
@@ -40,6 +40,9 @@ public final class Preview {
                 PreviewLink link = new PreviewLink();
                 link.wounded = place.equals("cluster-wounded") || state.equals("partial");
                 link.down = state.equals("failed");
+                if (state.equals("reader")) {
+                    link.rights = PreviewLink.READER;
+                }
                 if (state.equals("empty")) {
                     link.drop(LetterSelection.ofStation(""));
                 }

@@ -36,6 +36,8 @@ import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaChange;
 import dev.stationmaster.gateway.contract.SchemaRequest;
@@ -50,6 +52,9 @@ import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.UndoneView;
+import dev.stationmaster.gateway.contract.UserKind;
+import dev.stationmaster.gateway.contract.UserRequest;
+import dev.stationmaster.gateway.contract.UsersView;
 import dev.stationmaster.gateway.mend.Mended;
 import dev.stationmaster.gateway.mend.Mending;
 import dev.stationmaster.gateway.mend.Suggestion;
@@ -59,6 +64,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -71,6 +77,8 @@ public class PreviewLink implements ConsoleLink {
     private final PreviewLetters letters = new PreviewLetters();
     /// Every time of the preview stands relative to this moment.
     public static final long NOW = 1_772_460_180_000L;
+    public static final Rights READER =
+            new Rights("ben", UserKind.MANAGEMENT, new Role(List.of("*"), List.of(), List.of(), List.of()));
     private static final Map<Integer, Long> ENDS = Map.of(1, 12_411L, 2, 12_409L, 3, 12_410L);
 
     /// What was tried or done to stations.
@@ -81,6 +89,7 @@ public class PreviewLink implements ConsoleLink {
 
     public final List<String> calls = new CopyOnWriteArrayList<>();
     public boolean wounded;
+    public volatile Rights rights = Rights.ROOT;
     public boolean down;
     public boolean isBroken;
     /// Nothing was sent yet.
@@ -814,6 +823,54 @@ public class PreviewLink implements ConsoleLink {
 
     private static ActivityView.Entry entry(long id, long secondsAgo, String action, String message) {
         return new ActivityView.Entry(id, NOW - secondsAgo * 1000, "root", "127.0.0.1", action, "", message);
+    }
+
+    @Override
+    public Rights rights() {
+        return rights;
+    }
+
+    @Override
+    public UsersView users() {
+        answer("users");
+        List<String> none = List.of();
+        List<UsersView.Connection> open = List.of(
+                new UsersView.Connection(1, "10.0.0.7:51044", "go 1.31.0", NOW - 90_000),
+                new UsersView.Connection(3, "10.0.0.8:51046", "go 1.31.0", NOW - 80_000));
+        Role billing = new Role(List.of("orders"), List.of("payments"), none, none);
+        Role reports = new Role(List.of("*"), none, List.of("pay*"), none);
+        return new UsersView(
+                List.of(
+                        new UsersView.Row(
+                                "ana", UserKind.MANAGEMENT, null, "", "root", NOW, NOW - 60_000, 0, List.of()),
+                        new UsersView.Row(
+                                "billing", UserKind.APPLICATION, billing, "finance", "ana", NOW, null, 2, open),
+                        new UsersView.Row(
+                                "reports", UserKind.APPLICATION, reports, "data", "ana", NOW, null, 0, List.of()),
+                        new UsersView.Row("root", UserKind.ROOT, null, "", "", NOW, NOW, 0, List.of())),
+                List.of());
+    }
+
+    @Override
+    public UserRequest.Done addUser(UserRequest request) {
+        calls.add("add " + request);
+        return new UserRequest.Done(request.name(), "D5ckBfhZBEVuGxz7bVNF2TSf");
+    }
+
+    @Override
+    public void setRole(String user, Optional<Role> role) {
+        calls.add(user + " has " + role);
+    }
+
+    @Override
+    public UserRequest.Done setPassword(String user, UserRequest.Password wish) {
+        calls.add("password of " + user);
+        return new UserRequest.Done(user, wish.password() == null ? "D5ckBfhZBEVuGxz7bVNF2TSf" : null);
+    }
+
+    @Override
+    public void removeUser(String user) {
+        calls.add("remove user " + user);
     }
 
     @Override

@@ -3,12 +3,15 @@ package dev.stationmaster.desktop.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.control.CanvasControl;
 import dev.stationmaster.desktop.control.JourneyChart;
 import dev.stationmaster.desktop.control.LanesChart;
 import dev.stationmaster.desktop.control.LineChart;
 import dev.stationmaster.desktop.control.RailwayMap;
+import dev.stationmaster.desktop.feature.cluster.ClusterScreen;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.gateway.contract.GroupsView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
@@ -28,6 +32,7 @@ import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.TraversalDirection;
 import javafx.scene.canvas.Canvas;
+import javafx.scene.control.Button;
 import javafx.scene.control.Control;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.ScrollPane;
@@ -57,6 +62,7 @@ class EveryScreenTest extends WindowTest {
             new Place.Schemas(""),
             new Place.Activity(),
             new Place.Connect(),
+            new Place.Users(),
             new Place.Settings());
 
     private final List<String> faults = new ArrayList<>();
@@ -218,6 +224,43 @@ class EveryScreenTest extends WindowTest {
     private static void gone(FxRobot robot, String id) {
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> robot.lookup(id).tryQuery().isEmpty());
+    }
+
+    /// A button that is new counts as a change until it is named here.
+    @Test
+    void whoMayOnlyReadIsOfferedNoChange(FxRobot robot) {
+        link.wounded = true;
+        link.rights = PreviewLink.READER;
+        await().atMost(Duration.ofSeconds(60)).until(() -> {
+            robot.interact(rooms.shell()::tick);
+            return !rooms.desk().session().rights().manages();
+        });
+        Set<String> offered = new TreeSet<>();
+        Set<Action> possible = new HashSet<>();
+        for (Place place : PLACES) {
+            go(robot, place);
+            Screen screen = rooms.shell().screen();
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> screen instanceof ClusterScreen
+                            || screen.live().stream()
+                                    .allMatch(model -> model.state().best().isPresent()));
+            robot.interact(() -> {
+                all(screen.node())
+                        .filter(node ->
+                                node instanceof Button && node.getId() != null && !node.isDisabled() && isShown(node))
+                        .forEach(node -> offered.add(node.getId()));
+                screen.deeds().stream()
+                        .filter(rooms.desk().actions()::isPossible)
+                        .forEach(deed -> possible.add(deed.action()));
+            });
+        }
+        assertThat(possible).isSubsetOf(Action.MESSAGES_EXPORT, Action.USER_PASSWORD);
+        assertThat(offered)
+                .contains("act-connect")
+                .allMatch(
+                        id -> id.matches(
+                                "state-.*|word-.*|payload-copy|act-(open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
+                                        + "|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 
     /// Criterion 28 of the console.

@@ -183,15 +183,14 @@ public final class Rules {
                 "POST /api/schemas/validateSchema");
         on(Rules::triesSchema, "POST /api/console/schemas/{name}/try");
         on(call -> call.writes(call.text("name")), "POST /api/console/schemas", "POST /api/schemas/createNewSchema");
-        on(
-                call -> call.writes(call.path("name")),
-                "DELETE /api/console/schemas/{name}",
-                "POST /api/console/schemas/{name}/activate");
+        on(call -> call.writes(call.path("name")), "POST /api/console/schemas/{name}/activate");
+
         on(
                 call -> call.writes(call.text("schema_name")),
                 "POST /api/schemas/createNewVersion",
                 "PUT /api/schemas/rollBackVersion");
-        on(this::removesSchemas, "DELETE /api/schemas/removeSchema");
+        on(call -> removesSchemas(call, List.of(call.path("name"))), "DELETE /api/console/schemas/{name}");
+        on(call -> removesSchemas(call, call.texts("schema_names")), "DELETE /api/schemas/removeSchema");
     }
 
     /// Where the answer names stations, its query or [Sieves] leaves out those of others.
@@ -298,9 +297,9 @@ public final class Rules {
         }
     }
 
-    /// This call takes them off their stations first.
-    private void removesSchemas(Call call) {
-        for (String schema : orAll(call.texts("schema_names"))) {
+    /// One call takes them off their stations first, the other names those in its refusal.
+    private void removesSchemas(Call call, List<String> schemas) {
+        for (String schema : orAll(schemas)) {
             call.writes(schema);
             call.demand(
                     attached.having(schema.toLowerCase(Locale.ROOT)).stream().allMatch(call.rights()::mayWrite),

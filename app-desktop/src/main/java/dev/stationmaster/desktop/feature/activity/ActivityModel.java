@@ -30,6 +30,8 @@ public final class ActivityModel extends LiveModel<ActivityModel.Seen> {
     @Override
     protected BackgroundTask.Work<Seen> request() {
         ConsoleLink cluster = link.get();
-        return progress -> new Seen(cluster.activity().entries(), cluster.jobs().jobs());
+        return progress -> new Seen(
+                cluster.rights().manages() ? cluster.activity().entries() : List.of(),
+                cluster.jobs().jobs());
     }
 }

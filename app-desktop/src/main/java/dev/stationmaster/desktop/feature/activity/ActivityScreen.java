@@ -54,7 +54,8 @@ public final class ActivityScreen implements Screen {
                 .with(jobs);
         jobs.setPlaceholder(Labels.text(t("activity.jobs.none"), "faint"));
         jobs.setPrefHeight(230);
-        changes.setPlaceholder(Labels.text(t("activity.changes.none"), "faint"));
+        changes.setPlaceholder(Labels.text(
+                desk.session().rights().manages() ? t("activity.changes.none") : t("rights.activity"), "faint"));
         columns();
         desk.actions().menu(jobs, this::deeds);
         Card done = Card.titled(t("activity.changes")).with(changes);
@@ -96,7 +97,8 @@ public final class ActivityScreen implements Screen {
                 .setAll(List.of(
                         Tables.text(t("activity.column.time"), 150, entry -> Figures.time(entry.atMillis()), "mono"),
                         Tables.text(t("activity.column.user"), 130, ActivityView.Entry::user, "muted"),
-                        Tables.text(t("activity.column.what"), 640, ActivityView.Entry::message)));
+                        Tables.text(t("activity.column.address"), 130, ActivityView.Entry::address, "mono"),
+                        Tables.text(t("activity.column.what"), 560, ActivityView.Entry::message)));
     }
 
     private static String what(JobView job) {

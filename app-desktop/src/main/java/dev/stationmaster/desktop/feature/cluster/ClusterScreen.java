@@ -61,7 +61,7 @@ public final class ClusterScreen implements Screen {
     private final Deed sample;
     private final Beginning beginning;
     private final FirstSteps steps;
-    private final NodeLine line = new NodeLine(this::act);
+    private final NodeLine line;
     private final VBox services = new VBox(7);
     private final PartitionGrid grid;
     private final Drawing headDrawing = new Drawing();
@@ -83,6 +83,7 @@ public final class ClusterScreen implements Screen {
         this.model = model;
         this.beginning = beginning;
         this.clock = clock;
+        line = new NodeLine(this::act, desk.actions().isOpen(Action.NODE_STOP));
         head = new PageHead(t("cluster.title"), List.of(new PageHead.Crumb(t("nav.cluster"), () -> {})));
         stop = Deed.of(Action.CLUSTER_STOP, List.of(), stopCluster).saying(Action.CLUSTER_STOP.text(".text"));
         create = Deed.of(Action.STATION_CREATE, List.of("new-station"), newStation);
@@ -93,7 +94,10 @@ public final class ClusterScreen implements Screen {
                 .unless(isLocal ? "" : t("sample.elsewhere"));
         Button sampling = desk.actions().button(sample);
         Button enough = Labels.button("act-sample-stop", t("sample.stop"), beginning.sample()::stop);
-        only(sampling, beginning.sample().runningProperty().not());
+        boolean samples = desk.actions().isOpen(Action.SAMPLE_START);
+        if (samples) {
+            only(sampling, beginning.sample().runningProperty().not());
+        }
         only(enough, beginning.sample().runningProperty());
         head.actions(sampling, enough, stopping, desk.actions().button(create, "main"));
         steps = new FirstSteps(
@@ -110,7 +114,7 @@ public final class ClusterScreen implements Screen {
                         this::killOne));
         grid = new PartitionGrid(station -> desk.navigator().go(new Place.Station(station)));
         VBox content = new VBox(12, banner, nodes(), lower());
-        if (isLocal) {
+        if (isLocal && samples) {
             content.getChildren().add(1, steps.node());
         }
         VBox.setVgrow(content.getChildren().getLast(), Priority.ALWAYS);
@@ -244,7 +248,7 @@ public final class ClusterScreen implements Screen {
         TextFlow flow = new TextFlow(lead, rest);
         banner.setAccessibleText(view.sentence());
         banner.getChildren().setAll(flow);
-        if (actions.getChildren().size() > 1) {
+        if (actions.getChildren().size() > 1 && desk.actions().isOpen(Action.NODE_START)) {
             banner.getChildren().add(actions);
         }
     }
@@ -290,7 +294,7 @@ public final class ClusterScreen implements Screen {
             case KILL -> Action.NODE_KILL;
         };
         return Deed.of(known, List.of(String.valueOf(node)), () -> model.act(node, action))
-                .saying(known.text(".text", connections));
+                .saying(action == NodeAction.START ? "" : known.text(".text", connections));
     }
 
     private static String ports(List<Integer> ports) {

@@ -44,7 +44,8 @@ final class NodeCard extends VBox {
     private final HBox head;
     private boolean narrow;
 
-    NodeCard(int id, BiConsumer<Integer, NodeAction> act) {
+    NodeCard(int id, BiConsumer<Integer, NodeAction> act, boolean mayAct) {
+        actions.setVisible(mayAct);
         this.id = id;
         this.act = act;
         setId("node-" + id);

@@ -18,10 +18,12 @@ final class NodeLine extends Pane {
     private static final double LINK_Y = 50;
 
     private final BiConsumer<Integer, NodeAction> act;
+    private final boolean mayAct;
     private final List<NodeCard> cards = new ArrayList<>();
     private final List<Line> links = new ArrayList<>();
 
-    NodeLine(BiConsumer<Integer, NodeAction> act) {
+    NodeLine(BiConsumer<Integer, NodeAction> act, boolean mayAct) {
+        this.mayAct = mayAct;
         this.act = act;
         setMinHeight(HEIGHT);
         setPrefHeight(HEIGHT);
@@ -48,7 +50,7 @@ final class NodeLine extends Pane {
         cards.clear();
         links.clear();
         for (int i = 0; i < nodes.size(); i++) {
-            cards.add(new NodeCard(nodes.get(i).id(), act));
+            cards.add(new NodeCard(nodes.get(i).id(), act, mayAct));
             if (i > 0) {
                 Line link = new Line();
                 link.setStrokeWidth(5);

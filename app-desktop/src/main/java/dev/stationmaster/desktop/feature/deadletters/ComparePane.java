@@ -192,4 +192,9 @@ public final class ComparePane extends VBox {
             setGraphic(row);
         }
     }
+
+    /// The buttons that lead to a change.
+    List<Button> mending() {
+        return List.of(preview, fix);
+    }
 }

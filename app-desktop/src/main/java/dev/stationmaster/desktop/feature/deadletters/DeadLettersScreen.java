@@ -80,6 +80,7 @@ public final class DeadLettersScreen implements Screen {
                 new CompareModel(desk.session()::link, desk.runner(), Clock.systemUTC()),
                 this::mend,
                 this::sendMended);
+        compare.mending().forEach(button -> desk.actions().leadingTo(Action.LETTERS_FIX, button));
         inspector = new LetterInspector(desk, compare);
         PageHead head = new PageHead(t("nav.dead-letters"), crumbs());
         head.actions(desk.actions().button(notifying));
@@ -98,6 +99,7 @@ public final class DeadLettersScreen implements Screen {
         filter.setPrefWidth(360);
         filter.textProperty().bindBidirectional(model.textProperty());
         list = Card.titled("", kept);
+        kept.setDisable(!desk.actions().isOpen(Action.LETTERS_KEEP));
         kept.setOnAction(event -> keepings().show(kept, Side.BOTTOM, 0, 4));
         headline = (Label) list.head().getChildren().getFirst();
         table.getColumns().setAll(LetterColumns.all(model));
@@ -239,7 +241,7 @@ public final class DeadLettersScreen implements Screen {
                 .unless(refusal));
         dropping.set(Deed.of(Action.LETTERS_DROP, now.words(), this::drop).unless(refusal));
         inspector.command(
-                now.count() == 0
+                now.count() == 0 || !desk.actions().isOpen(Action.LETTERS_RESEND)
                         ? ""
                         : desk.actions()
                                 .command(noGroup.isEmpty() ? sending : moving.get())

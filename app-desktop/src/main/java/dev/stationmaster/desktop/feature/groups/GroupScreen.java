@@ -94,7 +94,11 @@ public final class GroupScreen implements Screen {
                         () -> desk.navigator().go(new Place.Order(model.station(), model.group()))),
                 pause,
                 desk.actions().button(life, Action.GROUP_REMOVE, removing, "danger"),
-                Labels.button("act-reset-open", t("group.reset.open"), this::openReset, "main"));
+                desk.actions()
+                        .leadingTo(
+                                Action.GROUP_RESET,
+                                Labels.button("act-reset-open", t("group.reset.open"), this::openReset, "main"),
+                                model.station()));
         lag = new LineChart(life, desk.theme());
         oldest = new LineChart(life, desk.theme());
         // Turned over together: they are one picture of two scales.

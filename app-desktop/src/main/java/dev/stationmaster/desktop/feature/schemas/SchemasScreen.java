@@ -70,8 +70,17 @@ public final class SchemasScreen implements Screen {
         this.stationNames = stationNames;
         PageHead head = new PageHead(t("schemas.title"), List.of(new PageHead.Crumb(t("nav.schemas"), () -> {})));
         head.actions(
-                Labels.button("schema-new", t("schemas.new"), () -> form(Optional.empty())),
-                Labels.button("schema-version", t("schemas.version"), () -> form(Optional.ofNullable(shown))),
+                desk.actions()
+                        .leadingTo(
+                                Action.SCHEMA_ACTIVATE,
+                                Labels.button("schema-new", t("schemas.new"), () -> form(Optional.empty()))),
+                desk.actions()
+                        .leadingTo(
+                                Action.SCHEMA_ACTIVATE,
+                                Labels.button(
+                                        "schema-version",
+                                        t("schemas.version"),
+                                        () -> form(Optional.ofNullable(shown)))),
                 desk.actions().button(life, Action.SCHEMA_ACTIVATE, activating, "main"));
         columns();
         desk.actions().menu(schemas, this::deeds);
@@ -91,7 +100,7 @@ public final class SchemasScreen implements Screen {
                 Glyph.BRACES,
                 t("schemas.none"),
                 t("schemas.none.detail"),
-                t("schemas.new"),
+                desk.actions().isOpen(Action.SCHEMA_ACTIVATE) ? t("schemas.new") : "",
                 () -> form(Optional.empty()));
         StatePane<SchemasModel.Seen> states =
                 new StatePane<>(life, content, model, Map.of(ViewState.Reason.NONE_EXIST, none));
@@ -164,7 +173,11 @@ public final class SchemasScreen implements Screen {
         Card trial = Card.titled(t("schemas.try")).with(new VBox(message, verdicts));
         VBox.setVgrow(trial, Priority.ALWAYS);
         Card used = Card.titled(
-                        t("schemas.stations"), Labels.button("schema-attach", t("schemas.attach"), this::attach))
+                        t("schemas.stations"),
+                        desk.actions()
+                                .leadingTo(
+                                        Action.SCHEMA_ATTACH,
+                                        Labels.button("schema-attach", t("schemas.attach"), this::attach)))
                 .with(stations);
         VBox side = new VBox(12, trial, used);
         side.setMinWidth(280);

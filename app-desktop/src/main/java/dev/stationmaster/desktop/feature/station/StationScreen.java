@@ -100,13 +100,14 @@ public final class StationScreen implements Screen {
         tabs();
         Node content;
         if (isReading) {
+            boolean onlyReads = isStream || !desk.actions().isOpen(Action.MESSAGE_SEND, model.name());
             MessagesPane browser = new MessagesPane(
-                    desk, life, model, messages, isStream ? Optional.empty() : Optional.of(this::again));
+                    desk, life, model, messages, onlyReads ? Optional.empty() : Optional.of(this::again));
             content = new StatePane<>(
                     life,
                     browser.node(),
                     messages,
-                    browser.offers(isStream ? Optional.empty() : Optional.of(this::askSend)));
+                    browser.offers(onlyReads ? Optional.empty() : Optional.of(this::askSend)));
             escape = browser::escape;
             find = browser::find;
             deeds = browser::deeds;

@@ -125,7 +125,7 @@ public final class StationsScreen implements Screen {
                         Glyph.STATIONS,
                         t("stations.none"),
                         t("stations.none.detail"),
-                        t("stations.create"),
+                        desk.actions().isOpen(Action.STATION_CREATE) ? t("stations.create") : "",
                         this::create),
                 ViewState.Reason.NONE_MATCH,
                 new StatePane.Offer(

@@ -1,0 +1,168 @@
+package dev.stationmaster.desktop.e2e;
+
+import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.contract.LetterSelection;
+import dev.stationmaster.gateway.contract.SchemaRequest;
+import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationRequest;
+import dev.stationmaster.metadata.DeadLetterStore;
+import dev.stationmaster.metadata.Job;
+import dev.stationmaster.metadata.JobStore;
+import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.Permissions;
+import dev.stationmaster.metadata.RowRetention;
+import dev.stationmaster.metadata.SchemaVersion;
+import dev.stationmaster.metadata.TagStore;
+import dev.stationmaster.metadata.User;
+import io.nats.client.Connection;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// What a row of the [HttpMatrix] is tried on: each thing is made when its `$word` is first asked for. Confined to one
+/// thread.
+final class MatrixScene {
+    private static final AtomicInteger NUMBERS = new AtomicInteger(100);
+    private static final String TEXT = "m1";
+
+    /// How root makes things, and looks at them past the gateway.
+    record Tools(ApiClient api, Connection client, MetadataStores stores) {}
+
+    private final Tools tools;
+    private final MetadataStores stores;
+    private final int number = NUMBERS.incrementAndGet();
+    private final String name = "m-" + number;
+    private final String schema = "m-s" + number;
+    private final Map<String, String> made = new HashMap<>();
+
+    MatrixScene(Tools tools) {
+        this.tools = tools;
+        this.stores = tools.stores();
+    }
+
+    String get(String word) {
+        if (!made.containsKey(word)) {
+            made.put(word, make(word).toString());
+        }
+        return made.get(word);
+    }
+
+    private Object make(String word) {
+        return switch (word) {
+            case "text" -> TEXT;
+            case "base64" -> Base64.getEncoder().encodeToString(TEXT.getBytes(StandardCharsets.UTF_8));
+            case "hex" -> HexFormat.of().formatHex(TEXT.getBytes(StandardCharsets.UTF_8));
+            case "hours" -> number;
+            case "letter" -> {
+                // Somebody has to hear what is sent again.
+                tools.client().subscribe("$memphis_dls_" + name + "." + get("group"));
+                yield ResendTest.makeLetters(stores.deadLetters(), name, get("group"), 1)
+                        .getFirst();
+            }
+            case "undo" ->
+                post("deadletters/drop", LetterSelection.ofIds(List.of(Long.valueOf(get("letter")))))
+                        .get("undo");
+            case "group" -> {
+                String stream = get("station") + "$1";
+                ask(
+                        "$JS.API.CONSUMER.DURABLE.CREATE." + stream + ".billing",
+                        Map.of(
+                                "stream_name",
+                                stream,
+                                "config",
+                                Map.of("durable_name", "billing", "ack_policy", "explicit")));
+                yield "billing";
+            }
+            case "schema" -> {
+                post("schemas", new SchemaRequest(schema, "avro", "\"int\"", null, null, null));
+                post("schemas", new SchemaRequest(schema, "avro", "\"long\"", null, null, null));
+                yield schema;
+            }
+            case "job" -> {
+                long job = stores.jobs()
+                        .create(new JobStore.NewJob("none", name, "", 0, 1, "root"))
+                        .id();
+                stores.jobs().move(job, Set.of(Job.State.values()), Job.State.PAUSED);
+                yield job;
+            }
+            default -> {
+                makeNamed(word);
+                yield name;
+            }
+        };
+    }
+
+    private void makeNamed(String word) {
+        switch (word) {
+            case "new" -> {}
+            case "station" -> {
+                post("stations", StationRequest.named(name));
+                post("stations/" + name + "/messages", Map.of("text", TEXT));
+            }
+            case "copying" -> post("stations/" + get("station"), StationChange.ofDlsStation("other"));
+            case "checked" -> post("stations/" + get("station") + "/schema", Map.of("schema", get("schema")));
+            case "tag" -> post("stations/" + get("station"), Map.of("addTags", List.of(name)));
+            case "notified" -> post("notifications", Map.of("name", name, "address", "http://127.0.0.1:1/"));
+            case "user" ->
+                stores.users()
+                        .create(User.create(name, User.UserType.APPLICATION, "")
+                                .withPermissions(
+                                        Optional.of(new Permissions(List.of(), List.of(), List.of(), List.of()))));
+            default -> throw new IllegalArgumentException("nobody said what $" + word + " is");
+        }
+    }
+
+    /// All that brokers and database hold of it.
+    Map<String, Object> state() {
+        Map<String, Object> state = new TreeMap<>();
+        state.put("station", ask("$SM.API.STATIONS", Map.of("name", name)));
+        state.put(
+                "messages", ask("$JS.API.STREAM.INFO." + name + "$1", Map.of()).at("/state/messages"));
+        JsonNode group = ask("$JS.API.CONSUMER.INFO." + name + "$1.billing", Map.of());
+        state.put("group", List.of(group.path("config"), group.path("num_pending")));
+        state.put(
+                "letters",
+                stores.deadLetters().list(DeadLetterStore.Filter.ofStation(name, 10, 0)).stream()
+                        .map(letter -> letter.resent().times())
+                        .toList());
+        state.put(
+                "schemas",
+                Stream.of(name, schema)
+                        .flatMap(one -> stores.schemas().byName(one).stream())
+                        .flatMap(one -> one.versions().stream())
+                        .map(SchemaVersion::active)
+                        .toList());
+        state.put("user", stores.users().byName(name));
+        state.put("tags", stores.tags().of(TagStore.Kind.STATION, name));
+        state.put("tag", stores.tags().all().stream().anyMatch(tag -> tag.name().equals(name)));
+        Map<String, String> settings = stores.settings().all();
+        state.put(
+                "settings",
+                settings.keySet().stream().filter(key -> key.endsWith(name)).count());
+        state.put("hours", String.valueOf(number).equals(settings.get(RowRetention.DEAD_LETTER_HOURS)));
+        if (made.containsKey("job")) {
+            state.put("job", stores.jobs().byId(Long.parseLong(get("job"))).map(Job::state));
+        }
+        return state;
+    }
+
+    private JsonNode post(String path, Object body) {
+        return tools.api().call("POST", path, body);
+    }
+
+    private JsonNode ask(String subject, Object body) {
+        return Product.JSON.readTree(tools.client()
+                .requestWithTimeout(subject, Product.JSON.writeValueAsBytes(body), HttpLogin.PATIENCE)
+                .join()
+                .getData());
+    }
+}
