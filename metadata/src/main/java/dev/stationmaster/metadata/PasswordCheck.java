@@ -22,17 +22,22 @@ import org.slf4j.LoggerFactory;
 
 /// Compares passwords with what is stored, bcrypt hash or plain text.
 ///
-/// bcrypt is slow on purpose, so it runs on half of the processors at most, on less while wrong passwords come without
-/// end ([GuessPace]), and callers get their [Turns]: a right password is never behind somebody else's wrong ones. Each
-/// verdict is remembered: a storm of reconnects, or a client
-/// that goes on with an old password, costs one hash. Remembered is a keyed hash of name, stored text and password
-/// together, with a key that dies with the process; a new stored hash is a new entry, so a changed password counts at
-/// once. Equal questions that arrive while the first is being answered wait for that answer. Thread-safe; no call
-/// blocks.
+/// bcrypt is slow on purpose. A caller's first tries run on half of the processors at most; his further ones, until one
+/// is right, in a lane of their own with one thread. In each lane callers get their [Turns], and wrong passwords
+/// without
+/// end slow it down ([GuessPace]): a right password is never behind somebody else's wrong ones.
+///
+/// Each verdict is remembered: a storm of reconnects, or a client that goes on with an old password, costs one hash.
+/// Remembered is a keyed hash of name, stored text and password together, with a key that dies with the process; a new
+/// stored hash is a new entry, so a changed password counts at once. Equal questions that arrive while the first is
+/// being answered wait for that answer. Thread-safe; no call blocks.
 public final class PasswordCheck implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PasswordCheck.class);
     private static final int RIGHT_MAX = 10_000;
     private static final int WRONG_MAX = 2_000;
+
+    /// Room for a person's slips.
+    static final int FIRST_TRIES = 3;
 
     /// Who asks.
     ///
@@ -40,18 +45,41 @@ public final class PasswordCheck implements AutoCloseable {
     /// @param name of the user whose password is given
     public record Caller(String address, String name) {}
 
-    private record Question(String key, String stored, String given) {}
+    private record Question(Caller caller, String key, String stored, String given) {
+        /// Under which it is remembered that this address knew the password.
+        String keyWithAddress() {
+            return key + caller.address;
+        }
+    }
+
+    /// @param turns guarded by the check
+    /// @param hashing its queue holds no more than the turns do
+    private record Lane(Turns<Question> turns, GuessPace pace, ThreadPoolExecutor hashing) {
+        static Lane of(int threads) {
+            ThreadPoolExecutor hashing = new ThreadPoolExecutor(
+                    threads,
+                    threads,
+                    30,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(),
+                    Thread.ofPlatform().name("auth").daemon().factory());
+            hashing.allowCoreThreadTimeOut(true);
+            return new Lane(new Turns<>(), new GuessPace(), hashing);
+        }
+    }
 
     private final SecretKeySpec key;
-    private final ThreadPoolExecutor hashing;
+    private final Lane firstTries = Lane.of(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+    private final Lane furtherTries = Lane.of(1);
     /// Guarded by `this`, as are the next three. Wrong ones have a memory of their own, else guesses would push the
     /// right ones out.
     private final Map<String, Boolean> right;
 
     private final Map<String, Boolean> wrong;
     private final Map<String, List<Consumer<Boolean>>> asking = new LinkedHashMap<>();
-    private final Turns<Question> turns = new Turns<>();
-    private final GuessPace pace = new GuessPace();
+
+    /// How often each has tried since he was right.
+    private final Map<Caller, Integer> trying = memory(WRONG_MAX);
 
     public PasswordCheck() {
         this(RIGHT_MAX, WRONG_MAX);
@@ -64,22 +92,12 @@ public final class PasswordCheck implements AutoCloseable {
         byte[] random = new byte[32];
         new SecureRandom().nextBytes(random);
         key = new SecretKeySpec(random, "HmacSHA256");
-        int slots = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        // Its queue holds no more than the turns do.
-        hashing = new ThreadPoolExecutor(
-                slots,
-                slots,
-                30,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> Thread.ofPlatform().name("auth").daemon().unstarted(task));
-        hashing.allowCoreThreadTimeOut(true);
     }
 
-    private static Map<String, Boolean> memory(int max) {
+    private static <K, V> Map<K, V> memory(int max) {
         return new LinkedHashMap<>(64, 0.75f, true) {
             @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
+            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
                 return size() > max;
             }
         };
@@ -92,17 +110,20 @@ public final class PasswordCheck implements AutoCloseable {
             done.accept(same(stored, given));
             return;
         }
-        Question question = new Question(keyed(caller.name(), stored, given), stored, given);
+        Question question = new Question(caller, keyed(caller.name(), stored, given), stored, given);
         Boolean known;
+        Lane lane;
         synchronized (this) {
-            known = right.containsKey(question.key) ? right.get(question.key) : wrong.get(question.key);
+            lane = trying.getOrDefault(caller, 0) < FIRST_TRIES ? firstTries : furtherTries;
+            known = known(question, lane);
             if (known == null) {
                 List<Consumer<Boolean>> waiting = asking.get(question.key);
                 if (waiting != null) {
                     waiting.add(done);
                     return;
                 }
-                if (turns.offer(caller, question)) {
+                if (lane.turns.offer(caller, question)) {
+                    trying.merge(caller, 1, Integer::sum);
                     asking.put(question.key, new ArrayList<>(List.of(done)));
                 } else {
                     known = false;
@@ -114,10 +135,27 @@ public final class PasswordCheck implements AutoCloseable {
             return;
         }
         try {
-            hashing.execute(this::answerNext);
+            lane.hashing.execute(() -> answerNext(lane));
         } catch (RejectedExecutionException closed) {
             answer(question, null);
         }
+    }
+
+    /// Who is refused for asking too much learns nothing of the memory, or he could guess as fast as he can send. But
+    /// an
+    /// address that knew the password before is not kept out by a guesser beside it.
+    private @Nullable Boolean known(Question question, Lane lane) {
+        if (right.get(question.keyWithAddress()) != null) {
+            return true;
+        }
+        if (!lane.turns.hasRoom(question.caller)) {
+            return false;
+        }
+        if (right.get(question.key) != null) {
+            right.put(question.keyWithAddress(), true);
+            return true;
+        }
+        return wrong.get(question.key);
     }
 
     /// Compares in a time that does not depend on where they differ.
@@ -127,14 +165,15 @@ public final class PasswordCheck implements AutoCloseable {
 
     @Override
     public void close() {
-        hashing.shutdownNow();
+        firstTries.hashing.shutdownNow();
+        furtherTries.hashing.shutdownNow();
     }
 
     /// Each question brings one call; whose turn it is by then is another matter.
-    private void answerNext() {
+    private void answerNext(Lane lane) {
         Question question;
         synchronized (this) {
-            question = turns.next().orElse(null);
+            question = lane.turns.next().orElse(null);
         }
         if (question == null) {
             return;
@@ -152,7 +191,7 @@ public final class PasswordCheck implements AutoCloseable {
         }
         if (!verdict) {
             long now = System.nanoTime();
-            rest(pace.restAfter(now - begun, now));
+            rest(lane.pace.restAfter(now - begun, now));
         }
     }
 
@@ -170,6 +209,10 @@ public final class PasswordCheck implements AutoCloseable {
         synchronized (this) {
             if (verdict != null) {
                 (verdict ? right : wrong).put(question.key, verdict);
+            }
+            if (Boolean.TRUE.equals(verdict)) {
+                right.put(question.keyWithAddress(), true);
+                trying.remove(question.caller);
             }
             waiting = asking.remove(question.key);
         }

@@ -20,13 +20,20 @@ final class Turns<T> {
     private int count;
 
     /// False when too much waits already: of this name from this address, of this address, or of all.
-    boolean offer(Caller caller, T work) {
+    boolean hasRoom(Caller caller) {
         var names = byAddress.getOrDefault(caller.address(), new LinkedHashMap<>());
-        ArrayDeque<T> pair = names.getOrDefault(caller.name(), new ArrayDeque<>());
+        int ofPair = names.getOrDefault(caller.name(), new ArrayDeque<>()).size();
         int ofAddress = names.values().stream().mapToInt(ArrayDeque::size).sum();
-        if (pair.size() >= PAIR_MAX || ofAddress >= ADDRESS_MAX || count >= WAITING_MAX) {
+        return ofPair < PAIR_MAX && ofAddress < ADDRESS_MAX && count < WAITING_MAX;
+    }
+
+    /// False when there is no room.
+    boolean offer(Caller caller, T work) {
+        if (!hasRoom(caller)) {
             return false;
         }
+        var names = byAddress.getOrDefault(caller.address(), new LinkedHashMap<>());
+        ArrayDeque<T> pair = names.getOrDefault(caller.name(), new ArrayDeque<>());
         pair.add(work);
         names.putIfAbsent(caller.name(), pair);
         byAddress.putIfAbsent(caller.address(), names);

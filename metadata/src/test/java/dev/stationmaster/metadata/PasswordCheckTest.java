@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class PasswordCheckTest {
-    private static final int SLOTS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
     private static final Caller CALLER = new Caller("10.0.0.1", "root");
     private static final String HASH = BCrypt.withDefaults().hashToString(10, "right".toCharArray());
 
@@ -86,9 +86,43 @@ class PasswordCheckTest {
             }
             int atOnce = refused.get();
             assertThat(ask(passwords, HASH, "right")).isTrue();
-            // One turn of the guesser's for each slot, and those that were begun before.
-            assertThat(refused.get() - atOnce).isLessThanOrEqualTo(3 * SLOTS);
+            assertThat(refused.get() - atOnce).isLessThan(Turns.PAIR_MAX);
             assertThat(atOnce).as("refused without a hash").isGreaterThan(200);
+        }
+    }
+
+    @Test
+    void aGuesserLearnsNothingOfTheMemoryAndHoldsUpNobody() throws Exception {
+        String cheap = BCrypt.withDefaults().hashToString(4, "right".toCharArray());
+        Caller guesser = new Caller("10.0.0.2", "root");
+        CompletableFuture<Boolean> stands = new CompletableFuture<>();
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        try (PasswordCheck passwords = new PasswordCheck()) {
+            assertThat(ask(passwords, cheap, "right")).isTrue();
+            for (int i = 0; i < PasswordCheck.FIRST_TRIES; i++) {
+                ask(passwords, guesser, cheap, "slip " + i);
+            }
+            passwords.check(guesser, cheap, "one more", _ -> {
+                stands.complete(true);
+                end.join();
+            });
+            stands.get(60, TimeUnit.SECONDS);
+            for (int i = 0; i < 2 * Turns.PAIR_MAX; i++) {
+                passwords.check(guesser, cheap, "guess " + i, _ -> {});
+                passwords.check(CALLER, cheap, "a neighbour's guess " + i, _ -> {});
+            }
+
+            assertThat(ask(passwords, guesser, cheap, "right"))
+                    .as("a hit among too many")
+                    .isFalse();
+            assertThat(ask(passwords, CALLER, cheap, "right"))
+                    .as("knew it before")
+                    .isTrue();
+            assertThat(ask(passwords, new Caller("10.0.0.2", "app"), cheap, "right"))
+                    .as("a first try")
+                    .isTrue();
+        } finally {
+            end.complete(true);
         }
     }
 
@@ -117,8 +151,12 @@ class PasswordCheckTest {
     }
 
     private static boolean ask(PasswordCheck passwords, String stored, String given) throws Exception {
+        return ask(passwords, CALLER, stored, given);
+    }
+
+    private static boolean ask(PasswordCheck passwords, Caller caller, String stored, String given) throws Exception {
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
-        passwords.check(CALLER, stored, given, answer::complete);
+        passwords.check(caller, stored, given, answer::complete);
         return answer.get(60, TimeUnit.SECONDS);
     }
 }
