@@ -1,6 +1,7 @@
 package dev.stationmaster.metadata;
 
 import java.util.List;
+import java.util.Set;
 
 /// What the rows of producers and of consumers have in common. Station and client names are matched exactly.
 ///
@@ -31,6 +32,9 @@ public interface ClientRows<T> {
 
     /// Marks all rows of a connection active again, now held by this node: its client came back.
     int activateConnection(String connectionId, int node);
+
+    /// Marks the rows of these connections active that this node holds: it was taken for gone, and is not.
+    int confirm(Set<String> connectionIds, int node);
 
     /// Marks all rows of a broker node inactive: it was stopped, or it has just started.
     int deactivateNode(int node);

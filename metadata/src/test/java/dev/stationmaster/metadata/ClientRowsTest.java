@@ -6,6 +6,7 @@ import static dev.stationmaster.metadata.Samples.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,19 @@ class ClientRowsTest {
                 .isAfter(NOON);
         assertThat(producers.deactivateNode(2)).isEqualTo(1);
         assertThat(producers.all(10)).noneMatch(row -> row.client().active());
+    }
+
+    @Test
+    void aNodeConfirmsOnlyRowsThatItHolds() {
+        producers.add(Producer.of(client("orders", "p", "here", 1, false, NOON)));
+        producers.add(Producer.of(client("orders", "p", "gone", 1, false, NOON)));
+        producers.add(Producer.of(client("orders", "p", "moved", 2, false, NOON)));
+
+        assertThat(producers.confirm(Set.of("here", "moved"), 1)).isOne();
+        assertThat(producers.confirm(Set.of("here", "moved"), 1)).isZero();
+        assertThat(producers.active(10))
+                .extracting(row -> row.client().connectionId())
+                .containsExactly("here");
     }
 
     @Test

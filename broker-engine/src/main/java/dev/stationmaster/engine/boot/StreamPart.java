@@ -25,6 +25,7 @@ import dev.stationmaster.engine.nodeapi.NodeApi;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.stationapi.ClientRoster;
+import dev.stationmaster.engine.stationapi.LostNodes;
 import dev.stationmaster.engine.stationapi.ResentAcks;
 import dev.stationmaster.engine.stationapi.StationApi;
 import dev.stationmaster.engine.time.Ticker;
@@ -147,7 +148,16 @@ final class StreamPart {
         });
         if (!isAlone()) {
             first.addDuty(LeaderBalancer.duty(groups(), this::mayLead, this::handOver, Ticker.system()));
+            stores.ifPresent(open -> first.addDuty(LostNodes.duty(open, this::lostNodes)));
+            roster.ifPresent(open -> parts.timer().scheduleWithFixedDelay(open::confirm, 5, 5, TimeUnit.SECONDS));
         }
+    }
+
+    private List<Integer> lostNodes() {
+        return config.members().stream()
+                .map(NodeConfig.Member::node)
+                .filter(node -> node != config.node() && !links.isUp(node))
+                .toList();
     }
 
     private boolean mayLead(int node) {

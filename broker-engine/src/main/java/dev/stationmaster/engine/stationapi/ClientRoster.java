@@ -7,11 +7,14 @@ import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.Producer;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,7 +36,15 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
     private final MetadataStores stores;
     private final int node;
     private final BlockingQueue<Change> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
-    private final Map<String, Integer> connections = new ConcurrentHashMap<>();
+
+    /// How many sockets stand for each connection id. Guarded by `this`, as is the next: changes are queued in the
+    /// order
+    /// in which they are counted.
+    private final Map<String, Integer> connections = new HashMap<>();
+
+    /// The ids that each open socket stands for, by its number: that of its name, and those of its requests.
+    private final Map<Long, Set<String>> sockets = new HashMap<>();
+
     private final Worker worker;
     private volatile boolean away;
 
@@ -87,9 +98,11 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
     }
 
     @Override
-    public void onConnected(ClientIdentity client) {
+    public synchronized void onConnected(ClientIdentity client) {
         String connection = client.connectionId();
-        if (!connection.isEmpty() && connections.merge(connection, 1, Integer::sum) == 1) {
+        Set<String> ids = sockets.computeIfAbsent(client.clientId(), _ -> new HashSet<>());
+        if (!connection.isEmpty() && ids.add(connection)) {
+            connections.merge(connection, 1, Integer::sum);
             enqueue("connection " + connection, all -> {
                 all.producers().activateConnection(connection, node);
                 all.consumers().activateConnection(connection, node);
@@ -98,14 +111,46 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
     }
 
     @Override
-    public void onDisconnected(ClientIdentity client) {
-        String connection = client.connectionId();
-        if (!connection.isEmpty() && connections.computeIfPresent(connection, ClientRoster::oneLess) == null) {
-            enqueue("connection " + connection, all -> {
-                all.producers().deactivateConnection(connection, node);
-                all.consumers().deactivateConnection(connection, node);
-            });
+    public synchronized void onDisconnected(ClientIdentity client) {
+        for (String connection : Objects.requireNonNullElse(sockets.remove(client.clientId()), Set.<String>of())) {
+            if (connections.computeIfPresent(connection, ClientRoster::oneLess) == null) {
+                deactivate(connection);
+            }
         }
+    }
+
+    /// After a row was added: it is active as long as the socket that asked for it, which may be gone already.
+    synchronized void tie(String connection, ClientIdentity from) {
+        Set<String> ids = sockets.get(from.clientId());
+        if (ids != null && ids.add(connection)) {
+            connections.merge(connection, 1, Integer::sum);
+        } else if (!connections.containsKey(connection)) {
+            deactivate(connection);
+        }
+    }
+
+    private void deactivate(String connection) {
+        enqueue("connection " + connection, all -> {
+            all.producers().deactivateConnection(connection, node);
+            all.consumers().deactivateConnection(connection, node);
+        });
+    }
+
+    /// Says again who is connected here, in case that this node was taken for gone ([LostNodes]). To be called every
+    /// few seconds; does nothing while changes wait.
+    public synchronized void confirm() {
+        if (connections.isEmpty() || !queue.isEmpty()) {
+            return;
+        }
+        Set<String> open = Set.copyOf(connections.keySet());
+        enqueue("rows of node " + node, all -> {
+            try {
+                all.producers().confirm(open, node);
+                all.consumers().confirm(open, node);
+            } catch (MetadataException e) {
+                LOG.debug("clients' rows are confirmed the next time: {}", e.getMessage());
+            }
+        });
     }
 
     private static @Nullable Integer oneLess(String connection, Integer count) {

@@ -89,7 +89,7 @@ final class ConsumerRequests {
                 last);
         boolean omitsError = from.lang().equals("java")
                 || (form.version() == 3 && body.string("app_id").isEmpty());
-        return join(station, member, omitsError);
+        return join(station, member, omitsError, from);
     }
 
     private static String startProblem(RequestBody body, long start, long last) {
@@ -135,7 +135,7 @@ final class ConsumerRequests {
                 : Problem.notAllowed(from, "create station " + form.station());
     }
 
-    private Reply join(StationRef station, ConsumerMember member, boolean omitsError) {
+    private Reply join(StationRef station, ConsumerMember member, boolean omitsError, ClientIdentity from) {
         ObjectNode schema;
         try {
             schema = schemas.update(station.settings().schema());
@@ -151,6 +151,7 @@ final class ConsumerRequests {
                 member.lastMessages());
         // First the row: who ends the group meanwhile, on another node, must find it there.
         roster.add(member);
+        roster.tie(member.client().connectionId(), from);
         String problem = durables.put(station, wish);
         if (!problem.isEmpty()) {
             return Reply.plain(Problem.refused(problem));
@@ -193,6 +194,7 @@ final class ConsumerRequests {
         if (!problem.isNone()) {
             // The client asks again, and must find itself then.
             roster.add(member.get());
+            roster.tie(form.connectionId(), from);
         }
         return problem;
     }

@@ -48,7 +48,7 @@ final class ProducerRequests {
         if (!problem.isNone() || station == null) {
             return failure(problem.or(() -> Problem.unknownStation(form.station())));
         }
-        return created(form, station);
+        return created(form, station, from);
     }
 
     private String problem(ClientForm form, ClientIdentity from) {
@@ -75,7 +75,7 @@ final class ProducerRequests {
                 : Problem.notAllowed(from, "create station " + form.station());
     }
 
-    private Reply created(ClientForm form, StationRef station) {
+    private Reply created(ClientForm form, StationRef station, ClientIdentity from) {
         ObjectNode schema;
         try {
             schema = schemas.update(station.settings().schema());
@@ -84,6 +84,7 @@ final class ProducerRequests {
                     "schema " + station.settings().schema() + " of the station can not be read: " + e.getMessage()));
         }
         roster.add(Producer.of(form.row(station, node)));
+        roster.tie(form.connectionId(), from);
         return answer(schema, station, Problem.NONE);
     }
 

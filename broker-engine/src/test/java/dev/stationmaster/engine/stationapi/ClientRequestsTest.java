@@ -223,8 +223,9 @@ class ClientRequestsTest {
     void rowsFollowTheConnection() {
         world.roster.onConnected(StationWorld.JS);
         world.ask(PRODUCER, producer(",\"connection_id\":\"11111111-aaaa\""));
-        world.roster.onConnected(StationWorld.JS);
-        world.roster.onDisconnected(StationWorld.JS);
+        ClientIdentity second = new ClientIdentity(17, 1, "root", StationWorld.JS.name(), "nats.js", true, false);
+        world.roster.onConnected(second);
+        world.roster.onDisconnected(second);
         await().until(() -> world.stores.producers().all(10).stream()
                 .anyMatch(row -> row.client().active()));
         world.roster.onDisconnected(StationWorld.JS);

@@ -3,12 +3,20 @@ package dev.stationmaster.engine.stationapi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.metadata.Client;
+import dev.stationmaster.metadata.ClientType;
 import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.Producer;
 import dev.stationmaster.metadata.memory.MemoryStores;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClientRosterTest {
+    private static final ClientIdentity SDK = new ClientIdentity(7, 1, "root", "own::root", "go", true, false);
+
     @Test
     void rowsAreWrittenAfterAnUnforeseenFailure() {
         try (ClientRoster roster = new ClientRoster(new MemoryStores(), 1)) {
@@ -20,5 +28,65 @@ class ClientRosterTest {
             assertThat(roster.<String>call("sound", Duration.ofSeconds(60), all -> "answered"))
                     .isEqualTo("answered");
         }
+    }
+
+    @Test
+    void aRowIsActiveAsLongAsTheSocketThatAskedForIt() {
+        try (ClientRoster roster = new ClientRoster(new MemoryStores(), 1)) {
+            roster.start();
+            roster.onConnected(SDK);
+            produce(roster, "invented");
+            assertThat(active(roster)).isOne();
+
+            roster.onDisconnected(SDK);
+            assertThat(active(roster)).isZero();
+
+            produce(roster, "own");
+            assertThat(active(roster)).as("gone before its request was served").isZero();
+        }
+    }
+
+    @Test
+    void theClientsOfALostNodeAreGoneUntilItSaysOtherwise() {
+        MemoryStores stores = new MemoryStores();
+        LostNodes leader = new LostNodes(stores, () -> List.of(1));
+        try (ClientRoster roster = new ClientRoster(stores, 1)) {
+            roster.start();
+            roster.onConnected(SDK);
+            produce(roster, "own");
+            assertThat(active(roster)).isOne();
+
+            leader.look();
+            assertThat(active(roster)).isZero();
+
+            roster.confirm();
+            assertThat(active(roster)).isOne();
+            leader.look();
+            assertThat(active(roster)).isOne();
+        }
+    }
+
+    private static void produce(ClientRoster roster, String id) {
+        roster.add(Producer.of(new Client(
+                "orders",
+                "shop",
+                ClientType.APPLICATION,
+                id,
+                id,
+                "go",
+                4,
+                1,
+                true,
+                List.of(1),
+                Instant.EPOCH,
+                Instant.EPOCH)));
+        roster.tie(id, SDK);
+    }
+
+    private static int active(ClientRoster roster) {
+        return roster.call(
+                "count",
+                Duration.ofSeconds(60),
+                all -> all.producers().active(10).size());
     }
 }

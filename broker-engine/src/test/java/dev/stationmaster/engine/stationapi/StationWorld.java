@@ -129,6 +129,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
 
     /// The answer's text.
     public String ask(String subject, String body, ClientIdentity from) {
+        roster.onConnected(from);
         String reply = "_R." + replies.incrementAndGet();
         router.publish(new Message(subject, reply, new byte[0], body.getBytes(StandardCharsets.UTF_8)), from);
         List<FakeRouter.Sent> answers = new ArrayList<>();

@@ -5,6 +5,7 @@ import dev.stationmaster.metadata.ClientRows;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -54,10 +55,21 @@ abstract class MemoryClientRows<T> implements ClientRows<T> {
 
     @Override
     public synchronized int activateConnection(String connectionId, int node) {
+        return activate(client -> client.connectionId().equals(connectionId), node);
+    }
+
+    @Override
+    public synchronized int confirm(Set<String> connectionIds, int node) {
+        return activate(
+                client -> !client.active() && client.node() == node && connectionIds.contains(client.connectionId()),
+                node);
+    }
+
+    private int activate(Predicate<Client> condition, int node) {
         int count = 0;
         for (var entry : rows.entrySet()) {
             T row = entry.getValue();
-            if (client(row).connectionId().equals(connectionId)) {
+            if (condition.test(client(row))) {
                 entry.setValue(with(row, entry.getKey(), client(row).activated(node, Instant.now())));
                 count++;
             }

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.mapper.RowMapper;
@@ -84,6 +85,16 @@ abstract class ClientTable<T> implements ClientRows<T> {
                 .bind("node", node)
                 .bind("connection", connectionId)
                 .execute());
+    }
+
+    @Override
+    public int confirm(Set<String> connectionIds, int node) {
+        return database.call(
+                handle -> handle.createUpdate("update " + table + " set is_active = true, updated_at = now()"
+                                + " where not is_active and node = :node and connection_id = any(:connections)")
+                        .bind("node", node)
+                        .bindArray("connections", String.class, connectionIds)
+                        .execute());
     }
 
     @Override
