@@ -63,6 +63,10 @@ promise("sdk 2", async (t) => {
   eq([...way.sent.matchAll(/"user":"([^"]*)"/g)].map((found) => found[1]), ["root$1", "root"], "attempts");
 });
 
+promise("sdk 4", async (t) => {
+  yes((await t.sdk({ password: undefined, connectionToken: "letmein" })).isConnected(), "not connected");
+});
+
 promise("sdk 7", async (t) => {
   const way = await t.proxy();
   const memphis = await t.sdk({ port: way.port, reconnect: true });

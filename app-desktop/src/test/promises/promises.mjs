@@ -3,12 +3,12 @@
 //   promises.mjs [-o REGEX]                      starts a cluster of one node and one of three, prints the table
 //   promises.mjs -o REGEX --ready FILE --data DIR  tries a running cluster, prints each result as a line of JSON
 import { spawn, spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { python } from "./python.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const module = join(here, "../../..");
@@ -18,28 +18,6 @@ const COLUMNS = ["javascript", "python", "raw"];
 const { only, ready, data } = parseArgs({
   options: { only: { type: "string", short: "o", default: "" }, ready: { type: "string" }, data: { type: "string" } },
 }).values;
-
-/// The Python that has the SDK, installed once into the build's folder; or the reason why there is none.
-function python() {
-  const wanted = join(here, "requirements.txt");
-  const version = createHash("sha256").update(readFileSync(wanted)).digest("hex").slice(0, 12);
-  const folder = join(module, "target", `python-${version}`);
-  const program = join(folder, process.platform === "win32" ? "Scripts/python.exe" : "bin/python");
-  if (existsSync(join(folder, "complete"))) return { program };
-  const steps = [
-    ["python3", ["-m", "venv", "--clear", folder]],
-    [program, ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r", wanted]],
-  ];
-  for (const [file, words] of steps) {
-    const { status, error, stderr } = spawnSync(file, words, { encoding: "utf8", timeout: 240000 });
-    if (status !== 0) {
-      const last = (error?.message ?? stderr).trim().split("\n").findLast((line) => /error/i.test(line)) ?? error?.message ?? stderr.trim();
-      return { reason: `the Python SDK cannot be installed: ${last.slice(0, 200)}` };
-    }
-  }
-  writeFileSync(join(folder, "complete"), "");
-  return { program };
-}
 
 let login;
 /// Kills, stops or starts nodes through the management API, which every cluster has beside them.
@@ -136,7 +114,7 @@ async function tryAll(readyFile) {
   const cluster = JSON.parse(readFileSync(readyFile, "utf8"));
   const nodes = cluster.nodes.length;
   const snake = python();
-  const environment = { READY: readyFile, COMMAND: command, ONLY: only, RUN: Date.now().toString(36), PYTHON: snake.program ?? "" };
+  const environment = { READY: readyFile, ONLY: only, RUN: Date.now().toString(36), PYTHON: snake.program ?? "" };
   const drivers = [
     new Driver("javascript", process.execPath, [join(here, "javascript.cjs")], { ...environment, BY: "javascript" }),
     new Driver("raw", process.execPath, [join(here, "raw.cjs")], { ...environment, BY: "raw" }),
@@ -183,7 +161,7 @@ function withCluster(nodes) {
   const readyFile = join(folder, "ready.json");
   const cluster = join(folder, "data");
   try {
-    const up = spawnSync(command, ["up", "--nodes", String(nodes), "--ports", "auto", "--data", cluster, "--detach", "--json"], { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
+    const up = spawnSync(command, ["up", "--nodes", String(nodes), "--token", "letmein", "--ports", "auto", "--data", cluster, "--detach", "--json"], { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
     if (up.status !== 0) throw new Error(`the cluster does not start: ${up.stdout}`);
     writeFileSync(readyFile, up.stdout);
     const words = [fileURLToPath(import.meta.url), "--only", only, "--ready", readyFile, "--data", cluster];

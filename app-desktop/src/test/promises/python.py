@@ -296,6 +296,11 @@ async def _(t):
     eq(memphis.broker_manager.stats["reconnects"], 0, "reconnects")
 
 
+@promise("sdk 4")
+async def _(t):
+    yes((await t.sdk(password="", connection_token="letmein")).is_connected(), "not connected")
+
+
 @promise("sdk 2")
 async def _(t):
     sent = []

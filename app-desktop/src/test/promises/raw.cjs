@@ -2,7 +2,6 @@
 // test because it refuses to misbehave. Started by promises.mjs.
 const { randomUUID } = require("node:crypto");
 const { promise, start, eq, yes, until, http, sleep, nodes, ready } = require("./common.cjs");
-const { spawnSync } = require("node:child_process");
 
 const account = { user: "root$1", pass: "memphis" };
 const named = (user = "root") => `${randomUUID()}::${user}`;
@@ -57,13 +56,12 @@ promise("sdk 3", async (t) => {
   await refused(t, { ...GO(), user: "Root$1" });
 });
 
-// Not there yet: begins to pass when the command line has a word for it.
-const offers = (word) => {
-  const help = spawnSync(process.env.COMMAND, ["up", "--help"], { encoding: "utf8" }).stdout;
-  yes(new RegExp(word, "i").test(help), `\`up --help\` names no ${word}`);
-};
-promise("sdk 4", async () => offers("token"));
-promise("sdk 8", async () => offers("tls"));
+promise("sdk 4", async (t) => {
+  const byToken = (auth_token) => ({ user: undefined, pass: undefined, auth_token });
+  for (const form of [GO, JAVA]) await connected(t, { ...form(), ...byToken("letmein") });
+  await refused(t, { ...GO(), ...byToken("another") });
+  await connected(t, NET());
+});
 
 promise("sdk 5", async (t) => {
   await refused(t, { ...GO(), name: named("nobody") });

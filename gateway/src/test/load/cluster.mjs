@@ -43,7 +43,9 @@ export async function start(running) {
       await call(`${api}/api/stations/createStation`, { name, retention_type: "messages", retention_value: kept }, apiToken);
       return name;
     };
-    return { folder, rest, api, node: nodes[0], root, restToken, apiToken, pids, station, status, stop, usage: () => usage(pids) };
+    /// The name of a new user.
+    const user = async (kind, password) => (await call(`${api}/api/console/users`, { name: `load-${Date.now()}`, kind, password }, apiToken)).name;
+    return { folder, user, rest, api, node: nodes[0], root, restToken, apiToken, pids, station, status, stop, usage: () => usage(pids) };
   } catch (e) {
     stop();
     throw e;

@@ -6,8 +6,8 @@ const NAME_BYTES = 4_000_000;
 const name = "n".repeat(NAME_BYTES);
 const bomb = gzipSync(Buffer.alloc(16 * 1024 * 1024));
 const post = (path, length, more = "") => `POST ${path} HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: ${length}\r\n${more}\r\n`;
-const login = (path) => {
-  const body = JSON.stringify({ username: `guest${Math.floor(Math.random() * 1000)}`, password: String(Math.random()) });
+const login = (path, username = `guest${Math.floor(Math.random() * 1000)}`, password = String(Math.random())) => {
+  const body = JSON.stringify({ username, password });
   return [post(path, body.length), body];
 };
 const AUTHENTICATE = "/auth/authenticate";
@@ -23,3 +23,21 @@ export const KINDS = {
   "half WebSocket handshakes": ["websocket", 300, () => ["GET / HTTP/1.1\r\nHost: x\r\nUpgrade: websocket\r\n"]],
   "half requests on 8222": ["monitor", 300, () => ["GET /varz HTTP/1.1\r\nHost: x\r\n"]],
 };
+
+const hello = (user, pass) => `CONNECT ${JSON.stringify({ user, pass, verbose: false })}\r\nPING\r\n`;
+const UPGRADE = "GET / HTTP/1.1\r\nHost: x\r\nConnection: upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: MDEyMzQ1Njc4OWFiY2RlZg==\r\n\r\n";
+/// Of up to 125 bytes, masked with zeros.
+const frame = (text) => Buffer.concat([Buffer.from([0x82, 0x80 + text.length, 0, 0, 0, 0]), Buffer.from(text)]);
+
+/// What a login sends, by port.
+export const LOGINS = {
+  client: (user, password) => [hello(user, password)],
+  websocket: (user, password) => [UPGRADE, frame(hello(user, password))],
+  rest: (user, password) => login(AUTHENTICATE, user, password),
+  api: (user, password) => login("/api/usermgmt/login", user, password),
+};
+
+/// As the kinds above: each with another password, half of them for root and half for invented names.
+export const GUESSES = Object.fromEntries(
+  Object.entries(LOGINS).map(([port, pieces]) => [`guesses at ${port}`, [port, 1000, () => pieces(Math.random() < 0.5 ? "root" : `guest${Math.random()}`, String(Math.random()))]]),
+);

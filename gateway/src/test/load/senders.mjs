@@ -1,7 +1,7 @@
 // A process of its own that sends what strangers could, as often each second as stated, however it is answered.
 // It is told `{names, ports}` to begin and `null` to end, and answers that with the number of connections.
 import { connect } from "node:net";
-import { KINDS } from "./kinds.mjs";
+import { GUESSES, KINDS } from "./kinds.mjs";
 
 const TURN_MILLIS = 20;
 const HELD_MAX = 10000;
@@ -26,7 +26,7 @@ function begin({ names, ports }) {
   turns = setInterval(() => {
     const seconds = (performance.now() - begun) / 1000;
     names.forEach((kind, i) => {
-      const [port, rate, pieces] = KINDS[kind];
+      const [port, rate, pieces] = KINDS[kind] ?? GUESSES[kind];
       for (; done[i] < seconds * rate; done[i]++) send(ports[port], pieces());
     });
   }, TURN_MILLIS);

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine;
 
+import dev.stationmaster.engine.contract.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,11 +13,12 @@ import java.util.Optional;
 /// @param serverName what clients see in INFO
 /// @param clusterName checked, with `secret`, when nodes link up
 /// @param directory this node's data: `raft`, `streams`, `disk.json`
-/// @param host address that every port binds to
+/// @param host address that the ports bind to, but for those with TLS
 /// @param members all nodes of the cluster, this one included; one for a bare broker
 /// @param maxPayload bytes of headers and payload that a message may have
 /// @param metadata empty for a bare broker, which has no stations
 /// @param allowedOrigins web pages that may connect, besides those of this machine
+/// @param tls of a cluster; a bare broker has its own in its file
 public record NodeConfig(
         int node,
         String serverName,
@@ -31,7 +33,14 @@ public record NodeConfig(
         int maxPayload,
         Access access,
         Optional<Metadata> metadata,
-        List<String> allowedOrigins) {
+        List<String> allowedOrigins,
+        Optional<Tls> tls) {
+
+    /// TLS on the ports of clients.
+    ///
+    /// @param host address that those bind to
+    /// @param reachableHost where clients are told to find the other nodes
+    public record Tls(String host, String reachableHost, TlsFiles files) {}
 
     /// Port 0: any free one; -1: not served.
     public record Ports(int client, int websocket, int monitor, int cluster, int link) {}
@@ -112,7 +121,8 @@ public record NodeConfig(
                 maxPayload,
                 access,
                 metadata,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /// The same with its data in another folder.
@@ -131,7 +141,18 @@ public record NodeConfig(
                 maxPayload,
                 access,
                 metadata,
-                allowedOrigins);
+                allowedOrigins,
+                tls);
+    }
+
+    /// Address that the ports of clients bind to.
+    public String clientHost() {
+        return tls.map(Tls::host).orElse(host);
+    }
+
+    /// `host:port` at which clients find a node.
+    public String clientAddress(Member member) {
+        return tls.map(Tls::reachableHost).orElse(member.host()) + ":" + member.clientPort();
     }
 
     /// Whether this is one broker by itself: no stations, no metadata.

@@ -54,7 +54,8 @@ public final class NodeConfigFile {
             int maxPayload,
             NodeConfig.Access access,
             NodeConfig.@Nullable Metadata metadata,
-            @Nullable List<String> allowedOrigins) {
+            @Nullable List<String> allowedOrigins,
+            NodeConfig.@Nullable Tls tls) {
 
         static Form of(NodeConfig config) {
             return new Form(
@@ -71,7 +72,8 @@ public final class NodeConfigFile {
                     config.maxPayload(),
                     config.access(),
                     config.metadata().orElse(null),
-                    config.allowedOrigins());
+                    config.allowedOrigins(),
+                    config.tls().orElse(null));
         }
 
         NodeConfig toConfig() {
@@ -89,7 +91,8 @@ public final class NodeConfigFile {
                     maxPayload,
                     access,
                     Optional.ofNullable(metadata),
-                    allowedOrigins == null ? List.of() : allowedOrigins);
+                    allowedOrigins == null ? List.of() : allowedOrigins,
+                    Optional.ofNullable(tls));
         }
     }
 

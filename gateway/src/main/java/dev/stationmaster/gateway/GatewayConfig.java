@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway;
 
 import dev.stationmaster.engine.contract.AllowedOrigins;
+import dev.stationmaster.engine.contract.TlsFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ import tools.jackson.core.JacksonException;
 /// @param supervisorSocket where node actions are passed to, null where no supervisor runs
 /// @param jwtSecret signs access tokens; `refreshJwtSecret` the others
 /// @param allowedOrigins web pages that may call, besides those of this machine
+/// @param connectionToken of the cluster, `""` for none
+/// @param tls null for a cluster without
 public record GatewayConfig(
         String host,
         Ports ports,
@@ -27,7 +30,14 @@ public record GatewayConfig(
         @Nullable String dataDirectory,
         String jwtSecret,
         String refreshJwtSecret,
-        List<String> allowedOrigins) {
+        List<String> allowedOrigins,
+        String connectionToken,
+        @Nullable Tls tls) {
+
+    /// @param listeners of all ports of the gateway
+    /// @param brokers with which it connects to them
+    /// @param clients which clients are told to use
+    public record Tls(TlsFiles listeners, TlsFiles brokers, TlsFiles clients) {}
 
     /// Port 0: any free one.
     public record Ports(int rest, int api, int exporter) {
@@ -58,6 +68,7 @@ public record GatewayConfig(
         brokers = brokers == null ? List.of() : List.copyOf(brokers);
         monitors = monitors == null ? List.of() : List.copyOf(monitors);
         allowedOrigins = allowedOrigins == null ? List.of() : List.copyOf(allowedOrigins);
+        connectionToken = connectionToken == null ? "" : connectionToken;
         List<String> problems = new ArrayList<>();
         try {
             AllowedOrigins.of(host, allowedOrigins);
@@ -112,7 +123,9 @@ public record GatewayConfig(
                 dataDirectory,
                 jwtSecret,
                 refreshJwtSecret,
-                allowedOrigins);
+                allowedOrigins,
+                connectionToken,
+                tls);
     }
 
     public void write(Path file) {

@@ -7,9 +7,8 @@ import java.util.Optional;
 /// Variables that compose files set for Memphis.dev's gateway and that change nothing at this one: each is told with
 /// the reason, so that nobody relies on it.
 public final class WithoutEffect {
-    private static final String LOGINS = "callers log in with a user and a password";
-    private static final String TLS = "the gateway reaches the brokers of its own cluster without TLS;"
-            + " REST_GW_TLS_CERT_PATH and REST_GW_TLS_KEY_PATH are for its callers";
+    private static final String LOGINS = "`stationmaster up --token` sets a token; passwords always work";
+    private static final String TLS = "`stationmaster up --tls` sets TLS for the gateway and its brokers";
 
     private final Environment environment;
     private final List<String> warnings = new ArrayList<>();
@@ -22,7 +21,7 @@ public final class WithoutEffect {
     public static List<String> of(Environment environment, GatewayConfig config, RestSettings settings) {
         WithoutEffect without = new WithoutEffect(environment);
         without.flag("USER_PASS_BASED_AUTH", true, LOGINS);
-        without.text("CONNECTION_TOKEN", "", LOGINS);
+        without.text("CONNECTION_TOKEN", config.connectionToken(), LOGINS);
         without.text("CLIENT_CERT_PATH", "", TLS);
         without.text("CLIENT_KEY_PATH", "", TLS);
         without.text("ROOT_CA_PATH", "", TLS);

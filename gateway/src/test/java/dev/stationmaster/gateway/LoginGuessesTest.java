@@ -52,7 +52,7 @@ class LoginGuessesTest {
         MetadataStores metadata = MetadataStores.inMemory();
         UserStore users = metadata.users();
         users.create(User.create("root", User.UserType.ROOT, PasswordHash.of("memphis")));
-        passwords = new Passwords(users, clock);
+        passwords = new Passwords(users, "root"::equals, "the-token", clock);
         Sessions sessions = new Sessions(brokers, clock);
         rest = new Login(
                 passwords,
@@ -89,6 +89,19 @@ class LoginGuessesTest {
                 .hasMessage("Too many wrong passwords for root from 10.0.0.2; try again in 1 s");
         restLogin("10.0.0.1", "memphis", false);
         management.login("10.0.0.1", "root", "memphis");
+    }
+
+    @Test
+    void wrongTokensCountAsWrongPasswordsDo() {
+        Login.Shown guess = new Login.Shown("10.0.0.2", "root", "", "guess", 0);
+        Login.Lifetimes usual = new Login.Lifetimes(0, 0);
+        for (int i = 0; i < 5; i++) {
+            assertThatThrownBy(() -> rest.authenticate(guess, usual, () -> false))
+                    .isInstanceOf(UnauthorizedException.class);
+        }
+
+        assertThatThrownBy(() -> rest.authenticate(guess, usual, () -> false)).hasMessageStartingWith("Too many");
+        assertThat(brokers.logins).isZero();
     }
 
     @Test

@@ -82,7 +82,9 @@ final class RunningGateway implements AutoCloseable {
                 dataDirectory == null ? null : dataDirectory.toString(),
                 SECRET,
                 REFRESH_SECRET,
-                List.of("https://shop.example"));
+                List.of("https://shop.example"),
+                "",
+                null);
     }
 
     String rest() {

@@ -57,12 +57,15 @@ import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.traffic.SampleTraffic;
+import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.contract.ClusterView;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Puts the console's rooms together; the only place that makes screens and their models.
@@ -138,8 +141,17 @@ public final class ConsoleRooms {
         if (api >= 0) {
             String url = after(arguments, "--api", "");
             String user = after(arguments, "--user", "root");
-            Credentials credentials = new Credentials(URI.create(url), user, after(arguments, "--password", "memphis"));
-            desk.session().connect(new HttpConsoleLink(credentials), List.of("--api", url, "--user", user));
+            TlsFiles tls = new TlsFiles(
+                    after(arguments, "--tls-cert", ""),
+                    after(arguments, "--tls-key", ""),
+                    after(arguments, "--tls-ca", ""));
+            Credentials credentials =
+                    new Credentials(URI.create(url), user, after(arguments, "--password", "memphis"), tls);
+            List<String> words = new ArrayList<>(List.of("--api", url, "--user", user));
+            Stream.of("--tls-ca", "--tls-cert", "--tls-key")
+                    .filter(arguments::contains)
+                    .forEach(name -> words.addAll(List.of(name, after(arguments, name, ""))));
+            desk.session().connect(new HttpConsoleLink(credentials), words);
             stations.refresh();
             shell.tick();
             return;

@@ -27,7 +27,7 @@ final class OpenCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ApiClient api = remote.connect()) {
-            URI page = Browser.open(api.address(), place);
+            URI page = Browser.open(api.credentials().api(), place);
             System.out.println(
                     remote.json() ? CommandLineMain.JSON.createObjectNode().put("dashboard", page.toString()) : page);
         }

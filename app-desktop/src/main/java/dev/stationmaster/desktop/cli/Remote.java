@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.SupervisedCluster;
+import dev.stationmaster.engine.contract.TlsFiles;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -27,6 +28,15 @@ final class Remote {
     @Option(names = "--password", paramLabel = "P", description = "Its password.")
     private @Nullable String password;
 
+    @Option(names = "--tls-ca", paramLabel = "FILE", description = "Who vouches for that cluster's certificate (PEM).")
+    private String authorities = "";
+
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Your certificate, where it asks for one.")
+    private String certificate = "";
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key.")
+    private String key = "";
+
     boolean json() {
         return common.json();
     }
@@ -41,13 +51,19 @@ final class Remote {
 
     /// The cluster of `--api`, or the one that runs on `--data`.
     ApiClient connect() {
-        Credentials known = api == null ? local() : new Credentials(address(api), "root", "");
+        Credentials known = api == null
+                ? local()
+                : new Credentials(
+                        address(api),
+                        "root",
+                        "",
+                        new TlsFiles(certificate, key.isEmpty() ? certificate : key, authorities));
         String name = user == null ? known.user() : user;
         String word = password != null ? password : name.equals(known.user()) ? known.password() : "";
         if (word.isEmpty()) {
             throw ClusterException.wrongUsage("the password of " + name + " is not known here; add --password");
         }
-        return new ApiClient(new Credentials(known.api(), name, word));
+        return new ApiClient(new Credentials(known.api(), name, word, known.tls()));
     }
 
     /// The data directory, where the command is given by who owns it and names nobody else.
@@ -65,7 +81,7 @@ final class Remote {
 
     private static URI address(String url) {
         if (!url.matches("https?://[^/\\s]+/*")) {
-            throw ClusterException.wrongUsage("--api " + url + " (expected: http://host:port)");
+            throw ClusterException.wrongUsage("--api " + url + " (expected: http://host:port or https://host:port)");
         }
         return URI.create(url);
     }

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.cluster.PortBases;
 import dev.stationmaster.desktop.cluster.Programs;
 import dev.stationmaster.desktop.cluster.StartedCluster;
 import dev.stationmaster.desktop.cluster.Supervisor;
+import dev.stationmaster.desktop.cluster.TlsChoice;
 import dev.stationmaster.gateway.Environment;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -66,6 +67,37 @@ final class UpCommand implements Callable<Integer> {
             description = "Lets web pages of https://name use the cluster, besides those of this machine. Repeatable.")
     private List<String> allowedOrigins = new ArrayList<>();
 
+    @Option(
+            names = "--token",
+            paramLabel = "T",
+            description =
+                    "A connection token beside the passwords: who has it connects as any user, also as root. It is kept; '' takes it away.")
+    private @Nullable String token;
+
+    @Option(
+            names = "--tls",
+            arity = "0..1",
+            fallbackValue = TlsChoice.SOME,
+            paramLabel = "on|mutual|off",
+            description =
+                    "TLS on all ports of clients, with certificates made in DIR/tls; mutual: clients must show one too. It is kept.")
+    private String tls = "";
+
+    @Option(
+            names = "--tls-cert",
+            paramLabel = "FILE",
+            description = "Your certificate instead (PEM); read anew when it changes.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key.")
+    private @Nullable Path key;
+
+    @Option(
+            names = "--tls-ca",
+            paramLabel = "FILE",
+            description = "Your authorities of clients' certificates; means --tls=mutual.")
+    private @Nullable Path authorities;
+
     @Option(names = "--detach", description = "Print the ready line and return; the cluster goes on.")
     private boolean detach;
 
@@ -73,7 +105,7 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ClusterOptions options = options();
         if (detach) {
-            say(DetachedSupervisor.start(options), System.out);
+            say(DetachedSupervisor.start(options), options, System.out);
             return 0;
         }
         return supervise(options);
@@ -84,7 +116,7 @@ final class UpCommand implements Callable<Integer> {
         Thread stop = new Thread(() -> endBySignal(supervisor), "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         try {
-            say(supervisor.start(UpCommand::notice), System.out);
+            say(supervisor.start(UpCommand::notice), options, System.out);
         } catch (ClusterException cause) {
             if (forget(stop)) {
                 throw cause;
@@ -127,7 +159,14 @@ final class UpCommand implements Callable<Integer> {
                 given(password, "STATIONMASTER_PASSWORD").or(() -> firstPassword(common.data(), System.getenv())),
                 Optional.ofNullable(sync),
                 given(postgres, "STATIONMASTER_POSTGRES").map(UpCommand::withEnvironment),
-                allowedOrigins);
+                allowedOrigins,
+                given(token, "STATIONMASTER_TOKEN"),
+                new TlsChoice(tls, whole(certificate), whole(key), whole(authorities)));
+    }
+
+    /// The next start may be from another folder.
+    private static String whole(@Nullable Path file) {
+        return file == null ? "" : file.toAbsolutePath().toString();
     }
 
     /// Root's password as compose files of Memphis.dev name it. It counts at the first start alone, for root may have
@@ -160,7 +199,13 @@ final class UpCommand implements Callable<Integer> {
         System.err.println("stationmaster: " + text);
     }
 
-    private void say(StartedCluster started, PrintStream out) {
+    private void say(StartedCluster started, ClusterOptions options, PrintStream out) {
+        boolean hasTls = started.api().startsWith("https:");
+        if (!options.isLocal() && !hasTls) {
+            notice(
+                    "--host " + host
+                            + " without TLS: whoever is on the network can read and change passwords, tokens and messages on their way, and reaches monitoring and the ports between the nodes; --tls ends that");
+        }
         if (common.json()) {
             out.println(started.toJson());
         } else {
@@ -175,6 +220,9 @@ final class UpCommand implements Callable<Integer> {
             out.println("  HTTP        " + started.rest());
             out.println("  dashboard   " + started.api());
             out.println("  metrics     " + started.exporter());
+            if (hasTls) {
+                out.println("  TLS files   " + options.data().tls());
+            }
             out.println("  data        " + started.data());
             out.println(detach ? "`stationmaster down` stops it." : "Ctrl-C stops it.");
         }

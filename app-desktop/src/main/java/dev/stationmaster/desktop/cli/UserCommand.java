@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.cluster.Credentials;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.RootPassword;
 import dev.stationmaster.desktop.link.ApiClient;
@@ -85,7 +86,7 @@ final class UserCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "a word is missing (expected: ls, info, add, role, passwd or rm)");
+                spec.commandLine(), "a word is missing (expected: ls, info, add, role, passwd, rm or token)");
     }
 
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "Lists the users, and what each may do.")
@@ -195,6 +196,25 @@ final class UserCommand implements Runnable {
                     CommandLineMain.JSON.treeToValue(api.call("DELETE", path(name), null), UsersView.Row.class);
             return say(remote, user, user.name() + " is removed, and had " + connections(user));
         }
+    }
+
+    @Command(
+            name = "token",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Prints the connection token, for who owns the data directory. Who has it connects as any user.")
+    int token(@Mixin Common common) {
+        String token = Credentials.read(common.data())
+                .map(Credentials::connectionToken)
+                .orElse("");
+        if (token.isEmpty()) {
+            throw ClusterException.failed(
+                    "SM-NO-TOKEN",
+                    "there is no connection token in " + common.data() + "; `stationmaster up --token T` sets one");
+        }
+        System.out.println(
+                common.json() ? CommandLineMain.JSON.createObjectNode().put("token", token) : token);
+        return 0;
     }
 
     private static String path(String name) {

@@ -8,6 +8,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /// Asks a node whether a user can log in: `CONNECT` and `PING` of the NATS protocol, answered by `PONG`.
 final class BrokerProbe {
@@ -16,17 +18,18 @@ final class BrokerProbe {
 
     private final String host;
     private final int port;
+    private final Optional<SSLContext> tls;
 
-    BrokerProbe(String host, int port) {
+    BrokerProbe(String host, int port, Optional<SSLContext> tls) {
         this.host = host;
         this.port = port;
+        this.tls = tls;
     }
 
     /// `""` when the login works, else why not.
     String login(String user, String password) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
-            socket.setSoTimeout(TIMEOUT_MILLIS);
+        try (Socket plain = new Socket();
+                Socket socket = connect(plain)) {
             BufferedReader in =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
             OutputStream out = socket.getOutputStream();
@@ -53,6 +56,17 @@ final class BrokerProbe {
         } catch (IOException cause) {
             return String.valueOf(cause.getMessage());
         }
+    }
+
+    private Socket connect(Socket plain) throws IOException {
+        plain.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+        plain.setSoTimeout(TIMEOUT_MILLIS);
+        if (tls.isEmpty()) {
+            return plain;
+        }
+        // INFO comes in clear text, and nothing after it until the handshake.
+        new BufferedReader(new InputStreamReader(plain.getInputStream(), StandardCharsets.UTF_8)).readLine();
+        return tls.get().getSocketFactory().createSocket(plain, host, port, true);
     }
 
     private static String answer(BufferedReader in) throws IOException {

@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param sync `always` or `interval`; empty: the stored one, `always` at first
 /// @param postgresUrl an external database instead of the bundled one
 /// @param allowedOrigins web pages that may use the cluster, besides those of this machine
+/// @param token connection token, `""` for none; empty: the stored one
 public record ClusterOptions(
         DataDirectory data,
         Optional<Integer> nodes,
@@ -22,7 +23,9 @@ public record ClusterOptions(
         Optional<String> password,
         Optional<String> sync,
         Optional<String> postgresUrl,
-        List<String> allowedOrigins) {
+        List<String> allowedOrigins,
+        Optional<String> token,
+        TlsChoice tls) {
     public static final String LOOPBACK = "127.0.0.1";
     public static final String DEFAULT_PASSWORD = PasswordRule.DEFAULT;
 
@@ -38,6 +41,10 @@ public record ClusterOptions(
         sync.filter(mode -> !mode.equals("always") && !mode.equals("interval")).ifPresent(mode -> {
             throw ClusterException.wrongUsage("--sync " + mode + " (expected: always or interval)");
         });
+        if (!token.orElse("").matches("[!-~]{0,256}")) {
+            throw ClusterException.wrongUsage(
+                    "--token cannot be used (expected: up to 256 letters, digits and signs of ASCII, no blanks)");
+        }
         if (host.isBlank()) {
             throw ClusterException.wrongUsage("--host is empty (expected: an address of this machine)");
         }
@@ -60,7 +67,18 @@ public record ClusterOptions(
             Optional<String> password,
             Optional<String> sync,
             Optional<String> postgresUrl) {
-        this(data, nodes, host, portsAuto, bases, password, sync, postgresUrl, List.of());
+        this(
+                data,
+                nodes,
+                host,
+                portsAuto,
+                bases,
+                password,
+                sync,
+                postgresUrl,
+                List.of(),
+                Optional.empty(),
+                TlsChoice.UNSAID);
     }
 
     /// Everything as it is stored, or the defaults.
@@ -76,7 +94,8 @@ public record ClusterOptions(
                 Optional.empty());
     }
 
-    boolean isLocal() {
+    /// Whether it listens on the loopback alone.
+    public boolean isLocal() {
         return host.equals(LOOPBACK) || host.equals("localhost") || host.equals("::1");
     }
 }

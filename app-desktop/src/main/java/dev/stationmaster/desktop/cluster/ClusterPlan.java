@@ -2,6 +2,8 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
+import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.metadata.MetadataConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +25,8 @@ record ClusterPlan(
         ClusterPorts ports,
         String host,
         List<String> allowedOrigins,
-        MetadataConfig database) {
+        MetadataConfig database,
+        Optional<ClusterTls> tls) {
     private static final int MAX_PAYLOAD = 8 << 20;
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(1);
 
@@ -36,8 +39,19 @@ record ClusterPlan(
         return host.equals("0.0.0.0") || host.equals("::") ? ClusterOptions.LOOPBACK : host;
     }
 
+    /// With TLS nothing leaves this machine in clear text: the ports that have none stay on the loopback.
+    private String inner(String otherwise) {
+        return tls.isPresent() ? ClusterOptions.LOOPBACK : otherwise;
+    }
+
+    /// Of a port of the gateway.
+    String url(PortKey key) {
+        return (tls.isPresent() ? "https://" : "http://") + address(key);
+    }
+
     String address(PortKey key, int node) {
-        String name = reachableHost();
+        boolean isInner = key == PortKey.MONITOR || key == PortKey.CLUSTER || key == PortKey.LINK;
+        String name = isInner ? inner(reachableHost()) : reachableHost();
         return (name.contains(":") ? "[" + name + "]" : name) + ":" + ports.of(key, node);
     }
 
@@ -84,6 +98,9 @@ record ClusterPlan(
         config.put("refreshJwtSecret", secrets.refreshJwtSecret());
         config.put("encryptionKey", secrets.encryptionKey());
         config.put("allowedOrigins", allowedOrigins);
+        config.put("connectionToken", secrets.connectionToken());
+        tls.ifPresent(files -> config.put(
+                "tls", new GatewayConfig.Tls(files.ofListeners(), files.ofOwnClients(), files.ofOtherClients())));
         JsonFile.write(file, config);
         return file;
     }
@@ -96,7 +113,9 @@ record ClusterPlan(
                 secrets.internalPassword(),
                 database.jdbcUrl(),
                 database.user(),
-                database.password());
+                database.password(),
+                secrets.connectionToken(),
+                tls.map(ClusterTls::ofOwnClients).orElse(TlsFiles.NONE));
     }
 
     private NodeConfig nodeConfig(int node) {
@@ -106,7 +125,7 @@ record ClusterPlan(
                 identity.name(),
                 secrets.clusterSecret(),
                 data.node(node),
-                host,
+                inner(host),
                 new NodeConfig.Ports(
                         ports.of(PortKey.CLIENT, node),
                         ports.of(PortKey.WEBSOCKET, node),
@@ -117,16 +136,18 @@ record ClusterPlan(
                 identity.sync().equals("interval") ? NodeConfig.Sync.INTERVAL : NodeConfig.Sync.ALWAYS,
                 SYNC_INTERVAL,
                 MAX_PAYLOAD,
-                new NodeConfig.Access(true, secrets.internalUser(), secrets.internalPassword(), "", List.of()),
+                new NodeConfig.Access(
+                        true, secrets.internalUser(), secrets.internalPassword(), secrets.connectionToken(), List.of()),
                 Optional.of(new NodeConfig.Metadata(database.jdbcUrl(), database.user(), database.password())),
-                allowedOrigins);
+                allowedOrigins,
+                tls.map(files -> new NodeConfig.Tls(host, reachableHost(), files.ofListeners())));
     }
 
     private NodeConfig.Member member(int node) {
         return new NodeConfig.Member(
                 node,
                 identity.diskIds().get(node - 1),
-                reachableHost(),
+                inner(reachableHost()),
                 ports.of(PortKey.CLIENT, node),
                 ports.of(PortKey.CLUSTER, node),
                 ports.of(PortKey.LINK, node));

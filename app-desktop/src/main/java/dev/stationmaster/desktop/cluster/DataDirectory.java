@@ -101,6 +101,15 @@ public record DataDirectory(Path root) {
         return root.resolve("cluster.json");
     }
 
+    /// The certificates that the cluster made.
+    public Path tls() {
+        return root.resolve("tls");
+    }
+
+    Path tlsFile() {
+        return root.resolve("tls.json");
+    }
+
     Path secretsFile() {
         return root.resolve("secrets.json");
     }

@@ -96,6 +96,7 @@ public final class DetachedSupervisor {
         Map<String, String> environment = new java.util.HashMap<>();
         options.password().ifPresent(password -> environment.put("STATIONMASTER_PASSWORD", password));
         options.postgresUrl().ifPresent(url -> environment.put("STATIONMASTER_POSTGRES", url));
+        options.token().ifPresent(token -> environment.put("STATIONMASTER_TOKEN", token));
         return environment;
     }
 
@@ -105,6 +106,7 @@ public final class DetachedSupervisor {
         options.nodes().ifPresent(nodes -> words.addAll(List.of("--nodes", String.valueOf(nodes))));
         options.sync().ifPresent(sync -> words.addAll(List.of("--sync", sync)));
         options.allowedOrigins().forEach(origin -> words.addAll(List.of("--allow-origin", origin)));
+        words.addAll(options.tls().words());
         if (options.portsAuto()) {
             words.addAll(List.of("--ports", "auto"));
         }

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import java.util.Objects;
 import java.util.Optional;
 
 /// What nobody else may know, made once and kept in `secrets.json` with mode 0600.
@@ -7,6 +8,7 @@ import java.util.Optional;
 /// @param rootPassword as given at first start; [RootPassword] keeps a later one
 /// @param encryptionKey 256 bits in hexadecimal, for secrets in the metadata
 /// @param postgresUrl external database, with its user and password; `""` for the bundled one
+/// @param connectionToken `""` for none
 record Secrets(
         String rootPassword,
         String internalUser,
@@ -16,7 +18,14 @@ record Secrets(
         String jwtSecret,
         String refreshJwtSecret,
         String encryptionKey,
-        String postgresUrl) {
+        String postgresUrl,
+        String connectionToken) {
+    private static final int PUBLIC_TOKEN_LENGTH_MIN = 16;
+
+    Secrets {
+        // Older files have none.
+        connectionToken = Objects.requireNonNullElse(connectionToken, "");
+    }
 
     /// The stored ones, with the password and the database that were given; whether that password is right is only
     /// known
@@ -27,13 +36,16 @@ record Secrets(
         if (stored == null) {
             stored = make(options);
             requirePassword(options, stored.rootPassword);
+            stored.requireToken(options);
             stored.save(data);
             return stored;
         }
         Secrets current = stored.with(
                 options.password().orElse(stored.rootPassword),
-                options.postgresUrl().orElse(stored.postgresUrl));
+                options.postgresUrl().orElse(stored.postgresUrl),
+                options.token().orElse(stored.connectionToken));
         requirePassword(options, current.rootPassword);
+        current.requireToken(options);
         return current;
     }
 
@@ -51,6 +63,14 @@ record Secrets(
         }
     }
 
+    private void requireToken(ClusterOptions options) {
+        if (!options.isLocal() && !connectionToken.isEmpty() && connectionToken.length() < PUBLIC_TOKEN_LENGTH_MIN) {
+            throw ClusterException.wrongUsage("--host " + options.host() + " with a connection token of "
+                    + connectionToken.length() + " characters, with which anybody can be root (expected: "
+                    + PUBLIC_TOKEN_LENGTH_MIN + " or more); set another with --token, or none with --token ''");
+        }
+    }
+
     Optional<String> externalDatabase() {
         return Optional.of(postgresUrl).filter(url -> !url.isEmpty());
     }
@@ -65,10 +85,11 @@ record Secrets(
                 ClusterIdentity.randomHex(32),
                 ClusterIdentity.randomHex(32),
                 ClusterIdentity.randomHex(32),
-                options.postgresUrl().orElse(""));
+                options.postgresUrl().orElse(""),
+                options.token().orElse(""));
     }
 
-    private Secrets with(String newRootPassword, String newPostgresUrl) {
+    private Secrets with(String newRootPassword, String newPostgresUrl, String newToken) {
         return new Secrets(
                 newRootPassword,
                 internalUser,
@@ -78,7 +99,8 @@ record Secrets(
                 jwtSecret,
                 refreshJwtSecret,
                 encryptionKey,
-                newPostgresUrl);
+                newPostgresUrl,
+                newToken);
     }
 
     @Override

@@ -40,9 +40,9 @@ final class StatusReport {
                                 ? 0
                                 : plan.ports().of(PortKey.POSTGRES)),
                 ProcessHandle.current().pid(),
-                restScheme(gateway) + "://" + plan.address(PortKey.REST),
-                "http://" + plan.address(PortKey.API),
-                "http://" + plan.address(PortKey.EXPORTER) + "/metrics",
+                (plan.tls().isPresent() ? "https" : restScheme(gateway)) + "://" + plan.address(PortKey.REST),
+                plan.url(PortKey.API),
+                plan.url(PortKey.EXPORTER) + "/metrics",
                 uptimeMillis,
                 plan.data().toString());
     }

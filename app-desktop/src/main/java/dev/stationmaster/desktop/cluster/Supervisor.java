@@ -4,10 +4,12 @@ import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -15,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +39,7 @@ public final class Supervisor {
     private static final Duration SINGLE_NODE_STOP_PATIENCE = Duration.ofSeconds(10);
     private static final Duration DATABASE_STOP_PATIENCE = Duration.ofSeconds(10);
     private static final Duration LOG_CHECK_PERIOD = Duration.ofMinutes(1);
+    private static final Duration TLS_CHECK_PERIOD = Duration.ofSeconds(2);
     private static final long FIRST_START_BYTES_MIN = 160L << 20;
 
     private final ClusterOptions options;
@@ -76,6 +80,7 @@ public final class Supervisor {
             loop.execute(() -> running = true);
             loop.repeat(
                     LOG_CHECK_PERIOD, () -> BoundedLog.cutIfFull(options.data().log(Database.NAME)));
+            made.plan().tls().ifPresent(tls -> loop.repeat(TLS_CHECK_PERIOD, () -> tls.refresh(Instant.now())));
             return started(made);
         } catch (RuntimeException cause) {
             stop();
@@ -152,7 +157,14 @@ public final class Supervisor {
                 .map(url -> Database.external(ExternalDatabase.parse(url), loop, processes))
                 .orElseGet(() -> Database.bundled(bundled(secrets, ports.of(PortKey.POSTGRES)), loop, processes));
         ClusterPlan plan = new ClusterPlan(
-                data, identity, secrets, ports, options.host(), options.allowedOrigins(), database.connection());
+                data,
+                identity,
+                secrets,
+                ports,
+                options.host(),
+                options.allowedOrigins(),
+                database.connection(),
+                ClusterTls.prepare(options, identity.name()));
         ControlSocket control = ControlSocket.open(data, this::handle);
         socket = control;
         writeSupervisorFile(control.path());
@@ -277,10 +289,11 @@ public final class Supervisor {
         Secrets secrets = plan.secrets();
         String user = asRoot ? "root" : secrets.internalUser();
         String password = asRoot ? secrets.rootPassword() : secrets.internalPassword();
+        Optional<SSLContext> tls = plan.tls().map(files -> files.ofOwnClients().clientContext());
         long deadline = System.nanoTime() + LOGIN_PATIENCE.toNanos();
         for (int node : plan.nodes()) {
             BrokerProbe probe =
-                    new BrokerProbe(plan.reachableHost(), plan.ports().of(PortKey.CLIENT, node));
+                    new BrokerProbe(plan.reachableHost(), plan.ports().of(PortKey.CLIENT, node), tls);
             for (String why = probe.login(user, password); !why.isEmpty(); why = probe.login(user, password)) {
                 if (stopping) {
                     throw ClusterException.failed("SM-STOPPED", "stopped while it was starting");

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -43,10 +44,7 @@ public final class ApiClient implements AutoCloseable {
     private static final Duration REFUSED_REST = Duration.ofSeconds(30);
 
     private final Credentials credentials;
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Patience.READ)
-            .build();
+    private final HttpClient http;
     /// Written by any caller that logged in; read by all; an old one is only refused.
     private volatile @Nullable String token;
 
@@ -58,6 +56,10 @@ public final class ApiClient implements AutoCloseable {
     public ApiClient(Credentials credentials) {
         this.password = credentials.password();
         this.credentials = credentials;
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Patience.READ);
+        credentials.context().ifPresent(client::sslContext);
+        this.http = client.build();
     }
 
     /// One part of a path, or a value of a query.
@@ -241,6 +243,10 @@ public final class ApiClient implements AutoCloseable {
     private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> answer) {
         try {
             return http.send(request.build(), answer);
+        } catch (SSLHandshakeException failure) {
+            throw LinkException.unreachable(
+                    "no TLS with " + credentials.api()
+                            + ": --tls-ca must name its authority, its certificate that host, and where it asks for yours --tls-cert and --tls-key give it");
         } catch (IOException failure) {
             String reason = failure.getMessage();
             throw LinkException.unreachable(

@@ -11,11 +11,11 @@ public final class Browser {
 
     /// Shows a page of a cluster's dashboard, whose addresses are those of the console. Any thread; starts a process.
     ///
-    /// @param cluster `host:port` of its management API
+    /// @param cluster its management API
     /// @param place such as `stations/orders`, `""` for the overview
     /// @throws LinkException when nothing here can show it; the message has the address
-    public static URI open(String cluster, String place) {
-        URI page = URI.create("http://" + cluster + "/" + place);
+    public static URI open(URI cluster, String place) {
+        URI page = URI.create(cluster.getScheme() + "://" + cluster.getAuthority() + "/" + place);
         try {
             new ProcessBuilder(command(page))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -213,4 +213,7 @@ public interface ConsoleLink {
 
     /// The password that this link logs in with.
     String password();
+
+    /// With which this link reaches the cluster.
+    Credentials credentials();
 }

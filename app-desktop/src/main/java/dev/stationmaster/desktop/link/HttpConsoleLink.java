@@ -338,6 +338,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public Credentials credentials() {
+        return api.credentials();
+    }
+
+    @Override
     public String password() {
         return api.password();
     }

@@ -38,17 +38,14 @@ public final class StationClient implements AutoCloseable {
     }
 
     public static StationClient connect(ApiClient api) throws InterruptedException {
-        Credentials own = api.credentials();
-        return connect(api.get("connect", ConnectView.class), own.user(), own.password());
+        return connect(api.get("connect", ConnectView.class), api.credentials());
     }
 
-    public static StationClient connect(ConnectView view, String user, String password) throws InterruptedException {
+    public static StationClient connect(ConnectView view, Credentials own) throws InterruptedException {
+        String user = own.user();
         String id = UUID.randomUUID().toString();
-        Options options = new Options.Builder()
-                .servers(view.clients().stream()
-                        .map(client -> client.contains("://") ? client : "nats://" + client)
-                        .toArray(String[]::new))
-                .userInfo(user, password)
+        Options options = servers(view, own)
+                .userInfo(user, own.password())
                 .connectionName(id + "::" + user)
                 .connectionTimeout(Patience.READ)
                 .reconnectWait(RECONNECT_WAIT)
@@ -60,6 +57,23 @@ public final class StationClient implements AutoCloseable {
             throw ClusterException.failed(
                     "SM-BROKER", "no broker of " + view.clients() + " lets " + user + " in: " + cause.getMessage());
         }
+    }
+
+    private static Options.Builder servers(ConnectView view, Credentials own) {
+        if (view.tls() == null) {
+            return new Options.Builder()
+                    .servers(view.clients().stream()
+                            .map(client -> client.contains("://") ? client : "nats://" + client)
+                            .toArray(String[]::new));
+        }
+        // The brokers have the gateway's machine and certificate, so they are called by its name.
+        return new Options.Builder()
+                .servers(view.clients().stream()
+                        .map(client -> "tls://" + own.api().getHost() + client.substring(client.lastIndexOf(':')))
+                        .toArray(String[]::new))
+                .hostnameResolveMode(Options.HostnameResolveMode.Unresolved)
+                .ignoreDiscoveredServers()
+                .sslContext(own.tls().clientContext());
     }
 
     /// To servers that may know no stations.

@@ -103,7 +103,8 @@ public final class SupervisedCluster implements LocalCluster {
         dev.stationmaster.desktop.cluster.Credentials kept = dev.stationmaster.desktop.cluster.Credentials.read(data)
                 .orElseThrow(() -> LinkException.refused(
                         "SM-CREDENTIALS", "the cluster in " + data + " runs, but its credentials cannot be read"));
-        return new Running(data.root(), nodes, new Credentials(URI.create(api), kept.rootUser(), kept.rootPassword()));
+        return new Running(
+                data.root(), nodes, new Credentials(URI.create(api), kept.rootUser(), kept.rootPassword(), kept.tls()));
     }
 
     private static <T> T asked(Callable<T> question) {

@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.FxTaskRunner;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class Actions {
     /// Shows a place in the dashboard, for a browser or to send the address to somebody.
     public Deed open(Place place) {
         return Deed.of(Action.OPEN, List.of(place.address()), () -> {
-            String cluster = session.link().address();
+            URI cluster = session.link().credentials().api();
             runner.run(BackgroundTask.quiet("open the browser", _ -> Browser.open(cluster, place.address()))
                     .onFailure(notices::failed));
         });

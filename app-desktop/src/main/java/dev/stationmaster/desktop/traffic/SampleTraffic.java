@@ -50,7 +50,7 @@ public final class SampleTraffic {
         List<Thread> threads = new ArrayList<>();
         try {
             for (Clerk clerk : clerks) {
-                StationClient client = StationClient.connect(where, where.user(), link.password());
+                StationClient client = StationClient.connect(where, link.credentials());
                 clients.add(client);
                 threads.add(
                         Thread.ofVirtual().name("sample-" + clerk.name()).start(() -> work(clerk, client, failures)));

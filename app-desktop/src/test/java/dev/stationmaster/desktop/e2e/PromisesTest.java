@@ -37,7 +37,7 @@ class PromisesTest {
     private static Stream<DynamicTest> promises(String nodes) throws IOException {
         Path data = Product.newData("promises");
         List<JsonNode> rows;
-        try (RunningCluster cluster = RunningCluster.start(data, "--nodes", nodes)) {
+        try (RunningCluster cluster = RunningCluster.start(data, "--nodes", nodes, "--token", "letmein")) {
             Path ready = data.resolveSibling("ready.json");
             Files.writeString(ready, cluster.ready().toString());
             Product.Result result = Product.run(

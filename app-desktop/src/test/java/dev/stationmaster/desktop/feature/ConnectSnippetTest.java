@@ -12,7 +12,16 @@ class ConnectSnippetTest {
     @Test
     void callsTheGatewayAsItListens() {
         ConnectView view = new ConnectView(
-                "127.0.0.1", 6666, List.of("127.0.0.1:6666"), 7770, "https://127.0.0.1:4444", 9000, 7777, "root", 1);
+                "127.0.0.1",
+                6666,
+                List.of("127.0.0.1:6666"),
+                7770,
+                "https://127.0.0.1:4444",
+                9000,
+                7777,
+                "root",
+                1,
+                null);
         assertThat(ConnectModel.snippets(view, "memphis"))
                 .filteredOn(snippet -> snippet.name().equals("curl"))
                 .singleElement()

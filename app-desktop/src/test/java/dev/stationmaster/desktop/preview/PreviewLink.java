@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.preview;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.ExportSpan;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.MessageQuery;
@@ -58,6 +59,7 @@ import dev.stationmaster.gateway.contract.UsersView;
 import dev.stationmaster.gateway.mend.Mended;
 import dev.stationmaster.gateway.mend.Mending;
 import dev.stationmaster.gateway.mend.Suggestion;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -896,6 +898,11 @@ public class PreviewLink implements ConsoleLink {
     }
 
     @Override
+    public Credentials credentials() {
+        return new Credentials(URI.create("http://" + address()), "root", password());
+    }
+
+    @Override
     public String password() {
         return "memphis";
     }
@@ -955,6 +962,7 @@ public class PreviewLink implements ConsoleLink {
                 9000,
                 7777,
                 "root",
-                1);
+                1,
+                null);
     }
 }

@@ -3,13 +3,14 @@ package dev.stationmaster.engine.auth;
 import dev.stationmaster.engine.NodeConfig.Access;
 import dev.stationmaster.engine.meta.UserRef;
 import dev.stationmaster.metadata.PasswordCheck;
+import dev.stationmaster.metadata.PasswordHash;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Who may connect to a node of a cluster. With a connection token set, clients show that and name their user; without
-/// one they show user and password. The product's own connections always use their user and password.
+/// Who may connect to a node of a cluster. Clients show user and password; where a connection token is set they may
+/// show that instead, and name any user. The product's own connections always use their user and password.
 ///
 /// SDKs send `user` as `name$<account>`, account 1 being ours, and their CONNECT name as `<id>::<name>`; that second
 /// name must be a user too. Names are looked up exactly. Only users of type `root` and `application` may connect.
@@ -23,11 +24,15 @@ public final class ClusterAccess implements Authenticator {
     private final PasswordCheck passwords;
     private final Function<UserRef, Permissions> roles;
 
+    /// Compared as a password is, so that it is as slow to guess; `""` without a token.
+    private final String tokenHash;
+
     public ClusterAccess(Access access, Users users, PasswordCheck passwords, Function<UserRef, Permissions> roles) {
         this.roles = roles;
         this.access = access;
         this.users = users;
         this.passwords = passwords;
+        this.tokenHash = access.token().isEmpty() ? "" : PasswordHash.of(access.token());
     }
 
     @Override
@@ -42,10 +47,10 @@ public final class ClusterAccess implements Authenticator {
                     PasswordCheck.same(access.internalPassword(), shown.password())
                             ? new Verdict.Granted(shown.user(), Permissions.ALL, true)
                             : new Verdict.Denied("wrong password of the internal user"));
-        } else if (access.token().isEmpty()) {
+        } else if (tokenHash.isEmpty() || shown.token().isEmpty()) {
             byPassword(shown, done);
         } else {
-            done.accept(byToken(shown));
+            byToken(shown, done);
         }
     }
 
@@ -77,7 +82,7 @@ public final class ClusterAccess implements Authenticator {
                         right ? granted(user) : new Verdict.Denied("wrong password of user '" + user.name() + "'")));
     }
 
-    private Verdict byToken(Credentials shown) {
+    private void byToken(Credentials shown, Consumer<Verdict> done) {
         String name = shown.name();
         String named;
         String token = shown.token();
@@ -88,13 +93,16 @@ public final class ClusterAccess implements Authenticator {
             named = end < 0 ? "" : token.substring(0, end);
             token = end < 0 ? token : token.substring(end + SEPARATOR.length());
         }
-        if (!PasswordCheck.same(access.token(), token)) {
-            return new Verdict.Denied("wrong token");
-        }
         UserRef user = find(named);
-        return user != null && mayConnect(user)
-                ? granted(user)
-                : new Verdict.Denied("user '" + named + "' is unknown or may not connect");
+        if (user == null || !mayConnect(user)) {
+            done.accept(new Verdict.Denied("user '" + named + "' is unknown or may not connect"));
+            return;
+        }
+        passwords.check(
+                new PasswordCheck.Caller(shown.address(), user.name()),
+                tokenHash,
+                token,
+                right -> done.accept(right ? granted(user) : new Verdict.Denied("wrong token")));
     }
 
     private Verdict granted(UserRef user) {

@@ -71,7 +71,7 @@ final class ClientPart {
 
     private ClientServer.Settings settings(String clusterName) {
         return new ClientServer.Settings(
-                config.host(),
+                config.clientHost(),
                 config.ports().client(),
                 config.ports().websocket(),
                 serverId,
@@ -82,7 +82,7 @@ final class ClientPart {
                 terms.advertise(),
                 terms.tls(),
                 terms.webSocketTls(),
-                terms.webPages().orElse(AllowedOrigins.of(config.host(), config.allowedOrigins())::allows));
+                terms.webPages().orElse(AllowedOrigins.of(config.clientHost(), config.allowedOrigins())::allows));
     }
 
     private SessionServices services(StreamSink streams, Optional<ClientRoster> roster) {
@@ -139,7 +139,7 @@ final class ClientPart {
     private List<String> addresses(boolean own) {
         return config.members().stream()
                 .filter(member -> (member.node() == config.node()) == own)
-                .map(member -> member.host() + ":" + member.clientPort())
+                .map(config::clientAddress)
                 .toList();
     }
 

@@ -1,7 +1,10 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.auth.SubjectSpace;
 import dev.stationmaster.engine.auth.SubjectSpaces;
+import dev.stationmaster.engine.contract.Handshakes;
+import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.engine.jsapi.Quota;
 import dev.stationmaster.engine.leaf.LeafSettings;
 import dev.stationmaster.engine.net.TlsSettings;
@@ -46,16 +49,41 @@ record ClientTerms(
 
     private static final Duration GRACE = Duration.ofSeconds(10);
     private static final Duration DURATION = Duration.ofMinutes(2);
+    private static final Duration HANDSHAKE = Duration.ofSeconds(10);
+
+    /// Those of a cluster's node.
+    static ClientTerms of(NodeConfig config) {
+        SessionLimits limits = SessionLimits.ofPayload(config.maxPayload());
+        if (config.tls().isEmpty()) {
+            return of(limits);
+        }
+        TlsFiles files = config.tls().get().files();
+        TlsSettings tls = new TlsSettings(
+                Path.of(files.certificate()),
+                Path.of(files.key()),
+                files.trustedPath(),
+                files.trustedPath().isPresent(),
+                HANDSHAKE,
+                false,
+                Duration.ZERO,
+                Handshakes.thread());
+        // The time for a login begins before the handshake.
+        return of(limits.withAuthTimeout(HANDSHAKE.plus(limits.authTimeout())), Optional.of(tls));
+    }
 
     /// What holds unless something else is said.
     static ClientTerms of(SessionLimits limits) {
+        return of(limits, Optional.empty());
+    }
+
+    private static ClientTerms of(SessionLimits limits, Optional<TlsSettings> tls) {
         return new ClientTerms(
                 limits,
                 true,
                 "",
                 "",
-                Optional.empty(),
-                Optional.empty(),
+                tls,
+                tls,
                 Optional.empty(),
                 SubjectSpaces.none().homes(),
                 new AccountFolders(Path.of(""), ""),

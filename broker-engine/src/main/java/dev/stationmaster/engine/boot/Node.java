@@ -11,7 +11,6 @@ import dev.stationmaster.engine.monitor.NodeReport;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.NoStreams;
 import dev.stationmaster.engine.router.SwitchBoard;
-import dev.stationmaster.engine.session.SessionLimits;
 import dev.stationmaster.metadata.PasswordCheck;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -67,12 +66,7 @@ final class Node implements AutoCloseable {
         PasswordCheck passwords = new PasswordCheck();
         Authenticator access =
                 new ClusterAccess(config.access(), directory::user, passwords, new Access(directory)::permissions);
-        Node node = new Node(
-                config,
-                directory,
-                access,
-                ClientTerms.of(SessionLimits.ofPayload(config.maxPayload())),
-                Optional.empty());
+        Node node = new Node(config, directory, access, ClientTerms.of(config), Optional.empty());
         node.started.add("password check", passwords);
         directory.onUsersChanged(node.clients::recheckUsers);
         return node;

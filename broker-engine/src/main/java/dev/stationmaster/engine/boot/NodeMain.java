@@ -30,8 +30,8 @@ public final class NodeMain {
         LameDuckSignal.install(node);
         Map<String, Object> ready = new LinkedHashMap<>();
         ready.put("node", config.node());
-        ready.put("client", config.host() + ":" + node.clientPort());
-        ready.put("websocket", config.host() + ":" + node.webSocketPort());
+        ready.put("client", config.clientHost() + ":" + node.clientPort());
+        ready.put("websocket", config.clientHost() + ":" + node.webSocketPort());
         ready.put("monitor", config.host() + ":" + node.monitorPort());
         ready.put("cluster", config.host() + ":" + config.ports().cluster());
         ready.put("link", config.host() + ":" + config.ports().link());

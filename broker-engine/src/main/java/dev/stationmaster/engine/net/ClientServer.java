@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.net;
 
+import dev.stationmaster.engine.contract.Reloaded;
 import dev.stationmaster.engine.protocol.ServerInfo;
 import dev.stationmaster.engine.session.ClosedReason;
 import dev.stationmaster.engine.session.Session;
@@ -29,8 +30,8 @@ public final class ClientServer implements AutoCloseable {
     private final Settings settings;
     private final SessionServices services;
     private final EventLoops loops;
-    private final @Nullable SslContext tls;
-    private final @Nullable SslContext webSocketTls;
+    private final @Nullable Reloaded<SslContext> tls;
+    private final @Nullable Reloaded<SslContext> webSocketTls;
     private final Listener tcp;
     private final Listener webSocket;
     private final Strangers webStrangers = new Strangers(WEB_STRANGERS_MAX);
@@ -221,12 +222,14 @@ public final class ClientServer implements AutoCloseable {
     }
 
     private void initTcp(Channel channel) {
-        SslContext secured = tls;
+        Reloaded<SslContext> secured = tls;
         if (secured == null) {
             channel.pipeline().addLast(SessionHandler.NAME, tcpSession(channel));
         } else {
             channel.pipeline()
-                    .addLast("door", new TlsDoor(secured, settings.tls().orElseThrow(), () -> tcpSession(channel)));
+                    .addLast(
+                            "door",
+                            new TlsDoor(secured.current(), settings.tls().orElseThrow(), () -> tcpSession(channel)));
         }
     }
 
@@ -235,12 +238,13 @@ public final class ClientServer implements AutoCloseable {
     }
 
     private void initWebSocket(Channel channel) {
-        SslContext secured = webSocketTls;
+        Reloaded<SslContext> secured = webSocketTls;
         if (secured != null) {
             channel.pipeline()
                     .addLast(
                             TlsDoor.TLS,
-                            TlsDoor.handler(secured, settings.webSocketTls().orElseThrow(), channel));
+                            TlsDoor.handler(
+                                    secured.current(), settings.webSocketTls().orElseThrow(), channel));
         }
         WebSocketUpgrade.install(channel, services, this::webSocketInfo, settings.webPages(), webStrangers);
     }

@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.net;
 
+import dev.stationmaster.engine.contract.PemFiles;
+import dev.stationmaster.engine.contract.Reloaded;
 import dev.stationmaster.engine.protocol.ServerOpEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,6 +16,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.Future;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -43,10 +46,14 @@ final class TlsDoor extends ChannelInboundHandlerAdapter {
     }
 
     /// @throws IllegalArgumentException when the files cannot be used
-    static SslContext context(TlsSettings settings) {
+    static Reloaded<SslContext> context(TlsSettings settings) {
+        return Reloaded.of(settings.files(), () -> read(settings));
+    }
+
+    private static SslContext read(TlsSettings settings) {
         try {
-            SslContextBuilder builder = SslContextBuilder.forServer(
-                            PemFiles.key(settings.key()), PemFiles.certificates(settings.certificate()))
+            X509Certificate[] chain = PemFiles.certificates(settings.certificate());
+            SslContextBuilder builder = SslContextBuilder.forServer(PemFiles.keyOf(chain[0], settings.key()), chain)
                     .sslProvider(SslProvider.JDK)
                     .protocols("TLSv1.2", "TLSv1.3")
                     .clientAuth(settings.verify() ? ClientAuth.REQUIRE : ClientAuth.NONE);
@@ -61,7 +68,7 @@ final class TlsDoor extends ChannelInboundHandlerAdapter {
     }
 
     static SslHandler handler(SslContext context, TlsSettings settings, Channel channel) {
-        SslHandler handler = context.newHandler(channel.alloc());
+        SslHandler handler = context.newHandler(channel.alloc(), settings.handshakes());
         handler.setHandshakeTimeoutMillis(settings.timeout().toMillis());
         return handler;
     }

@@ -100,8 +100,8 @@ public final class NodeApi {
     private ObjectNode own() {
         ObjectNode own = JSON.createObjectNode();
         own.put("id", config.node()).put("name", config.serverName());
-        own.put("client", address(config.ports().client()));
-        own.put("websocket", address(config.ports().websocket()));
+        own.put("client", config.clientHost() + ":" + config.ports().client());
+        own.put("websocket", config.clientHost() + ":" + config.ports().websocket());
         own.put("monitor", address(config.ports().monitor()));
         own.put("cluster", address(config.ports().cluster()));
         own.put("link", address(config.ports().link()));
@@ -161,7 +161,7 @@ public final class NodeApi {
                 missing.add(member.node());
                 nodes.addObject()
                         .put("id", member.node())
-                        .put("client", member.host() + ":" + member.clientPort())
+                        .put("client", config.clientAddress(member))
                         .put("up", false);
                 continue;
             }

@@ -45,4 +45,18 @@ public record SessionLimits(
                     + ", pending " + pendingBytesMax);
         }
     }
+
+    /// The same with more or less time for a client to say who it is.
+    public SessionLimits withAuthTimeout(Duration timeout) {
+        return new SessionLimits(
+                payloadBytesMax,
+                controlLineBytesMax,
+                connectionsMax,
+                subscriptionsMax,
+                pendingBytesMax,
+                pingInterval,
+                pingsMax,
+                writeDeadline,
+                timeout);
+    }
 }

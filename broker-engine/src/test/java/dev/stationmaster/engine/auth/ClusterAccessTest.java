@@ -104,8 +104,10 @@ class ClusterAccessTest {
     }
 
     @Test
-    void passwordClientsAreRefusedInTokenModeButTheProductItselfIsNot() throws Exception {
-        assertThat(login(byToken, "root", "memphis", "", "uuid::root")).isEqualTo("-");
+    void passwordsGoOnWorkingBesideAToken() throws Exception {
+        assertThat(login(byToken, "root", "memphis", "", "uuid::root")).isEqualTo("root");
+        assertThat(login(byToken, "root", "tok", "", "uuid::root")).isEqualTo("-");
+        assertThat(login(byPassword, "", "", "tok", "uuid::root")).isEqualTo("-");
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
         byToken.authenticate(new Credentials("$sm", "inner", "", ""), verdict::complete);
         assertThat(verdict.get()).isEqualTo(new Verdict.Granted("$sm", Permissions.ALL, true));

@@ -96,7 +96,7 @@ public final class Login {
     /// @throws Refusal `TOO_OFTEN` after several wrong passwords
     public TokenPair authenticate(Shown shown, Lifetimes lifetimes, BooleanSupplier hasLeft) {
         Credentials credentials = shown.credentials();
-        if (!credentials.password().isEmpty() && !mayBeRight(shown.address(), credentials)) {
+        if (!mayBeRight(shown.address(), credentials)) {
             throw new UnauthorizedException("wrong name or password of " + shown);
         }
         if (hasLeft.getAsBoolean()) {
@@ -108,6 +108,9 @@ public final class Login {
     /// Wrong passwords end here: to the brokers all callers look like one. While the metadata is away, they decide.
     private boolean mayBeRight(String address, Credentials credentials) {
         try {
+            if (credentials.password().isEmpty()) {
+                return !passwords.refusesToken(address, credentials.username(), credentials.connectionToken());
+            }
             return passwords
                     .match(address, credentials.username(), credentials.password())
                     .isPresent();

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.boot;
 
+import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.RestSettings;
 import dev.stationmaster.gateway.audit.AuditTrail;
@@ -73,7 +74,13 @@ public final class Gateway implements AutoCloseable {
     ///
     /// @throws IOException when a port is taken
     public static Gateway start(GatewayConfig config, RestSettings settings) throws IOException {
-        Brokers brokers = new NatsBrokers(config.brokers(), config.internalUser(), config.internalPassword()).start();
+        Brokers brokers = new NatsBrokers(
+                        config.brokers(),
+                        config.internalUser(),
+                        config.internalPassword(),
+                        Optional.ofNullable(config.tls())
+                                .map(tls -> tls.brokers().clientContext()))
+                .start();
         MetadataStores metadata = MetadataStores.open(new MetadataConfig(
                 config.metadata().jdbcUrl(),
                 config.metadata().user(),
@@ -92,7 +99,6 @@ public final class Gateway implements AutoCloseable {
         this.brokers = brokers;
         this.metadata = metadata;
         this.shelf = new SchemaShelf(metadata.schemas());
-        this.passwords = new Passwords(metadata.users(), clock);
         this.watching = Watching.start(
                 Optional.ofNullable(config.dataDirectory()).map(Path::of),
                 brokers,
@@ -100,6 +106,8 @@ public final class Gateway implements AutoCloseable {
                 new Seal(config.jwtSecret(), "notifications"));
         this.sessions = new Sessions(brokers, clock);
         this.users = new KnownUsers(metadata.users(), sessions::close);
+        this.passwords =
+                new Passwords(metadata.users(), name -> users.find(name).isPresent(), config.connectionToken(), clock);
         this.jobs = new Jobs(
                         metadata.jobs(),
                         List.of(new ResendKind(
@@ -144,23 +152,25 @@ public final class Gateway implements AutoCloseable {
         ExporterSite exporter =
                 new ExporterSite(watching.watch(), deadLetters::counts, config.monitors(), own, List.of("memphis"));
         String host = config.host();
+        Optional<TlsFiles> secured = Optional.ofNullable(config.tls()).map(GatewayConfig.Tls::listeners);
         HttpServer.Port restPort = http.open(
                 host,
                 config.ports().rest(),
                 Limits.of(() -> settings.bodyBytesMax() > 0 ? settings.bodyBytesMax() : bodyBytesMax(), 4)
                         .connections(settings.connectionsMax()),
                 new MeasuredSite(rest, rest.routes(), own, settings.logsAccess()),
-                tls(settings));
+                tls(ofRest(settings, secured)));
         ports.rest = restPort.port();
         ports.restUrl = restPort.url();
-        HttpServer.Port exporterPort =
-                http.open(host, config.ports().exporter(), Limits.ofBody(EXPORTER_BODY_BYTES_MAX), exporter);
+        HttpServer.Port exporterPort = http.open(
+                host, config.ports().exporter(), Limits.ofBody(EXPORTER_BODY_BYTES_MAX), exporter, tls(secured));
         ports.exporter = exporterPort.port();
         // Last, since a management API that answers is what others take for ready.
         ManagementSite management = sites.management(
                 passwords, users, new UserNews(users, sessions, brokers.internal()), deadLetters, jobs, audit, clock);
         apiRoutes = management.routes().routes();
-        HttpServer.Port apiPort = http.open(host, config.ports().api(), Limits.of(this::bodyBytesMax, 6), management);
+        HttpServer.Port apiPort =
+                http.open(host, config.ports().api(), Limits.of(this::bodyBytesMax, 6), management, tls(secured));
         ports.api = apiPort.port();
         return new Addresses(restPort.url(), apiPort.url(), exporterPort.url() + "/metrics");
     }
@@ -182,12 +192,16 @@ public final class Gateway implements AutoCloseable {
                 new CallerRate(settings.requestsPerSecond(), System::nanoTime));
     }
 
-    private static Optional<Tls> tls(RestSettings settings) throws IOException {
-        if (settings.tls().isEmpty()) {
-            return Optional.empty();
-        }
-        RestSettings.PemFiles files = settings.tls().get();
-        return Optional.of(Tls.of(files.certificate(), files.key()));
+    /// Its port may have a certificate of its own; it asks of callers what all ports do.
+    private static Optional<TlsFiles> ofRest(RestSettings settings, Optional<TlsFiles> ofAll) {
+        String trusted = ofAll.map(TlsFiles::trusted).orElse("");
+        return settings.tls()
+                .map(own -> new TlsFiles(own.certificate().toString(), own.key().toString(), trusted))
+                .or(() -> ofAll);
+    }
+
+    private static Optional<Tls> tls(Optional<TlsFiles> files) throws IOException {
+        return files.isEmpty() ? Optional.empty() : Optional.of(Tls.of(files.get()));
     }
 
     /// What the brokers take, and room for a JSON array around it.

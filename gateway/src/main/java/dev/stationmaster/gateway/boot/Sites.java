@@ -145,7 +145,7 @@ final class Sites {
         return new ManagementSite(login, new Rules(metadata, undos, stationSchemas), config.webPages(), audit)
                 .with(users::addTo)
                 .with(new UserAdminRoutes(new UsersQuery(userAdmin, config.monitors()), userAdmin)::addTo)
-                .with(new UserFormRoutes(userAdmin)::addTo)
+                .with(new UserFormRoutes(userAdmin, config.connectionToken())::addTo)
                 .with(stationRoutes::addTo)
                 .with(new TagRoutes(stations, metadata)::addTo)
                 .with(monitoring::addTo)
@@ -244,7 +244,8 @@ final class Sites {
                 portOf(clients().getFirst()),
                 ports.rest,
                 websocketPort(),
-                brokers.maxPayload());
+                brokers.maxPayload(),
+                config.tls() != null);
     }
 
     private ConnectView connect(Caller caller) {
@@ -258,7 +259,8 @@ final class Sites {
                 ports.api,
                 ports.exporter,
                 caller.username(),
-                1);
+                1,
+                config.tls() == null ? null : config.tls().clients());
     }
 
     private List<String> clients() {

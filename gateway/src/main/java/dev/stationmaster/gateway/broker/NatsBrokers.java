@@ -8,6 +8,7 @@ import io.nats.client.Options;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +26,7 @@ public final class NatsBrokers implements Brokers {
     private static final int MAX_PAYLOAD_ASSUMED = 8 * 1024 * 1024;
 
     private final List<String> servers;
+    private final Optional<SSLContext> tls;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("broker-link-", 0).factory());
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
@@ -35,6 +38,12 @@ public final class NatsBrokers implements Brokers {
 
     /// @param servers `nats://host:port` of every node
     public NatsBrokers(List<String> servers, String internalUser, String internalPassword) {
+        this(servers, internalUser, internalPassword, Optional.empty());
+    }
+
+    /// The same to brokers that speak TLS, where it is given.
+    public NatsBrokers(List<String> servers, String internalUser, String internalPassword, Optional<SSLContext> tls) {
+        this.tls = tls;
         this.servers = List.copyOf(servers);
         timer.setRemoveOnCancelPolicy(true);
         this.internal = new NatsLink(internalUser, UUID.randomUUID().toString(), _ -> {});
@@ -151,7 +160,8 @@ public final class NatsBrokers implements Brokers {
                 .servers(servers.toArray(String[]::new))
                 .ignoreDiscoveredServers()
                 .connectionName(name)
-                .connectionTimeout(Duration.ofSeconds(2))
+                .sslContext(tls.orElse(null))
+                .connectionTimeout(Duration.ofSeconds(tls.isPresent() ? 10 : 2))
                 .reconnectWait(Duration.ofMillis(500))
                 .reconnectJitter(Duration.ofMillis(200))
                 .pingInterval(Duration.ofSeconds(20))

@@ -48,7 +48,8 @@ public record SessionView(
     private static final int TIERED_SECONDS = 8;
 
     /// Where clients find the services.
-    public record Endpoints(String host, int api, int clients, int rest, int websocket, int maxPayload) {}
+    public record Endpoints(
+            String host, int api, int clients, int rest, int websocket, int maxPayload, boolean hasTls) {}
 
     public static SessionView of(UserLogin.LoggedIn login, Endpoints at) {
         User user = login.user();

@@ -16,7 +16,8 @@ import tools.jackson.databind.annotation.JsonNaming;
 ///
 /// @param password always `""`
 /// @param roles his own id where he has a role
-/// @param brokerConnectionCreds a password that was made for him just now, else `""`
+/// @param brokerConnectionCreds for a new application the connection token, where there is one; else a password that
+///     was made for him just now, or `""`
 @JsonNaming(SnakeCaseStrategy.class)
 public record UserForm(
         int id,

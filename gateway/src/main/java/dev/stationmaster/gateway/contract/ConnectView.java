@@ -1,8 +1,12 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.engine.contract.TlsFiles;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/connect`: what a client needs to connect, for snippets; no password.
+///
+/// @param tls files for a client on the cluster's machine; null for a cluster without TLS
 public record ConnectView(
         String host,
         int clientPort,
@@ -12,7 +16,8 @@ public record ConnectView(
         int apiPort,
         int exporterPort,
         String user,
-        int accountId) {
+        int accountId,
+        @Nullable TlsFiles tls) {
 
     public ConnectView {
         clients = List.copyOf(clients);

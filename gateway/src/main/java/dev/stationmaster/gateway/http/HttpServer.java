@@ -97,8 +97,7 @@ public final class HttpServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        tls.ifPresent(shown -> channel.pipeline()
-                                .addLast("tls", shown.context().newHandler(channel.alloc())));
+                        tls.ifPresent(shown -> channel.pipeline().addLast("tls", shown.handler(channel)));
                         channel.pipeline()
                                 .addLast("codec", new HttpServerCodec(decoder))
                                 .addLast("requests", new Connection(channel, admission, site, unpacking, workers));

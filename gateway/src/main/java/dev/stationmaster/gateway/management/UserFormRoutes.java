@@ -29,9 +29,12 @@ public final class UserFormRoutes {
     private static final Response DONE = json(new AnswerForms.Done());
 
     private final UserAdmin admin;
+    private final String token;
 
-    public UserFormRoutes(UserAdmin admin) {
+    /// @param token the cluster's connection token, `""` for none
+    public UserFormRoutes(UserAdmin admin, String token) {
         this.admin = admin;
+        this.token = token;
     }
 
     public void addTo(Router router) {
@@ -94,7 +97,9 @@ public final class UserFormRoutes {
                         lower(request, "position"),
                         request.caller(Caller.class).username(),
                         lower(request, "description")));
-        return json(UserForm.of(admin.get(done.name()), Objects.requireNonNullElse(done.password(), "")));
+        User user = admin.get(done.name());
+        boolean byToken = !token.isEmpty() && user.type() == User.UserType.APPLICATION;
+        return json(UserForm.of(user, byToken ? token : Objects.requireNonNullElse(done.password(), "")));
     }
 
     private static UserKind kind(String word) {

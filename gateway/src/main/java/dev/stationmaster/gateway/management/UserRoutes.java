@@ -93,7 +93,7 @@ public final class UserRoutes {
     /// Browsers do not tell the ports of a host apart: one of the two has our port in its name, so that the sessions of
     /// several clusters on one machine live side by side.
     private Response withCookies(Response response, String token, long seconds) {
-        String value = "=" + token + GUARDS + seconds;
+        String value = "=" + token + GUARDS + seconds + (endpoints.get().hasTls() ? "; Secure" : "");
         return response.with("Set-Cookie", COOKIE + value).with("Set-Cookie", ownCookie() + value);
     }
 

@@ -57,7 +57,9 @@ class GatewayProcessTest {
                         null,
                         "one secret",
                         "another secret",
-                        List.of())
+                        List.of(),
+                        "",
+                        null)
                 .write(file);
         return file.toString();
     }
@@ -124,8 +126,9 @@ class GatewayProcessTest {
         assertThat(run(environment, InputStream.nullInputStream(), "--config", config(0)))
                 .isZero();
         assertThat(line().path("warnings").toString())
-                .isEqualTo("[\"CONNECTION_TOKEN has no effect: callers log in with a user and a password\","
-                        + "\"CLOUD_ENV has no effect: there is one account\"]");
+                .isEqualTo(
+                        "[\"CONNECTION_TOKEN has no effect: `stationmaster up --token` sets a token; passwords always work\","
+                                + "\"CLOUD_ENV has no effect: there is one account\"]");
     }
 
     @Test

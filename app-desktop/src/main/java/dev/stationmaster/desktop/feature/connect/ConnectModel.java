@@ -4,12 +4,14 @@ import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.contract.ConnectView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +48,7 @@ public final class ConnectModel extends LiveModel<ConnectView> {
     ///
     /// @param password as it is to be seen
     public static List<Snippet> snippets(ConnectView view, String password) {
-        Map<String, Object> values = Map.of(
+        Map<String, Object> values = new HashMap<>(Map.of(
                 "host", view.host(),
                 "port", view.clientPort(),
                 "websocket", view.websocketPort(),
@@ -54,7 +56,18 @@ public final class ConnectModel extends LiveModel<ConnectView> {
                 "exporter", view.exporterPort(),
                 "user", view.user(),
                 "account", view.accountId(),
-                "password", password);
+                "password", password));
+        TlsFiles tls = view.tls();
+        if (tls != null) {
+            // Windows takes these too, and no language takes them for an escape.
+            values.put(
+                    "ca",
+                    tls.trusted().isEmpty()
+                            ? "YOUR-AUTHORITY.pem"
+                            : tls.trusted().replace('\\', '/'));
+            values.put("cert", tls.certificate().replace('\\', '/'));
+            values.put("key", tls.key().replace('\\', '/'));
+        }
         return Stream.of(
                         new Snippet("Node.js", "npm install memphis-dev", "node.cjs", true),
                         new Snippet("Python", "pip install memphis-py", "python.py", true),
@@ -70,6 +83,7 @@ public final class ConnectModel extends LiveModel<ConnectView> {
                 .toList();
     }
 
+    /// What stands between « and » is for clusters with TLS.
     private static String filled(String resource, Map<String, Object> values) {
         String code;
         try (InputStream in = ConnectModel.class.getResourceAsStream(resource)) {
@@ -77,6 +91,7 @@ public final class ConnectModel extends LiveModel<ConnectView> {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        code = code.replaceAll("«([^»]*)»", values.containsKey("ca") ? "$1" : "");
         for (Map.Entry<String, Object> value : values.entrySet()) {
             code = code.replace("${" + value.getKey() + "}", value.getValue().toString());
         }

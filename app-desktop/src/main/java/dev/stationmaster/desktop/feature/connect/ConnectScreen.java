@@ -105,14 +105,15 @@ public final class ConnectScreen implements Screen {
             return;
         }
         shown = view;
+        String scheme = view.tls() == null ? "http://" : "https://";
         addresses.getChildren().clear();
         view.clients().forEach(client -> address(t("connect.client"), client));
         address(t("connect.websocket"), view.host() + ":" + view.websocketPort());
         address(t("connect.rest"), view.restUrl());
-        address(t("connect.api"), "http://" + view.host() + ":" + view.apiPort())
+        address(t("connect.api"), scheme + view.host() + ":" + view.apiPort())
                 .getChildren()
                 .add(desk.actions().button(desk.actions().open(new Place.Cluster()), "quiet"));
-        address(t("connect.exporter"), "http://" + view.host() + ":" + view.exporterPort() + "/metrics");
+        address(t("connect.exporter"), scheme + view.host() + ":" + view.exporterPort() + "/metrics");
         address(t("connect.user"), view.user());
         TabStrip tabs = new TabStrip(body);
         List<ConnectModel.Snippet> copied = ConnectModel.snippets(view, model.password());

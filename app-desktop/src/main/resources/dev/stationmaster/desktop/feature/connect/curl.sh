@@ -1,10 +1,16 @@
-TOKEN=$(curl -s ${rest}/auth/authenticate -H 'Content-Type: application/json' \
+TOKEN=$(curl -s «--cacert '${ca}' \
+  --cert '${cert}' --key '${key}' \
+  »${rest}/auth/authenticate -H 'Content-Type: application/json' \
   -d '{"username":"${user}","password":"${password}","account_id":${account}}' |
   sed 's/.*"jwt":"\([^"]*\)".*/\1/')
 
-curl -s ${rest}/stations/hello/produce/single \
+curl -s «--cacert '${ca}' \
+  --cert '${cert}' --key '${key}' \
+  »${rest}/stations/hello/produce/single \
   -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' -d '{"hello":"world"}'
 
-curl -s ${rest}/stations/hello/consume/batch \
+curl -s «--cacert '${ca}' \
+  --cert '${cert}' --key '${key}' \
+  »${rest}/stations/hello/consume/batch \
   -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' \
   -d '{"consumer_name":"me","consumer_group":"curl","batch_size":10,"batch_max_wait_time_ms":1000}'

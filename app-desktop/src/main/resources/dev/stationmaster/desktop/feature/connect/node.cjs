@@ -6,7 +6,11 @@ const { memphis } = require("memphis-dev");
     port: ${port},
     username: "${user}",
     password: "${password}",
-  });
+«    caFile: "${ca}",
+    certFile: "${cert}",
+    keyFile: "${key}",
+    timeoutMs: 15000,
+»  });
   const producer = await connection.producer({
     stationName: "hello",
     producerName: "me",

@@ -1,4 +1,9 @@
 scrape_configs:
   - job_name: stationmaster
-    static_configs:
+«    scheme: https
+    tls_config:
+      ca_file: "${ca}"
+      cert_file: "${cert}"
+      key_file: "${key}"
+»    static_configs:
       - targets: ["${host}:${exporter}"]

@@ -1,10 +1,17 @@
-import asyncio
-from memphis import Memphis
+import asyncio«
+import ssl»
+from memphis import Memphis«
+
+# With a password the SDK copies its options, which fails for those of TLS.
+ssl.SSLContext.__deepcopy__ = lambda self, _: self»
 
 
 async def main():
     memphis = Memphis()
-    await memphis.connect(host="${host}", port=${port}, username="${user}", password="${password}")
+    await memphis.connect(host="${host}", port=${port}, username="${user}", password="${password}"«,
+        ca_file="${ca}",
+        cert_file="${cert}",
+        key_file="${key}"»)
     producer = await memphis.producer(station_name="hello", producer_name="me")
     await producer.produce(bytearray("first message", "utf-8"))
 

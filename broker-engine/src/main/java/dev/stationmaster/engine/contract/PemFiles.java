@@ -1,5 +1,6 @@
-package dev.stationmaster.engine.net;
+package dev.stationmaster.engine.contract;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +10,9 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
@@ -18,11 +22,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Certificates and unencrypted private keys in PEM files: PKCS #8 of any algorithm, and RSA's own form (PKCS #1).
-final class PemFiles {
+public final class PemFiles {
     private static final Pattern KEY =
             Pattern.compile("-----BEGIN ((?:\\w+ )?PRIVATE KEY)-----([^-]*)-----END", Pattern.DOTALL);
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
     private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA");
 
     /// Before an RSA key inside PKCS #8: version 0, algorithm rsaEncryption, no parameters.
@@ -31,8 +38,18 @@ final class PemFiles {
     private PemFiles() {}
 
     /// @throws IllegalArgumentException naming the file that cannot be used
-    static X509Certificate[] certificates(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+    public static X509Certificate[] certificates(Path file) {
+        try {
+            // A key may stand between them.
+            String found = CERTIFICATE
+                    .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    .results()
+                    .map(one -> one.group() + "\n")
+                    .collect(Collectors.joining());
+            if (found.isEmpty()) {
+                throw new CertificateException("it holds no certificate as PEM");
+            }
+            InputStream in = new ByteArrayInputStream(found.getBytes(StandardCharsets.ISO_8859_1));
             return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
                     .map(X509Certificate.class::cast)
                     .toArray(X509Certificate[]::new);
@@ -43,7 +60,7 @@ final class PemFiles {
     }
 
     /// @throws IllegalArgumentException naming the file that cannot be used
-    static PrivateKey key(Path file) {
+    public static PrivateKey key(Path file) {
         String text;
         try {
             text = Files.readString(file, StandardCharsets.US_ASCII);
@@ -64,6 +81,37 @@ final class PemFiles {
         }
         throw new IllegalArgumentException("the key file " + file + " holds an '" + kind
                 + "'; PKCS #8 is needed: openssl pkcs8 -topk8 -nocrypt -in " + file);
+    }
+
+    /// The key of a certificate.
+    ///
+    /// @throws IllegalArgumentException also when the file holds another one
+    public static PrivateKey keyOf(X509Certificate certificate, Path file) {
+        PrivateKey key = key(file);
+        if (!fits(key, certificate.getPublicKey())) {
+            throw new IllegalArgumentException("the key file " + file
+                    + " holds another key than that of the certificate " + certificate.getSubjectX500Principal());
+        }
+        return key;
+    }
+
+    private static boolean fits(PrivateKey key, PublicKey known) {
+        try {
+            Signature signature = Signature.getInstance(
+                    switch (key.getAlgorithm()) {
+                        case "RSA" -> "SHA256withRSA";
+                        case "EC" -> "SHA256withECDSA";
+                        default -> "EdDSA";
+                    });
+            signature.initSign(key);
+            signature.update(known.getEncoded());
+            byte[] signed = signature.sign();
+            signature.initVerify(known);
+            signature.update(known.getEncoded());
+            return signature.verify(signed);
+        } catch (GeneralSecurityException ofAnotherKind) {
+            return false;
+        }
     }
 
     private static PrivateKey parse(Path file, byte[] pkcs8) {

@@ -1,0 +1,183 @@
+package dev.stationmaster.desktop.cluster;
+
+import dev.stationmaster.engine.contract.PemFiles;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.MessageDigest;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Date;
+import java.util.List;
+import java.util.Set;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DERSequence;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.ExtensionsGenerator;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x509.TBSCertificate;
+import org.bouncycastle.asn1.x509.Time;
+import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.util.IPAddress;
+
+/// A cluster's own certificate authority, in a folder: `ca`, `server` and `client`, each as `NAME.pem` and
+/// `NAME-key.pem`. Keys are P-256, which every client takes; the forms are those of RFC 5280.
+///
+/// @param cluster its name
+record Authority(Path folder, String cluster) {
+    static final String CA = "ca";
+    static final String SERVER = "server";
+    static final String CLIENT = "client";
+
+    private static final Duration LIFE = Duration.ofDays(3650);
+
+    /// Apple's systems refuse more than 825 days.
+    private static final Duration SERVER_LIFE = Duration.ofDays(800);
+
+    private static final Duration RENEWED_BEFORE = Duration.ofDays(30);
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    Path certificate(String whose) {
+        return folder.resolve(whose + ".pem");
+    }
+
+    Path key(String whose) {
+        return folder.resolve(whose + "-key.pem");
+    }
+
+    /// Makes what is missing or ends soon, and the server's certificate also when it lacks one of the names.
+    ///
+    /// @param names of hosts, and addresses
+    void provide(Set<String> names, Instant now) {
+        try {
+            Files.createDirectories(folder);
+            if (isDue(CA, now)) {
+                Files.deleteIfExists(certificate(SERVER));
+                Files.deleteIfExists(certificate(CLIENT));
+                issue(CA, ofAuthority(), now, LIFE);
+            }
+            if (isDue(CLIENT, now)) {
+                issue(CLIENT, ofPurpose(KeyPurposeId.id_kp_clientAuth), now, LIFE);
+            }
+            List<GeneralName> wanted = names.stream()
+                    .map(name -> new GeneralName(
+                            IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
+                    .distinct()
+                    .toList();
+            if (isDue(SERVER, now) || !serverNames().containsAll(wanted)) {
+                ExtensionsGenerator extensions = ofPurpose(KeyPurposeId.id_kp_serverAuth);
+                extensions.addExtension(
+                        Extension.subjectAlternativeName, false, new GeneralNames(wanted.toArray(GeneralName[]::new)));
+                issue(SERVER, extensions, now, SERVER_LIFE);
+            }
+        } catch (IOException | GeneralSecurityException cause) {
+            throw ClusterException.failed(
+                    "SM-TLS", "cannot make certificates in " + folder + ": " + cause.getMessage());
+        }
+    }
+
+    private boolean isDue(String whose, Instant now) {
+        return !Files.exists(certificate(whose))
+                || read(whose).getNotAfter().toInstant().isBefore(now.plus(RENEWED_BEFORE));
+    }
+
+    private X509Certificate read(String whose) {
+        return PemFiles.certificates(certificate(whose))[0];
+    }
+
+    private List<GeneralName> serverNames() throws GeneralSecurityException {
+        GeneralNames names = GeneralNames.fromExtensions(
+                TBSCertificate.getInstance(read(SERVER).getTBSCertificate()).getExtensions(),
+                Extension.subjectAlternativeName);
+        return names == null ? List.of() : List.of(names.getNames());
+    }
+
+    private static ExtensionsGenerator ofAuthority() throws IOException {
+        ExtensionsGenerator extensions = new ExtensionsGenerator();
+        extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+        extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        return extensions;
+    }
+
+    private ExtensionsGenerator ofPurpose(KeyPurposeId purpose) throws IOException, GeneralSecurityException {
+        ExtensionsGenerator extensions = new ExtensionsGenerator();
+        extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
+        extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+        extensions.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purpose));
+        extensions.addExtension(
+                Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(id(read(CA).getPublicKey())));
+        return extensions;
+    }
+
+    /// The certificate goes first and comes last, so that what was interrupted is repeated.
+    private void issue(String whose, ExtensionsGenerator extensions, Instant now, Duration life)
+            throws IOException, GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        KeyPair keys = generator.generateKeyPair();
+        extensions.addExtension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(id(keys.getPublic())));
+        V3TBSCertificateGenerator form = new V3TBSCertificateGenerator();
+        form.setSerialNumber(new ASN1Integer(new BigInteger(127, RANDOM)));
+        form.setSignature(new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256));
+        form.setIssuer(name(CA));
+        form.setSubject(name(whose));
+        // The clocks of clients may be behind.
+        form.setStartDate(new Time(Date.from(now.minus(Duration.ofDays(1)))));
+        form.setEndDate(new Time(Date.from(now.plus(life))));
+        form.setSubjectPublicKeyInfo(
+                SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded()));
+        form.setExtensions(extensions.generate());
+        byte[] signed =
+                sign(form.generateTBSCertificate(), whose.equals(CA) ? keys.getPrivate() : PemFiles.key(key(CA)));
+
+        Files.deleteIfExists(certificate(whose));
+        JsonFile.writeText(key(whose), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
+        JsonFile.writeText(certificate(whose), pem("CERTIFICATE", signed));
+    }
+
+    private X500Name name(String whose) {
+        return new X500Name("CN=" + cluster + " " + whose);
+    }
+
+    private static byte[] sign(TBSCertificate content, PrivateKey key) throws IOException, GeneralSecurityException {
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(key);
+        signature.update(content.getEncoded("DER"));
+        return new DERSequence(
+                        new ASN1Encodable[] {content, content.getSignature(), new DERBitString(signature.sign())})
+                .getEncoded("DER");
+    }
+
+    private static byte[] id(PublicKey key) throws GeneralSecurityException {
+        return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), 20);
+    }
+
+    static String pem(String kind, byte[] content) {
+        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
+        return "-----BEGIN " + kind + "-----\n" + lines + "\n-----END " + kind + "-----\n";
+    }
+}
