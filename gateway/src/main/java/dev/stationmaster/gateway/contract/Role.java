@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.contract;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.metadata.NamePatterns;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -54,23 +55,7 @@ public record Role(List<String> allowRead, List<String> allowWrite, List<String>
                 : lower.replace('#', '.');
         return !name.isEmpty()
                 && asked.chars().allMatch(letter -> letter > ' ' && letter <= '~')
-                && allowing.stream().anyMatch(pattern -> matches(pattern, name))
-                && denying.stream().noneMatch(pattern -> matches(pattern, name));
-    }
-
-    private static boolean matches(String pattern, String name) {
-        String[] pieces = pattern.split("\\*", -1);
-        if (pieces.length == 1 || !name.startsWith(pieces[0])) {
-            return pattern.equals(name);
-        }
-        int from = pieces[0].length();
-        for (int i = 1; i < pieces.length - 1; i++) {
-            int at = name.indexOf(pieces[i], from);
-            if (at < 0) {
-                return false;
-            }
-            from = at + pieces[i].length();
-        }
-        return name.substring(from).endsWith(pieces[pieces.length - 1]);
+                && NamePatterns.matchAny(allowing, name)
+                && !NamePatterns.matchAny(denying, name);
     }
 }
