@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { table } from "./cluster.mjs";
-import { GUESSES, LOGINS } from "./kinds.mjs";
+import { GUESSES, LOGINS, write } from "./kinds.mjs";
 
 const MILLIS_MAX = 2000;
 const ROUNDS = 3;
@@ -42,7 +42,7 @@ export async function guesses(cluster, { seconds = 12, only }) {
 function login(port, localAddress, pieces) {
   const begun = performance.now();
   const socket = connect({ port, host: "127.0.0.1", localAddress, timeout: 10000 });
-  for (const piece of pieces) socket.write(piece);
+  write(socket, pieces);
   return new Promise((done) => {
     socket.on("data", (said) => {
       if (/PONG|HTTP\/1.1 200/.test(said)) done(Math.round(performance.now() - begun));

@@ -29,10 +29,20 @@ const UPGRADE = "GET / HTTP/1.1\r\nHost: x\r\nConnection: upgrade\r\nUpgrade: we
 /// Of up to 125 bytes, masked with zeros.
 const frame = (text) => Buffer.concat([Buffer.from([0x82, 0x80 + text.length, 0, 0, 0, 0]), Buffer.from(text)]);
 
+/// Among pieces: the rest waits until something is answered.
+const ANSWER = Symbol();
+
+export function write(socket, pieces) {
+  for (const [i, piece] of pieces.entries()) {
+    if (piece === ANSWER) return void socket.once("data", () => write(socket, pieces.slice(i + 1)));
+    socket.write(piece);
+  }
+}
+
 /// What a login sends, by port.
 export const LOGINS = {
   client: (user, password) => [hello(user, password)],
-  websocket: (user, password) => [UPGRADE, frame(hello(user, password))],
+  websocket: (user, password) => [UPGRADE, ANSWER, frame(hello(user, password))],
   rest: (user, password) => login(AUTHENTICATE, user, password),
   api: (user, password) => login("/api/usermgmt/login", user, password),
 };
