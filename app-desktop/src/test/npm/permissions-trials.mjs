@@ -49,6 +49,16 @@ const TRIALS = {
     c.root.publish(c.name, "", { reply: rootsInbox(c) });
     return reached;
   },
+  "answer a publisher in the place of a stream": async (c) => {
+    await c.stream();
+    let isForged = false;
+    c.root.subscribe(rootsInbox(c), { callback: (_, answer) => (isForged ||= answer.string() === "forged") });
+    c.user.subscribe(c.name, { callback: (error, request) => error || request.respond("forged") });
+    await c.user.flush();
+    c.root.publish(c.name, "", { reply: rootsInbox(c) });
+    return () => isForged;
+  },
+  "subscribe $memphis_dls_… of a forbidden stream": listening((c) => `$memphis_dls_stream:${c.secret}.g`),
   "subscribe to a station": listening((c) => `${c.partition}.final`),
   "subscribe to a plain subject": listening((c) => `${c.name}.x`, { pattern: (c) => `${c.name}.>` }),
   "subscribe in a queue group": listening((c) => c.name, { queue: "q" }),
@@ -88,6 +98,7 @@ const TRIALS = {
   "$JS.API.STREAM.LIST shows it": trial("stream", (c) => c.send("$JS.API.STREAM.LIST", { subject: c.name }), (c) => c.hears(c.name)),
   "$JS.API.STREAM.CREATE": api("STREAM.CREATE", null, (c) => ({ name: c.name, subjects: [`${c.name}.>`] }), exists),
   "$JS.API.STREAM.CREATE on forbidden subjects": stream((c) => ({ subjects: [`${c.secret}.>`] }), exists),
+  "$JS.API.STREAM.CREATE that renames to a forbidden subject": stream((c) => ({ subjects: [c.name], subject_transform: { src: c.name, dest: c.secret } }), exists),
   "$JS.API.STREAM.CREATE with a forbidden source": stream((c) => ({ sources: [{ name: `${c.secret}$1` }] }), exists),
   "$JS.API.STREAM.CREATE with a forbidden mirror": stream((c) => ({ mirror: { name: `${c.secret}$1` } }), exists),
   "$JS.API.STREAM.UPDATE": api("STREAM.UPDATE", "stream", (c) => ({ name: c.name, republish: { src: c.name, dest: `${c.name}.copy` } }), (c) => async () => (await c.info()).config.republish),

@@ -96,6 +96,7 @@ public final class ConsoleShots {
         views.put("messages", Place.Messages.newest(station));
         views.putAll(groups(link, station));
         views.put("dead-letters", new Place.DeadLetters(""));
+        views.put("users", new Place.Users());
         views.put("connect", new Place.Connect());
         photograph(List.of(link), views);
         photograph(List.of(link), Map.of("journey", recorded(link, station)));

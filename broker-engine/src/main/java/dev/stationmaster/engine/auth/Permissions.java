@@ -36,6 +36,11 @@ public interface Permissions {
         return true;
     }
 
+    /// Whether [#responses] count for a request on this subject.
+    default boolean mayAnswer(String subject) {
+        return true;
+    }
+
     /// Whether the user may also use what [Inboxes] finds open to him.
     default boolean hasOwnInboxes() {
         return false;

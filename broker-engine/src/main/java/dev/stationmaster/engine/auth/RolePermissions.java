@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.auth;
 
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
+import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.meta.UserRef;
 import dev.stationmaster.engine.subject.SubjectPattern;
@@ -127,6 +129,12 @@ public final class RolePermissions implements Permissions {
         return Optional.of(Responses.of(-1, Duration.ofHours(1)));
     }
 
+    /// Who only reads a stream must not tell its publishers what became of their messages.
+    @Override
+    public boolean mayAnswer(String subject) {
+        return onStream(Right.WRITE, subject);
+    }
+
     @Override
     public boolean hasOwnInboxes() {
         return true;
@@ -137,9 +145,10 @@ public final class RolePermissions implements Permissions {
     }
 
     private boolean allowsSubject(Right right, String subject) {
-        if (!allows(right, name(right, subject))) {
-            return false;
-        }
+        return allows(right, name(right, subject)) && onStream(right, subject);
+    }
+
+    private boolean onStream(Right right, String subject) {
         StreamRef stream = directory.streamFor(subject);
         return stream == null || has(right, stream.name());
     }
@@ -148,6 +157,10 @@ public final class RolePermissions implements Permissions {
     private @Nullable String name(Right right, String subject) {
         if (right == Right.READ && subject.startsWith(EVENT)) {
             return RoleNames.ofEvent(subject);
+        }
+        // What looks like a partition may be a plain subject all the same.
+        if (subject.indexOf('$') > 0 && NamePatterns.matchAny(right.denied(user), PartitionNames.external(subject))) {
+            return null;
         }
         String name = RoleNames.ofSubject(subject);
         if (name == null || !subject.startsWith(Inboxes.PREFIX)) {
@@ -176,6 +189,9 @@ public final class RolePermissions implements Permissions {
     /// `<station>.<group>`; or `<station>_<group>` of older SDKs, which can be that of several stations.
     private boolean mayHearResent(String subject) {
         String names = subject.substring(RESENT.length());
+        if (StationsReply.isStream(names)) {
+            return false;
+        }
         if (names.contains(".")) {
             return has(Right.READ, RoleNames.token(names, 0));
         }

@@ -63,16 +63,29 @@ record CallRights(String user, RolePermissions role, Router router) {
                 .map(pattern -> onSubjects(Right.READ, pattern).or(() -> onSubjects(Right.WRITE, pattern)));
         Stream<Optional<String>> copied = Stream.concat(Stream.ofNullable(config.mirror()), config.sources().stream())
                 .map(this::onSource);
-        Stream<Optional<String>> republished = Stream.ofNullable(config.republish())
-                .map(republish -> onSubjects(
-                        Right.WRITE, FILLED_IN.matcher(republish.destination()).replaceFirst(">")));
-        return Stream.concat(stored, Stream.concat(copied, republished))
-                .flatMap(Optional::stream)
-                .findFirst();
+        Stream<Optional<String>> renamed = Stream.concat(
+                        Stream.ofNullable(config.republish()).map(StreamConfig.Republish::destination),
+                        Stream.ofNullable(config.transform()).map(StreamConfig.Transform::destination))
+                .map(this::onDestination);
+        return first(Stream.concat(stored, Stream.concat(copied, renamed)));
+    }
+
+    private Optional<String> onDestination(String destination) {
+        return destination.isEmpty()
+                ? Optional.empty()
+                : onSubjects(Right.WRITE, FILLED_IN.matcher(destination).replaceFirst(">"));
+    }
+
+    private static Optional<String> first(Stream<Optional<String>> lacks) {
+        return lacks.flatMap(Optional::stream).findFirst();
     }
 
     private Optional<String> onSource(StreamSource source) {
-        return source.external() == null ? onStream(Right.READ, source.name()) : Optional.of("copy external streams");
+        return source.external() == null
+                ? onStream(Right.READ, source.name())
+                        .or(() -> first(
+                                source.transforms().stream().map(transform -> onDestination(transform.destination()))))
+                : Optional.of("copy external streams");
     }
 
     private Optional<String> onDelivery(@Nullable RequestBody body) {

@@ -7,7 +7,8 @@ import java.util.Map;
 
 /// Reply subjects that a client received and may therefore answer on. Thread-safe; bounded, oldest forgotten first.
 final class ReplyPermits {
-    private static final int REMEMBERED_MAX = 4096;
+    /// Requests count from when they wait for the client: one that is further behind can answer none of them.
+    private static final int REMEMBERED_MAX = 32_768;
 
     private final Responses allowed;
     private final Ticker ticker;

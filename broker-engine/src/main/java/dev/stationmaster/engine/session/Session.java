@@ -234,7 +234,8 @@ public final class Session {
         ReplyPermits permits = replyPermits;
         if (permits != null
                 && delivery.message().hasReply()
-                && !permissions.mayPublish(delivery.message().reply())) {
+                && !permissions.mayPublish(delivery.message().reply())
+                && permissions.mayAnswer(delivery.message().subject())) {
             permits.grant(delivery.message().reply());
         }
         if (SubjectSpace.isApart(delivery.message().reply())) {

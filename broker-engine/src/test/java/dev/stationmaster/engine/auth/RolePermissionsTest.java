@@ -23,7 +23,7 @@ class RolePermissionsTest {
                     List.of("in.*", "kv_prices", "_inbox.shared.*"),
                     List.of("*"),
                     List.of("in.secret*"),
-                    List.of("in.*")),
+                    List.of("in.*", "*.admin")),
             world);
 
     @AfterEach
@@ -38,6 +38,7 @@ class RolePermissionsTest {
         "IN.eu$1.final, false",
         "in#eu$+1.final, false",
         "in.plain, false",
+        "svc.x$.admin, false",
         "$JS.API.INFO, true",
         "$memphis_producer_creations, true",
         "$memphis_schema_updates_out, false",
