@@ -114,7 +114,8 @@ public final class Gateway implements AutoCloseable {
                                 metadata.deadLetters(),
                                 brokers.internal(),
                                 shelf::check,
-                                new StationAdmin(brokers.internal())::find)))
+                                new StationAdmin(brokers.internal())::find,
+                                Clock.systemUTC())))
                 .start();
         this.audit = new AuditTrail(metadata.audit(), clock);
         this.http = new HttpServer();

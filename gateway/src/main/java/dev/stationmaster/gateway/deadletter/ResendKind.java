@@ -15,6 +15,7 @@ import dev.stationmaster.metadata.Job;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,6 +35,7 @@ public final class ResendKind implements JobKind {
     private final BrokerLink link;
     private final BiConsumer<StationsReply.Station, byte[]> schemaCheck;
     private final Function<String, Optional<StationsReply.Station>> stations;
+    private final InstantSource clock;
 
     /// @param schemaCheck throws a [Refusal] for a payload that does not fit the station's schema
     /// @param stations finds one by its name
@@ -41,7 +43,9 @@ public final class ResendKind implements JobKind {
             DeadLetterStore letters,
             BrokerLink link,
             BiConsumer<StationsReply.Station, byte[]> schemaCheck,
-            Function<String, Optional<StationsReply.Station>> stations) {
+            Function<String, Optional<StationsReply.Station>> stations,
+            InstantSource clock) {
+        this.clock = clock;
         this.letters = letters;
         this.link = link;
         this.schemaCheck = schemaCheck;
@@ -65,13 +69,18 @@ public final class ResendKind implements JobKind {
         List<String> edits = MendQuery.edits(request.edits()).stream()
                 .map(PayloadEdit::toString)
                 .toList();
-        Instant now = Instant.now();
+        Instant now = clock.instant();
         // Whoever names letters hears of each, also of those that are gone.
         long total = chosen.ids().isEmpty()
-                ? letters.count(fit(chosen, toStation), now)
+                ? letters.count(fit(chosen, toStation), endOf(now.toEpochMilli()))
                 : chosen.ids().size();
         byte[] wish = Json.bytes(new Wish(request.selection(), toStation, edits, now.toEpochMilli()));
         return new Plan(chosen.station(), total, new String(wish, StandardCharsets.UTF_8));
+    }
+
+    /// The times of letters are finer than milliseconds.
+    private static Instant endOf(long millis) {
+        return Instant.ofEpochMilli(millis + 1);
     }
 
     /// What was asked for, from what a job keeps of it.
@@ -90,7 +99,7 @@ public final class ResendKind implements JobKind {
         Wish wish = Json.read(request.getBytes(StandardCharsets.UTF_8), Wish.class);
         DeadLetterChoice chosen = Choices.of(wish.letters());
         List<Long> named = chosen.ids().stream().sorted().toList();
-        Instant until = Instant.ofEpochMilli(wish.untilMillis());
+        Instant until = endOf(wish.untilMillis());
         List<PayloadEdit> edits = MendQuery.edits(wish.edits());
         LetterSender sender = wish.toStation().isEmpty()
                 ? new GroupSender(letters, link, edits, job.createdAt().minus(SAME_MOMENT))

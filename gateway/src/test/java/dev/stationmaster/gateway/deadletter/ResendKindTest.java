@@ -8,30 +8,40 @@ import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.jobs.JobKind;
+import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.JobStore.NewJob;
 import dev.stationmaster.metadata.JobStore.Outcome;
 import dev.stationmaster.metadata.JobStore.Result;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.NewDeadLetter;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ResendKindTest {
+    private static final Instant NOW = Instant.parse("2026-01-02T03:04:05.006700Z");
+
     private final MetadataStores stores = MetadataStores.inMemory();
 
     /// A job's work on letters 1 to 5, to which the brokers answer this.
     private JobKind.Work work(String answer) {
+        return work(answer, LetterSelection.ofIds(List.of(1L, 2L, 3L, 4L, 5L)));
+    }
+
+    private JobKind.Work work(String answer, LetterSelection letters) {
         BrokerLink link = (BrokerLink) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {BrokerLink.class},
                 (proxy, method, arguments) -> answer.getBytes(StandardCharsets.UTF_8));
-        ResendKind kind = new ResendKind(stores.deadLetters(), link, (_, _) -> {}, _ -> Optional.empty());
-        JobKind.Plan plan = kind.plan(JobRequest.resend(LetterSelection.ofIds(List.of(1L, 2L, 3L, 4L, 5L))));
+        ResendKind kind = new ResendKind(stores.deadLetters(), link, (_, _) -> {}, _ -> Optional.empty(), () -> NOW);
+        JobKind.Plan plan = kind.plan(JobRequest.resend(letters));
         Job job = stores.jobs().create(new NewJob(kind.name(), "", plan.request(), 0, plan.total(), "ann"));
         return kind.open(job, plan.request());
     }
@@ -57,5 +67,29 @@ class ResendKindTest {
         assertThat(work.next(0, 10).orElseThrow().outcomes())
                 .extracting(Outcome::result)
                 .containsExactly(Result.DONE, Result.FAILED, Result.SKIPPED, Result.SKIPPED, Result.FAILED);
+    }
+
+    @Test
+    void sendsALetterOfTheVeryMillisecondInWhichItWasAskedFor() {
+        Instant died = NOW.minusNanos(200_000);
+        stores.deadLetters()
+                .add(new NewDeadLetter(
+                        "orders",
+                        1,
+                        1,
+                        3,
+                        DeadLetter.Kind.POISON,
+                        "billing",
+                        "",
+                        1,
+                        "shop",
+                        Map.of(),
+                        new byte[1],
+                        died,
+                        died));
+        JobKind.Work work = work(
+                "{\"sent\":1,\"noMember\":[],\"gone\":[],\"markedBefore\":[],\"failed\":[],\"error\":\"\"}",
+                LetterSelection.ofStation("orders"));
+        assertThat(work.next(0, 10)).isPresent();
     }
 }
