@@ -1,7 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
-import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.StationClient;
 import io.nats.client.JetStream;
 import io.nats.client.JetStreamSubscription;
@@ -58,8 +57,7 @@ final class ConsumeCommand implements Callable<Integer> {
         if (count < 1) {
             throw ClusterException.wrongUsage("--count " + count + " (expected: 1 or more)");
         }
-        try (ApiClient api = remote.connect();
-                StationClient client = StationClient.connect(api)) {
+        try (StationClient client = remote.brokers()) {
             List<Integer> partitions =
                     client.createMember(station, MEMBER, group, fromNewest, StationClient.Redelivery.after(ACK_WAIT));
             JetStream stream = client.connection().jetStream();

@@ -1,7 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
-import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.traffic.MessageTemplate;
 import io.nats.client.JetStream;
@@ -72,8 +71,7 @@ final class ProduceCommand implements Callable<Integer> {
         if (count < 1) {
             throw ClusterException.wrongUsage("--count " + count + " (expected: 1 or more)");
         }
-        try (ApiClient api = remote.connect();
-                StationClient client = StationClient.connect(api)) {
+        try (StationClient client = remote.brokers()) {
             List<Integer> partitions = partitions(client.createProducer(station, PRODUCER));
             send(payloads(client.connection().getServerInfo().getMaxPayload()), partitions, client);
             client.destroyProducer(station, PRODUCER);

@@ -5,8 +5,10 @@ import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.LocalCluster;
+import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.gateway.contract.ConnectView;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -51,6 +53,18 @@ final class Remote {
 
     /// The cluster of `--api`, or the one that runs on `--data`.
     ApiClient connect() {
+        return new ApiClient(credentials());
+    }
+
+    /// Its brokers. The API lets no application in, so the owner of `--data` asks it where they are.
+    StationClient brokers() throws InterruptedException {
+        Credentials own = credentials();
+        try (ApiClient asked = new ApiClient(api == null ? local() : own)) {
+            return StationClient.connect(asked.get("connect", ConnectView.class), own);
+        }
+    }
+
+    private Credentials credentials() {
         Credentials known = api == null
                 ? local()
                 : new Credentials(
@@ -63,7 +77,7 @@ final class Remote {
         if (word.isEmpty()) {
             throw ClusterException.wrongUsage("the password of " + name + " is not known here; add --password");
         }
-        return new ApiClient(new Credentials(known.api(), name, word, known.tls()));
+        return new Credentials(known.api(), name, word, known.tls());
     }
 
     /// The data directory, where the command is given by who owns it and names nobody else.

@@ -234,12 +234,27 @@ class UsersTest {
 
         assertThat(removed.at("/connections/0/address").asString()).startsWith("127.0.0.1:");
         assertThat(following).succeedsWithin(HttpLogin.PATIENCE);
-        assertThat(cluster.run("audit", "--all", "--by", "root")
-                        .out()
-                        .lines()
-                        .findFirst()
-                        .orElseThrow())
-                .contains("Removed user shop", "\"address\":\"127.0.0.1\"");
+        assertThat(cluster.run("audit", "--all", "--by", "root").out().lines())
+                .anySatisfy(row -> assertThat(row).contains("Removed user shop", "\"address\":\"127.0.0.1\""));
+    }
+
+    @Test
+    void whatAnApplicationChangesIsInTheAuditLog() {
+        add("till", UserKind.APPLICATION, new Role(List.of("receipts"), List.of("receipts"), NONE, NONE));
+        assertThat(cluster.run("produce", "wages", "1", "--user", "till", "--password", PASSWORD)
+                        .exit())
+                .isOne();
+        assertThat(cluster.run("produce", "receipts", "1", "--user", "till", "--password", PASSWORD)
+                        .exit())
+                .isZero();
+        Awaitility.await()
+                .atMost(HttpLogin.PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.run("audit", "--all", "--by", "till")
+                                .out()
+                                .lines())
+                        .singleElement()
+                        .asString()
+                        .contains("Created station receipts", "\"address\":\"127.0.0.1\""));
     }
 
     @Test

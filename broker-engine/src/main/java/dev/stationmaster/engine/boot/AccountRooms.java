@@ -15,6 +15,7 @@ import dev.stationmaster.engine.ingest.Publishers;
 import dev.stationmaster.engine.ingest.SchemaCheck;
 import dev.stationmaster.engine.jsapi.ApiAudit;
 import dev.stationmaster.engine.jsapi.ApiFront;
+import dev.stationmaster.engine.jsapi.ClientChanges;
 import dev.stationmaster.engine.jsapi.Events;
 import dev.stationmaster.engine.jsapi.Inquiries;
 import dev.stationmaster.engine.jsapi.RestoreCalls;
@@ -177,7 +178,7 @@ final class AccountRooms implements AutoCloseable {
     }
 
     /// Takes what is published on the streams' subjects, and the subjects of the API.
-    void serve() {
+    void serve(ClientChanges changes) {
         parts.board().join(home.space().prefix(), new AccountSink(home.space(), ingest));
         Events events = new Events(router, config.node(), () -> System.currentTimeMillis() * 1_000_000, terms.domain());
         ApiFront api = new ApiFront(
@@ -191,7 +192,7 @@ final class AccountRooms implements AutoCloseable {
                         directory,
                         new StreamRestorer(router, names, groups, inquiries, events),
                         config.directory().resolve("restore")),
-                new ApiAudit(router, events, config.serverName()),
+                new ApiAudit(router, events, config.serverName(), changes),
                 !isAlone(),
                 home.limits(),
                 terms.room(),

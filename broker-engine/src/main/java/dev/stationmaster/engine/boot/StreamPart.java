@@ -6,6 +6,7 @@ import dev.stationmaster.engine.auth.SubjectSpaces.Home;
 import dev.stationmaster.engine.deadletter.Resend;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.NodeGroups;
+import dev.stationmaster.engine.jsapi.ClientChanges;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.NoJetStream;
 import dev.stationmaster.engine.link.AppliedWatch;
@@ -30,6 +31,7 @@ import dev.stationmaster.engine.stationapi.ResentAcks;
 import dev.stationmaster.engine.stationapi.StationApi;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.worker.Worker;
+import dev.stationmaster.metadata.AuditWriter;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
 import java.time.Duration;
@@ -173,7 +175,8 @@ final class StreamPart {
     }
 
     private void serve(Supplier<Map<String, Object>> figures) {
-        first.serve();
+        ClientChanges changes = stores.map(this::changes).orElse(ClientChanges.UNTOLD);
+        first.serve(changes);
         parts.board().join(links);
         terms.apart().forEach(prefix -> NoJetStream.serve(parts.board(), prefix));
         Optional<Resend> resend = stores.map(open -> new Resend(open.deadLetters(), first.router()));
@@ -187,6 +190,7 @@ final class StreamPart {
                         first.office(),
                         resend.orElseThrow(),
                         acks.orElseThrow(),
+                        changes,
                         config.node())));
         Supplier<Map<String, Object>> all = () -> {
             Map<String, Object> known = new LinkedHashMap<>(figures.get());
@@ -196,6 +200,12 @@ final class StreamPart {
         };
         new NodeApi(config, parts.board(), directory, groups(), links::isUp, first.publishers(), all).start();
         new LeaderFront(first.router(), directory, groups()).start();
+    }
+
+    private ClientChanges changes(MetadataStores open) {
+        AuditWriter writer = new AuditWriter(open.audit());
+        started.add("audit log", writer);
+        return new ClientChanges(writer::writeSoon, Instant::now);
     }
 
     private Map<String, Object> figures(Resend resend) {
@@ -246,7 +256,7 @@ final class StreamPart {
                     parts,
                     AccountRooms.Neighbours.none(config.node()),
                     Optional.empty());
-            rooms.serve();
+            rooms.serve(ClientChanges.UNTOLD);
             rooms.start();
             others.add(rooms);
             parts.leafs().offer(other.space().prefix(), rooms.directory());

@@ -2,6 +2,8 @@ package dev.stationmaster.engine.jsapi;
 
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.meta.Directory;
+import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.router.Subscriber;
 import dev.stationmaster.engine.router.Subscription;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Tells of calls of the API with their answers while somebody listens for that: the answer goes through this node,
-/// which passes it on. Thread-safe.
+/// which passes it on. Those that change something are always told to the audit log. Thread-safe.
 public final class ApiAudit implements Subscriber {
     private static final String SUBJECT = "ADVISORY.API";
     private static final int WAITING_MAX = 1000;
@@ -23,6 +25,7 @@ public final class ApiAudit implements Subscriber {
     private final Router router;
     private final Events events;
     private final String server;
+    private final ClientChanges changes;
     private final String inbox;
     private final Map<String, Asked> waiting = new LinkedHashMap<>() {
         @Override
@@ -33,7 +36,8 @@ public final class ApiAudit implements Subscriber {
     private long nextId;
 
     /// @param server what events name as the server
-    public ApiAudit(Router router, Events events, String server) {
+    public ApiAudit(Router router, Events events, String server, ClientChanges changes) {
+        this.changes = changes;
         this.router = router;
         this.events = events;
         this.server = server;
@@ -52,6 +56,13 @@ public final class ApiAudit implements Subscriber {
             waiting.put(reply, new Asked(request, from));
         }
         return new Message(request.subject(), reply, request.headers(), request.payload());
+    }
+
+    /// Hears of a call that its sender may make, before it is carried out.
+    void allowed(ApiSubject subject, Message request, Directory directory, ClientIdentity from) {
+        if (!from.internal() && isAudited(subject.call()) && !subject.stream().isEmpty()) {
+            changes.tellAsked(subject, request.payload(), PartitionNames.resolve(directory, subject.stream()), from);
+        }
     }
 
     private static boolean isAudited(ApiSubject.Call call) {

@@ -114,6 +114,7 @@ public final class ApiFront implements Router.ApiHandler {
                 checkAsked(parsed.call(), watched);
                 access.role(from)
                         .ifPresent(role -> new CallRights(from.user(), role, router).check(parsed, request.payload()));
+                audit.allowed(parsed, request, directory, from);
                 handleApi(parsed, watched, from);
             } catch (ApiRefusal refusal) {
                 refuse(parsed, watched, refusal.error());

@@ -10,8 +10,21 @@ package dev.stationmaster.engine.message;
 /// @param lang CONNECT's `lang`
 /// @param noResponders whether the client wants `503` when nobody listens
 /// @param internal whether this is the product itself: a node or the gateway
+/// @param address of the client, without port; `""` on other nodes than its own
 public record ClientIdentity(
-        long clientId, int node, String user, String name, String lang, boolean noResponders, boolean internal) {
+        long clientId,
+        int node,
+        String user,
+        String name,
+        String lang,
+        boolean noResponders,
+        boolean internal,
+        String address) {
+    /// One whose address is not known.
+    public ClientIdentity(
+            long clientId, int node, String user, String name, String lang, boolean noResponders, boolean internal) {
+        this(clientId, node, user, name, lang, noResponders, internal, "");
+    }
 
     /// The node itself as sender.
     public static ClientIdentity ofNode(int node) {

@@ -490,7 +490,14 @@ public final class Session {
                         .map(allowed -> new ReplyPermits(allowed, services.ticker()))
                         .orElse(null);
                 identity = new ClientIdentity(
-                        clientId, services.node(), user, said.name(), said.lang(), said.noResponders(), internal);
+                        clientId,
+                        services.node(),
+                        user,
+                        said.name(),
+                        said.lang(),
+                        said.noResponders(),
+                        internal,
+                        transport.clientAddress());
                 outbox.headers(said.headers());
                 decoder.connectFirst(false);
                 okIfVerbose();

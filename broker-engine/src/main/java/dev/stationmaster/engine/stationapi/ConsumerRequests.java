@@ -131,7 +131,7 @@ final class ConsumerRequests {
                             + " your SDK version");
         }
         return access.mayRead(from, form.station()) && access.mayWrite(from, form.station())
-                ? stations.createAutomatically(form.station(), Access.actor(from, form.user()))
+                ? stations.createAutomatically(form.station(), Access.actor(from, form.user()), from)
                 : Problem.notAllowed(from, "create station " + form.station());
     }
 
@@ -148,7 +148,8 @@ final class ConsumerRequests {
                 member.maxAckTimeMillis(),
                 member.maxDeliveries(),
                 member.startSequence(),
-                member.lastMessages());
+                member.lastMessages(),
+                () -> tell(from, "group-create", "Created", member.group(), station));
         // First the row: who ends the group meanwhile, on another node, must find it there.
         roster.add(member);
         roster.tie(member.client().connectionId(), from);
@@ -187,7 +188,7 @@ final class ConsumerRequests {
         }
         Problem problem;
         try {
-            problem = Problem.refused(endWithoutMembers(station, member.get().group()));
+            problem = Problem.refused(endWithoutMembers(station, member.get().group(), from));
         } catch (MetadataException e) {
             problem = notNow(form, e);
         }
@@ -218,7 +219,7 @@ final class ConsumerRequests {
     /// Ends the group when it has no active member; tells why it could not, `""` on success. A member that
     /// joins meanwhile has written its row before it touches the durables: so either it is found here, or the
     /// durables are no longer as they were marked.
-    private String endWithoutMembers(StationRef station, String group) {
+    private String endWithoutMembers(StationRef station, String group, ClientIdentity from) {
         if (hasMembers(station.name(), group)) {
             return "";
         }
@@ -228,12 +229,18 @@ final class ConsumerRequests {
         }
         return switch (durables.end(ending)) {
             case GroupDurables.End.Gone _ -> {
+                tell(from, "group-remove", "Removed", group, station);
                 roster.call("group " + group, PATIENCE, stores -> forget(stores, station.name(), group));
                 yield "";
             }
             case GroupDurables.End.Kept _ -> "";
             case GroupDurables.End.Failed(String problem) -> problem;
         };
+    }
+
+    private void tell(ClientIdentity from, String action, String verb, String group, StationRef station) {
+        String message = verb + " group " + group + " of station " + station.name();
+        stations.changes().tellOfStation(from, action, station.name(), message);
     }
 
     private boolean hasMembers(String station, String group) {

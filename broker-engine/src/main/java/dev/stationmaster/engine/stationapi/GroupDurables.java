@@ -53,7 +53,8 @@ final class GroupDurables {
     ///
     /// @param group internal name
     /// @param last -1: not asked
-    record Wish(String group, long ackMillis, int deliveries, long start, long last) {}
+    /// @param onMade runs when the group is new; must not block
+    record Wish(String group, long ackMillis, int deliveries, long start, long last, Runnable onMade) {}
 
     /// Makes the group on all partitions, or adjusts ack wait and deliveries where it is; its position stays.
     ///
@@ -116,10 +117,18 @@ final class GroupDurables {
         CompletableFuture<Long> lastSequence = wish.last() > 0
                 ? call(partition, "STREAM.INFO." + partition.name(), "").thenApply(GroupDurables::lastSequence)
                 : CompletableFuture.completedFuture(0L);
-        return lastSequence.thenCompose(last -> {
-            StationPlan.startAt(draft, wish.start(), wish.last(), last);
-            return declare(partition, draft.build(), mark, "create");
-        });
+        return lastSequence
+                .thenCompose(last -> {
+                    StationPlan.startAt(draft, wish.start(), wish.last(), last);
+                    return declare(partition, draft.build(), mark, "create");
+                })
+                .thenApply(answer -> {
+                    if (errorCode(answer) == 0
+                            && partition.equals(station.partitions().getFirst())) {
+                        wish.onMade().run();
+                    }
+                    return answer;
+                });
     }
 
     private static long lastSequence(RequestBody info) {

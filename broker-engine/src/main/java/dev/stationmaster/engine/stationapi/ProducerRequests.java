@@ -71,7 +71,7 @@ final class ProducerRequests {
                             + " your SDK version");
         }
         return access.mayWrite(from, form.station())
-                ? stations.createAutomatically(form.station(), Access.actor(from, form.user()))
+                ? stations.createAutomatically(form.station(), Access.actor(from, form.user()), from)
                 : Problem.notAllowed(from, "create station " + form.station());
     }
 

@@ -35,19 +35,19 @@ final class ProductRequests {
         return requests.create(body, from);
     }
 
-    Problem remove(RequestBody body) {
+    Problem remove(RequestBody body, ClientIdentity from) {
         StationRef station = stations.find(PartitionNames.external(body.string("name")));
         if (station == null) {
             return Problem.unknownStation(body.string("name"));
         }
-        Problem problem = stations.remove(station.name());
+        Problem problem = stations.remove(station.name(), from);
         if (problem.isNone()) {
             stations.tellRemoved(station.internalName());
         }
         return problem;
     }
 
-    Problem update(RequestBody body) {
+    Problem update(RequestBody body, ClientIdentity from) {
         StationRef station = stations.find(PartitionNames.external(body.string("name")));
         if (station == null) {
             return Problem.unknownStation(body.string("name"));
@@ -76,11 +76,11 @@ final class ProductRequests {
             return Problem.refused(problem);
         }
         if (needsSchema(station.settings(), change)) {
-            return schemas.attach(station, change);
+            return schemas.attach(station, change, from);
         }
         return change.applyTo(station.settings()).equals(station.settings())
                 ? Problem.NONE
-                : stations.update(station, change);
+                : stations.update(station, change, from);
     }
 
     /// Whether clients or brokers get a schema, or the same once more: it has to be there and sound.

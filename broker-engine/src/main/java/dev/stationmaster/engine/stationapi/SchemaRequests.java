@@ -74,7 +74,11 @@ final class SchemaRequests {
                     text,
                     body.string("message_struct_name"),
                     SchemaReferences.of(stores.schemas(), kind.get(), name)));
-            return Problem.refused(store(name, kind.get(), text, schema, creator));
+            problem = store(name, kind.get(), text, schema, creator);
+            if (problem.isEmpty()) {
+                stations.changes().tell(from, "schema-edit", name, "Changed schema " + name);
+            }
+            return Problem.refused(problem);
         } catch (SchemaFault fault) {
             return Problem.refused(told(kind.get(), fault));
         } catch (MetadataException e) {
@@ -155,11 +159,12 @@ final class SchemaRequests {
         if (!access.mayWrite(from, stationName)) {
             return Problem.notAllowed(from, "access station " + stationName);
         }
-        return attach(station, StationRef.Change.ofSchema(name, body.has("enforced") ? body.flag("enforced") : null));
+        return attach(
+                station, StationRef.Change.ofSchema(name, body.has("enforced") ? body.flag("enforced") : null), from);
     }
 
     /// Changes a station that gets a schema, or the same once more, or has messages held against the one that it has.
-    Problem attach(StationRef station, StationRef.Change change) {
+    Problem attach(StationRef station, StationRef.Change change, ClientIdentity from) {
         String name = change.applyTo(station.settings()).schema();
         Optional<ActiveSchema> schema;
         try {
@@ -173,7 +178,7 @@ final class SchemaRequests {
         return schema.get().schema().isEmpty()
                 ? Problem.refused(
                         "failed attaching schema " + name + ": " + schema.get().problem())
-                : stations.attach(station, change, schema.get());
+                : stations.attach(station, change, schema.get(), from);
     }
 
     Problem detach(RequestBody body, ClientIdentity from) {
@@ -189,6 +194,6 @@ final class SchemaRequests {
         if (!access.mayWrite(from, stationName)) {
             return Problem.notAllowed(from, "access station " + stationName);
         }
-        return stations.update(station, StationRef.Change.ofSchema(""));
+        return stations.update(station, StationRef.Change.ofSchema(""), from);
     }
 }

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.group.GroupClient;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.jsapi.Answers;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
+import dev.stationmaster.engine.jsapi.ClientChanges;
 import dev.stationmaster.engine.jsapi.Inquiries;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.RequestBody;
@@ -64,6 +65,7 @@ public final class StationApi {
             DeadLetterWriter office,
             Resend resend,
             ResentAcks acks,
+            ClientChanges changes,
             int node) {}
 
     /// Takes the subjects; on a bare broker they only explain themselves. Called once, before clients connect.
@@ -75,7 +77,7 @@ public final class StationApi {
     private void serveStations(Rooms rooms) {
         SchemaShelf shelf = new SchemaShelf(rooms.stores(), rooms.directory());
         Access access = new Access(rooms.directory());
-        Stations stations = new Stations(router, rooms.directory(), rooms.meta(), rooms.roster());
+        Stations stations = new Stations(router, rooms.directory(), rooms.meta(), rooms.roster(), rooms.changes());
         SchemaRequests schemas = new SchemaRequests(rooms.stores(), shelf, stations, access);
         StationRequests station = new StationRequests(stations, schemas, access);
         ProducerRequests producers = new ProducerRequests(stations, shelf, rooms.roster(), access, rooms.node());
@@ -99,8 +101,8 @@ public final class StationApi {
         serve("$memphis_schema_attachments", (body, from) -> Reply.plain(schemas.attach(body, from)));
         serve("$memphis_schema_detachments", (body, from) -> Reply.plain(schemas.detach(body, from)));
         serveProduct("$SM.API.STATION.CREATE", (body, from) -> Reply.object(product.create(body, from)));
-        serveProduct("$SM.API.STATION.UPDATE", (body, from) -> Reply.object(product.update(body)));
-        serveProduct("$SM.API.STATION.REMOVE", (body, from) -> Reply.object(product.remove(body)));
+        serveProduct("$SM.API.STATION.UPDATE", (body, from) -> Reply.object(product.update(body, from)));
+        serveProduct("$SM.API.STATION.REMOVE", (body, from) -> Reply.object(product.remove(body, from)));
         serveProduct(
                 "$SM.API.DLS.RESEND",
                 (body, from) -> new Reply(product.resend(body).toString(), Problem.NONE));

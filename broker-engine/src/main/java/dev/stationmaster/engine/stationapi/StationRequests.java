@@ -51,7 +51,7 @@ final class StationRequests {
         Problem made = Problem.refused(request.problem())
                 .or(() -> schemaProblem(request.settings().schema()))
                 .or(() -> Problem.refused(request.settingsProblem()))
-                .or(() -> stations.create(name, request.settings(), Access.actor(from, request.username())));
+                .or(() -> stations.create(name, request.settings(), Access.actor(from, request.username()), from));
         if (made.isNone() && !request.settings().schema().isEmpty()) {
             schemas.copy(request.settings().schema());
         }
@@ -75,7 +75,7 @@ final class StationRequests {
             return Problem.unknownStation(name);
         }
         return access.mayWrite(from, name)
-                ? stations.remove(station.name())
+                ? stations.remove(station.name(), from)
                 : Problem.notAllowed(from, "access station " + name);
     }
 }

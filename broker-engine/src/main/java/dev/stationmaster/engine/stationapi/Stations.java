@@ -3,6 +3,8 @@ package dev.stationmaster.engine.stationapi;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.jsapi.ClientChanges;
+import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.ActiveSchema;
 import dev.stationmaster.engine.meta.Directory;
@@ -31,12 +33,18 @@ final class Stations {
     private final Directory directory;
     private final MetaClient meta;
     private final ClientRoster roster;
+    private final ClientChanges changes;
 
-    Stations(Router router, Directory directory, MetaClient meta, ClientRoster roster) {
+    Stations(Router router, Directory directory, MetaClient meta, ClientRoster roster, ClientChanges changes) {
         this.router = router;
         this.directory = directory;
         this.meta = meta;
         this.roster = roster;
+        this.changes = changes;
+    }
+
+    ClientChanges changes() {
+        return changes;
     }
 
     @Nullable
@@ -45,10 +53,10 @@ final class Stations {
     }
 
     /// Creates a station, and its dead-letter station where that is missing.
-    Problem create(String name, StationRef.Settings settings, String user) {
+    Problem create(String name, StationRef.Settings settings, String user, ClientIdentity from) {
         String dls = settings.dlsStation();
         if (!dls.isEmpty() && find(dls) == null) {
-            Problem problem = createAutomatically(dls, user);
+            Problem problem = createAutomatically(dls, user, from);
             if (!problem.isNone()) {
                 return problem;
             }
@@ -57,6 +65,7 @@ final class Stations {
                 .join();
         return switch (result) {
             case Result.Done<StationRef> _ -> {
+                changes.tellOfStation(from, "station-create", name, "Created station " + name);
                 awaitShown(name);
                 yield Problem.NONE;
             }
@@ -80,8 +89,8 @@ final class Stations {
 
     /// Creates it with default settings when a producer or consumer names it for the first time; a race with another
     /// client is no failure.
-    Problem createAutomatically(String name, String user) {
-        Problem problem = create(name, StationPlan.automatic(), user);
+    Problem createAutomatically(String name, String user, ClientIdentity from) {
+        Problem problem = create(name, StationPlan.automatic(), user, from);
         if (problem.error() != StationError.STATION_EXISTS) {
             return problem;
         }
@@ -102,10 +111,11 @@ final class Stations {
         }
     }
 
-    Problem remove(String name) {
+    Problem remove(String name, ClientIdentity from) {
         return switch (await(meta.deleteStation(name))) {
             case Result.Done<StationRef> _ -> {
                 roster.removeStation(name);
+                changes.tell(from, "station-remove", name, "Removed station " + name);
                 yield Problem.NONE;
             }
             case Result.Failed<StationRef> failed -> Problem.of(failed.error());
@@ -113,10 +123,11 @@ final class Stations {
     }
 
     /// Changes settings and tells clients what concerns them.
-    Problem update(StationRef before, StationRef.Change change) {
+    Problem update(StationRef before, StationRef.Change change, ClientIdentity from) {
         return switch (await(ask(before, change))) {
             case Result.Done<StationRef>(StationRef after) -> {
                 tellSwitched(before, after.settings());
+                tellChanged(before, after.settings(), from);
                 if (after.settings().schema().isEmpty()
                         && !before.settings().schema().isEmpty()) {
                     pushSchema(before, 2, SchemaShelf.none());
@@ -129,10 +140,11 @@ final class Stations {
 
     /// Changes settings of a station that has this schema from then on. When the change names it, clients take it as it
     /// is now, also when they had it before.
-    Problem attach(StationRef before, StationRef.Change change, ActiveSchema schema) {
+    Problem attach(StationRef before, StationRef.Change change, ActiveSchema schema, ClientIdentity from) {
         return switch (await(ask(before, change.with(schema.ref())))) {
             case Result.Done<StationRef>(StationRef after) -> {
                 tellSwitched(before, after.settings());
+                tellChanged(before, after.settings(), from);
                 if (change.schema() != null) {
                     pushSchema(before, 1, SchemaShelf.object(schema));
                 }
@@ -154,6 +166,18 @@ final class Stations {
         StationRef.Settings after = change.applyTo(before.settings());
         return meta.updateStation(
                 before.name(), change, StationPlan.streams(before.name(), after).getFirst());
+    }
+
+    private void tellChanged(StationRef before, StationRef.Settings after, ClientIdentity from) {
+        String name = before.name();
+        if (!before.settings().schema().equals(after.schema())) {
+            String message = after.schema().isEmpty()
+                    ? "Took the schema off station " + name
+                    : "Changed the schema of station " + name + ": " + after.schema();
+            changes.tellOfStation(from, "station-schema", name, message);
+        } else if (!before.settings().equals(after)) {
+            changes.tellOfStation(from, "station-edit", name, "Changed station " + name);
+        }
     }
 
     private void tellSwitched(StationRef before, StationRef.Settings after) {

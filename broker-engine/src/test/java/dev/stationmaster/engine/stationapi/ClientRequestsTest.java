@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
 import java.util.List;
@@ -406,5 +407,37 @@ class ClientRequestsTest {
                         .getFirst()
                         .reason())
                 .isEqualTo("bad");
+    }
+
+    @Test
+    void changesAreInTheAuditLogOnceAndReadingIsNot() {
+        world.ask(PRODUCER, producer(""));
+        world.ask(PRODUCER, producer(""));
+        world.ask(CONSUMER, member("m", "g", ""));
+        world.ask(CONSUMER, member("m", "g", ""));
+        info("orders#x$1", "g");
+        world.ask("$memphis_consumer_destructions", member("m", "g", ""));
+        world.ask("$memphis_schema_creations", "{\"name\":\"s\",\"type\":\"json\",\"schema_content\":\"{}\"}");
+        String names = "{\"name\":\"s\",\"station_name\":\"orders.x\"}";
+        world.ask("$memphis_schema_attachments", names);
+        world.ask("$memphis_schema_detachments", names);
+        world.ask("$memphis_schema_detachments", names);
+        world.ask("$JS.API.STREAM.PURGE.orders#x$1", "");
+        world.ask("$JS.API.STREAM.PURGE.orders#x$1", "", ClientIdentity.ofNode(1));
+        world.ask("$JS.API.STREAM.PURGE.none", "");
+        world.ask("$memphis_station_destructions", names);
+
+        assertThat(world.stores.audit().list(Long.MAX_VALUE, 20).reversed())
+                .allMatch(row -> row.user().equals("root"))
+                .extracting(AuditEntry::message)
+                .containsExactly(
+                        "Created station orders.x",
+                        "Created group g of station orders.x",
+                        "Removed group g of station orders.x",
+                        "Changed schema s",
+                        "Changed the schema of station orders.x: s",
+                        "Took the schema off station orders.x",
+                        "Asked to purge stream orders#x$1",
+                        "Removed station orders.x");
     }
 }

@@ -14,6 +14,7 @@ import dev.stationmaster.engine.group.GroupClient;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.jsapi.ApiAudit;
 import dev.stationmaster.engine.jsapi.ApiFront;
+import dev.stationmaster.engine.jsapi.ClientChanges;
 import dev.stationmaster.engine.jsapi.Events;
 import dev.stationmaster.engine.jsapi.Inquiries;
 import dev.stationmaster.engine.jsapi.Quota;
@@ -39,6 +40,7 @@ import dev.stationmaster.engine.subject.SubjectPattern;
 import dev.stationmaster.metadata.memory.MemoryStores;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -86,6 +88,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
         desk = new GroupLeader(
                 group, group, router, office, 1, "node-1", "", AccountUsage.unlimited(), ClusterFacts.NONE);
         group.lead(desk);
+        ClientChanges changes = new ClientChanges(entry -> stores.audit().addAll(List.of(entry)), Instant::now);
         Inquiries inquiries = new Inquiries(router, this, 1);
         new ApiFront(
                         router,
@@ -98,7 +101,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
                                 this,
                                 new StreamRestorer(router, this, this, inquiries, new Events(router, 1, () -> 0, "")),
                                 Path.of("no-such-folder")),
-                        new ApiAudit(router, new Events(router, 1, () -> 0, ""), "node-1"),
+                        new ApiAudit(router, new Events(router, 1, () -> 0, ""), "node-1", changes),
                         false,
                         AccountLimits.NONE,
                         Quota.Room.UNLIMITED,
@@ -114,6 +117,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
                         office,
                         new Resend(stores.deadLetters(), router),
                         acks,
+                        changes,
                         1)));
         roster.start();
         office.start();

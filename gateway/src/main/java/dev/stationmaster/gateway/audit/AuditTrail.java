@@ -3,35 +3,26 @@ package dev.stationmaster.gateway.audit;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.AuditStore;
-import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.AuditWriter;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Writes and reads the audit log. Thread-safe.
 ///
-/// A row is there before the call is answered. While the metadata is away rows wait here, up to a bound:
+/// A row is there before the call is answered. While the metadata is away rows wait, up to a bound:
 /// stopping a node must not wait for a database.
 public final class AuditTrail implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(AuditTrail.class);
     private static final int PAGE_MAX = 1_000;
-    private static final int WAITING_MAX = 10_000;
-    private static final long RETRY_MILLIS = 1_000;
 
     private final AuditStore store;
     private final Clock clock;
-
-    /// Guarded by itself, as is `isClosed`.
-    private final List<AuditEntry> waiting = new ArrayList<>();
-
-    private boolean isClosed;
+    private final AuditWriter writer;
 
     public AuditTrail(AuditStore store, Clock clock) {
         this.store = store;
+        this.writer = new AuditWriter(store);
         this.clock = clock;
     }
 
@@ -53,75 +44,7 @@ public final class AuditTrail implements AutoCloseable {
                         address,
                         now))
                 .toList();
-        synchronized (waiting) {
-            if (!waiting.isEmpty()) {
-                delay(entries);
-                return;
-            }
-        }
-        if (!tryWrite(entries)) {
-            log.warn("the audit log waits for the metadata");
-            synchronized (waiting) {
-                delay(entries);
-            }
-        }
-    }
-
-    /// Called with the lock.
-    private void delay(List<AuditEntry> entries) {
-        if (isClosed || waiting.size() + entries.size() > WAITING_MAX) {
-            giveUp(entries);
-            return;
-        }
-        if (waiting.isEmpty()) {
-            Thread.ofVirtual().name("audit").start(this::writeLate);
-        }
-        waiting.addAll(entries);
-    }
-
-    /// Ends when nothing waits any more.
-    private void writeLate() {
-        while (true) {
-            List<AuditEntry> late;
-            synchronized (waiting) {
-                try {
-                    waiting.wait(RETRY_MILLIS);
-                } catch (InterruptedException _) {
-                    return;
-                }
-                late = List.copyOf(waiting);
-            }
-            boolean isWritten = tryWrite(late);
-            synchronized (waiting) {
-                if (isWritten) {
-                    waiting.subList(0, late.size()).clear();
-                }
-                if (isClosed || waiting.isEmpty()) {
-                    giveUp(waiting);
-                    waiting.clear();
-                    return;
-                }
-            }
-        }
-    }
-
-    /// @return false when the same may be tried again
-    private boolean tryWrite(List<AuditEntry> entries) {
-        try {
-            store.addAll(entries);
-            return true;
-        } catch (MetadataException e) {
-            if (e.kind() == MetadataException.Kind.UNAVAILABLE) {
-                return false;
-            }
-            log.error("the audit log takes no rows", e);
-            giveUp(entries);
-            return true;
-        }
-    }
-
-    private static void giveUp(List<AuditEntry> entries) {
-        entries.forEach(entry -> log.error("not in the audit log: {} by {}", entry.message(), entry.user()));
+        writer.write(entries);
     }
 
     /// Newest first, below the id `before`.
@@ -141,12 +64,8 @@ public final class AuditTrail implements AutoCloseable {
                 entries, entries.size() < rows ? null : entries.getLast().id());
     }
 
-    /// What still waits is tried once more.
     @Override
     public void close() {
-        synchronized (waiting) {
-            isClosed = true;
-            waiting.notifyAll();
-        }
+        writer.close();
     }
 }
