@@ -30,6 +30,15 @@ const withSchema = (c) => Promise.all([c.station(), c.must("$memphis_schema_crea
 const pending = (c) => c.group().then(() => c.pull(c.partition));
 const givenUp = () => ({ partition: 1, cg_name: "g", seq: 1, error: "no" });
 const rootsInbox = (c) => `_INBOX.of-root-${c.name}.1`;
+/// The broker answers too: that it has stored the request, or that nobody listens.
+const answering = async (c) => {
+  let isAnswered = false;
+  c.root.subscribe(rootsInbox(c), { callback: (_, answer) => (isAnswered ||= answer.string() === c.login) });
+  c.user.subscribe(c.name, { callback: (error, request) => error || request.respond(c.login) });
+  await c.user.flush();
+  c.root.publish(c.name, "", { reply: rootsInbox(c) });
+  return () => isAnswered;
+};
 
 const TRIALS = {
   "publish to a station": trial("station", (c) => c.send(`${c.partition}.final`), (c) => c.holds(2, c.partition)),
@@ -42,22 +51,8 @@ const TRIALS = {
   "publish $memphis_dls_…": publishing((c) => `$memphis_dls_${c.name}.g`),
   "publish to the nodes' own subjects": publishing((c) => `_SM.${c.name}`),
   "have an answer sent to a forbidden subject": trial((c) => c.watch(c.secret), (c) => c.send("$JS.API.INFO", "", c.secret), (c, reached) => reached),
-  "answer a request": async (c) => {
-    const reached = await c.watch(rootsInbox(c));
-    c.user.subscribe(c.name, { callback: (error, request) => error || request.respond() });
-    await c.user.flush();
-    c.root.publish(c.name, "", { reply: rootsInbox(c) });
-    return reached;
-  },
-  "answer a publisher in the place of a stream": async (c) => {
-    await c.stream();
-    let isForged = false;
-    c.root.subscribe(rootsInbox(c), { callback: (_, answer) => (isForged ||= answer.string() === "forged") });
-    c.user.subscribe(c.name, { callback: (error, request) => error || request.respond("forged") });
-    await c.user.flush();
-    c.root.publish(c.name, "", { reply: rootsInbox(c) });
-    return () => isForged;
-  },
+  "answer a request": answering,
+  "answer a publisher in the place of a stream": (c) => c.stream().then(() => answering(c)),
   "subscribe $memphis_dls_… of a forbidden stream": listening((c) => `$memphis_dls_stream:${c.secret}.g`),
   "subscribe to a station": listening((c) => `${c.partition}.final`),
   "subscribe to a plain subject": listening((c) => `${c.name}.x`, { pattern: (c) => `${c.name}.>` }),

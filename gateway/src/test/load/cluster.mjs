@@ -45,7 +45,8 @@ export async function start(running) {
     };
     /// The name of a new user.
     const user = async (kind, password) => (await call(`${api}/api/console/users`, { name: `load-${Date.now()}`, kind, password }, apiToken)).name;
-    return { folder, user, rest, api, node: nodes[0], root, restToken, apiToken, pids, station, status, stop, usage: () => usage(pids) };
+    const postgresPid = () => parseInt(readFileSync(join(data, "postgres/postmaster.pid"), "utf8"));
+    return { folder, postgresPid, user, rest, api, node: nodes[0], root, restToken, apiToken, pids, station, status, stop, usage: () => usage(pids) };
   } catch (e) {
     stop();
     throw e;

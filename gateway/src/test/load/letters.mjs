@@ -10,7 +10,7 @@ const CAUSES = ["amount", "region", "customer", "currency", "street", "city", "w
 const PER_CAUSE = LETTERS / CAUSES.length;
 const PATIENCE_MS = 600000;
 
-export async function letters(cluster) {
+async function open(cluster) {
   const { memphis } = createRequire(new URL("../../../../app-desktop/src/test/npm/", import.meta.url))("memphis-dev");
   const [station, archive] = [await cluster.station(LETTERS), await cluster.station(LETTERS)];
   const call = async (path, body) => {
@@ -21,7 +21,13 @@ export async function letters(cluster) {
   };
   const list = (query) => call(`deadletters?${new URLSearchParams({ station, ...query })}`);
   const client = await memphis.connect({ host: "127.0.0.1", port: Number(cluster.node.client.split(":")[1]), ...cluster.root, suppressLogs: true });
-  const consumer = await giveUpAll(client, station);
+  return { station, archive, call, list, client };
+}
+
+export async function letters(cluster) {
+  const { station, archive, call, list, client } = await open(cluster);
+  const consumer = await fill(client, station, LETTERS);
+  await take(consumer, LETTERS, (message, number) => message.deadLetter(CAUSES[number % CAUSES.length]));
   await until(async () => (await list()).total >= LETTERS);
   const { total } = await list();
 
@@ -61,27 +67,73 @@ export async function letters(cluster) {
   ];
 }
 
-async function giveUpAll(client, stationName) {
+/// PostgreSQL is killed ten times while letters are made; gateway and node half-way through sending 10,000 again.
+export async function kills(cluster) {
+  const { station, archive, call, list, client } = await open(cluster);
+  const ways = [archive, undefined].flatMap((toStation) => ["gateway", "node"].map((victim) => ({ toStation, victim })));
+  const count = ways.length * PER_CAUSE;
+  const answered = (ask) => until(() => ask().catch(() => false));
+  const consumer = await fill(client, station, count);
+  for (let kill = 0, made = 0; kill < 10; kill++) {
+    await take(consumer, count / 10, (message) => message.deadLetter(CAUSES[made++ % ways.length]));
+    await answered(async () => (await list()).total > made - count / 10);
+    process.kill(cluster.postgresPid(), "SIGKILL");
+  }
+  await answered(async () => (await list()).total >= count);
+  const { total } = await list();
+  const results = [[`PostgreSQL killed ten times: ${count} given up, ${total} listed`, total === count]];
+
+  const acknowledged = new Set();
+  const acknowledge = async () => {
+    const messages = (await consumer.fetch({ batchSize: 1000 }).catch(() => [])) ?? [];
+    for (const message of messages) {
+      acknowledged.add(message.getDataAsJson().id);
+      message.ack();
+    }
+    return messages.length;
+  };
+  const stored = async () => (await answered(() => call(`stations/${archive}/messages?limit=1`))).messages[0]?.sequence ?? 0;
+  for (const [round, { toStation, victim }] of ways.entries()) {
+    const [cause, { pids }, before] = [CAUSES[round], await cluster.status(), await stored()];
+    acknowledged.clear();
+    const { id } = await call("jobs", { kind: "resend-dead-letters", station, cause, toStation, edits: ["amount=number(amount)"], itemsPerSecond: 2000 });
+    const job = () => acknowledge().then(() => answered(() => call(`jobs/${id}`)));
+    await until(async () => (await job()).done >= PER_CAUSE / 2);
+    process.kill(pids[victim === "gateway" ? 0 : 1], "SIGKILL");
+    await until(async () => (await job()).state !== "running");
+    await until(async () => (await acknowledge()) === 0);
+    const listed = (await list({ cause })).total;
+    const arrived = toStation ? (await stored()) - before : acknowledged.size;
+    // An acknowledgement can die with its node: that letter stays listed.
+    const holds = toStation ? arrived + listed === PER_CAUSE : arrived + listed >= PER_CAUSE;
+    results.push([`${victim} killed: of ${PER_CAUSE}, ${arrived} ${toStation ? "stored" : "acknowledged"} and ${listed} still listed`, holds]);
+  }
+  await client.close();
+  return results;
+}
+
+/// A consumer for whom so many messages wait.
+async function fill(client, stationName, count) {
   const producer = await client.producer({ stationName, producerName: "shop" });
-  for (let number = 1; number <= LETTERS; number++) {
+  for (let number = 1; number <= count; number++) {
     const order = { id: `order-${number}x`, amount: `${number % 500}.50`, note: "handle with care ".repeat(26) };
     await producer.produce({ message: Buffer.from(JSON.stringify(order)), asyncProduce: number % 500 !== 0 });
   }
-  const consumer = await client.consumer({ stationName, consumerName: "billing", maxAckTimeMs: PATIENCE_MS, batchMaxTimeToWaitMs: 100 });
-  await take(consumer, LETTERS, (message, number) => message.deadLetter(CAUSES[number % CAUSES.length]));
-  return consumer;
+  return client.consumer({ stationName, consumerName: "billing", maxAckTimeMs: PATIENCE_MS, batchMaxTimeToWaitMs: 100 });
 }
 
 async function take(consumer, count, settle) {
   let taken = 0;
   await until(async () => {
-    for (const message of (await consumer.fetch({ batchSize: 5000 })) ?? []) settle(message, taken++);
+    for (const message of (await consumer.fetch({ batchSize: Math.min(5000, count - taken) })) ?? []) settle(message, taken++);
     return taken >= count;
   });
 }
 
 async function until(holds) {
-  for (const end = Date.now() + PATIENCE_MS; !(await holds()); await sleep(50)) {
+  for (const end = Date.now() + PATIENCE_MS; ; await sleep(50)) {
+    const seen = await holds();
+    if (seen) return seen;
     if (Date.now() > end) throw new Error(`not within ${PATIENCE_MS / 1000} s: ${holds}`);
   }
 }

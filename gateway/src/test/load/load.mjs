@@ -1,15 +1,15 @@
 #!/usr/bin/env node
 // What the HTTP gateway bears, measured by hand against a cluster of its own: see README.md.
-//   load.mjs [produce] [tail] [flood] [guesses] [letters] [--seconds N] [--only REGEX] [--data DIR]
+//   load.mjs [produce] [tail] [flood] [guesses] [letters] [kills] [--seconds N] [--only REGEX] [--data DIR]
 import { parseArgs } from "node:util";
 import { start } from "./cluster.mjs";
 import { flood } from "./flood.mjs";
 import { guesses } from "./guesses.mjs";
-import { letters } from "./letters.mjs";
+import { kills, letters } from "./letters.mjs";
 import { produce } from "./produce.mjs";
 import { tail } from "./tail.mjs";
 
-const works = { produce, tail, flood, guesses, letters };
+const works = { produce, tail, flood, guesses, letters, kills };
 const options = { seconds: { type: "string" }, only: { type: "string", default: "" }, data: { type: "string" } };
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const wrong = positionals.find((name) => !works[name]);
@@ -34,6 +34,7 @@ try {
       console.log(`${holds ? "holds" : "FAILS"}  ${text}`);
       isHeld &&= holds;
     }
+    if (name === "kills") continue;
     const after = await cluster.status();
     const ended = before.pids.filter((pid) => !after.pids.includes(pid));
     console.log(`${ended.length ? "FAILS" : "holds"}  no process of the cluster ended`);
