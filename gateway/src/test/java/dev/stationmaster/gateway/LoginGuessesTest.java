@@ -52,7 +52,9 @@ class LoginGuessesTest {
         MetadataStores metadata = MetadataStores.inMemory();
         UserStore users = metadata.users();
         users.create(User.create("root", User.UserType.ROOT, PasswordHash.of("memphis")));
-        passwords = new Passwords(users, "root"::equals, "the-token", clock);
+        KnownUsers known = new KnownUsers(users, _ -> {});
+        known.look();
+        passwords = new Passwords(known, "the-token", clock);
         Sessions sessions = new Sessions(brokers, clock);
         rest = new Login(
                 passwords,
@@ -62,10 +64,7 @@ class LoginGuessesTest {
                 new Login.Lifetimes(15, 300),
                 clock);
         management = new UserLogin(
-                users,
-                passwords,
-                new AdminTokens(RunningGateway.SECRET, RunningGateway.REFRESH_SECRET, clock),
-                new KnownUsers(users, sessions::close));
+                users, passwords, new AdminTokens(RunningGateway.SECRET, RunningGateway.REFRESH_SECRET, clock), known);
     }
 
     @AfterEach

@@ -18,8 +18,9 @@ public final class KnownUsers {
 
     private final UserStore store;
     private final Consumer<String> onChanged;
-    /// Both are written with the lock of this, and read by every call.
+    /// All three are written with the lock of this, and read by every call.
     private volatile Map<String, KnownUser> users = Map.of();
+    private volatile Map<String, User> rows = Map.of();
     private volatile long version = -1;
 
     /// @param onChanged told the name of who was removed, or has another password or role
@@ -45,6 +46,20 @@ public final class KnownUsers {
             }
             return find(name).filter(wanted);
         });
+    }
+
+    /// As the metadata has him now, or had him last where it is away.
+    ///
+    /// @throws MetadataException when it is away and never was read
+    Optional<User> read(String name) {
+        try {
+            return store.byName(name);
+        } catch (MetadataException e) {
+            if (e.kind() != MetadataException.Kind.UNAVAILABLE || version < 0) {
+                throw e;
+            }
+            return Optional.ofNullable(rows.get(name));
+        }
     }
 
     /// For changes that were made elsewhere. Called twice a second.
@@ -73,6 +88,7 @@ public final class KnownUsers {
             return;
         }
         Map<String, KnownUser> before = users;
+        rows = snapshot.users().stream().collect(Collectors.toUnmodifiableMap(User::name, user -> user));
         users = snapshot.users().stream().collect(Collectors.toUnmodifiableMap(User::name, KnownUser::of));
         before.forEach((name, user) -> {
             if (!user.equals(users.get(name))) {

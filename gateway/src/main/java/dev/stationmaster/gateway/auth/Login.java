@@ -105,7 +105,7 @@ public final class Login {
         return enter(credentials, lifetimes, UUID.randomUUID().toString());
     }
 
-    /// Wrong passwords end here: to the brokers all callers look like one. While the metadata is away, they decide.
+    /// Wrong passwords end here: to the brokers all callers look like one. Where no users are known, they decide.
     private boolean mayBeRight(String address, Credentials credentials) {
         try {
             if (credentials.password().isEmpty()) {

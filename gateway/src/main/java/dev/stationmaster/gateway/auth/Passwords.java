@@ -3,13 +3,11 @@ package dev.stationmaster.gateway.auth;
 import dev.stationmaster.metadata.PasswordCheck;
 import dev.stationmaster.metadata.PasswordHash;
 import dev.stationmaster.metadata.User;
-import dev.stationmaster.metadata.UserStore;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// Compares passwords with those of the users in the metadata, for the logins of both APIs, and holds off who
 /// guesses at either. Thread-safe; a call waits for its turn, which the wrong passwords of others do not put off.
@@ -20,17 +18,14 @@ public final class Passwords implements AutoCloseable {
     /// While so many invented names wait for their refusal, further ones are not worth a question to the database.
     private static final int INVENTED_MAX = 8;
 
-    private final UserStore users;
+    private final KnownUsers users;
     private final PasswordCheck check = new PasswordCheck();
     private final Throttle throttle;
     private final String tokenHash;
-    private final Predicate<String> isKnown;
     private final AtomicInteger invented = new AtomicInteger();
 
-    /// @param isKnown whether a name was a user's a moment ago; never blocks
     /// @param token the cluster's connection token, `""` where none is known
-    public Passwords(UserStore users, Predicate<String> isKnown, String token, Clock clock) {
-        this.isKnown = isKnown;
+    public Passwords(KnownUsers users, String token, Clock clock) {
         this.tokenHash = token.isEmpty() ? "" : PasswordHash.of(token);
         this.users = users;
         this.throttle = new Throttle(clock);
@@ -52,12 +47,13 @@ public final class Passwords implements AutoCloseable {
     }
 
     private Optional<User> match(String address, String name, String password, Function<User, String> hashOf) {
-        if (name.length() > NAME_LENGTH_MAX || (invented.get() >= INVENTED_MAX && !isKnown.test(name))) {
+        if (name.length() > NAME_LENGTH_MAX
+                || (invented.get() >= INVENTED_MAX && users.find(name).isEmpty())) {
             return Optional.empty();
         }
         throttle.check(address, name);
         Optional<User> user =
-                users.byName(name).filter(found -> !hashOf.apply(found).isEmpty());
+                users.read(name).filter(found -> !hashOf.apply(found).isEmpty());
         // An unknown name costs the same time as a wrong password, so that names cannot be told apart.
         String hash = user.map(hashOf).orElse(Unknown.HASH);
         CompletableFuture<Boolean> right = new CompletableFuture<>();

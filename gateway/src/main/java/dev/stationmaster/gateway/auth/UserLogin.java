@@ -37,14 +37,18 @@ public final class UserLogin {
                 .match(address, name, password)
                 .filter(found -> found.type() != UserType.APPLICATION)
                 .orElseThrow(Refusal::unauthorized);
-        users.recordLogin(name);
+        try {
+            users.recordLogin(name);
+        } catch (MetadataException _) {
+            // He may have come to see what is wrong with the database.
+        }
         return loggedIn(user);
     }
 
     /// @throws Refusal `UNAUTHORIZED` when the token is bad or its user is gone or has another password
     public LoggedIn refresh(String refreshToken) {
         AdminTokens.Holder holder = tokens.checkRefresh(refreshToken).orElseThrow(Refusal::unauthorized);
-        return loggedIn(users.byName(holder.name())
+        return loggedIn(known.read(holder.name())
                 .filter(user -> holds(KnownUser.of(user), holder))
                 .orElseThrow(Refusal::unauthorized));
     }

@@ -106,8 +106,7 @@ public final class Gateway implements AutoCloseable {
                 new Seal(config.jwtSecret(), "notifications"));
         this.sessions = new Sessions(brokers, clock);
         this.users = new KnownUsers(metadata.users(), sessions::close);
-        this.passwords =
-                new Passwords(metadata.users(), name -> users.find(name).isPresent(), config.connectionToken(), clock);
+        this.passwords = new Passwords(users, config.connectionToken(), clock);
         this.jobs = new Jobs(
                         metadata.jobs(),
                         List.of(new ResendKind(

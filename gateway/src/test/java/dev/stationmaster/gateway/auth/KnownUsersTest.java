@@ -3,12 +3,15 @@ package dev.stationmaster.gateway.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.PasswordHash;
 import dev.stationmaster.metadata.User;
 import dev.stationmaster.metadata.UserStore;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,5 +50,21 @@ class KnownUsersTest {
         known.maybeLook();
         assertThat(known.find("ann")).isEmpty();
         assertThat(changed).containsExactly("ann");
+    }
+
+    @Test
+    void whoWasKnownLogsInWhileTheDatabaseIsAway() {
+        KnownUsers known = new KnownUsers(sometimesAway(), changed::add);
+        stored.create(User.create("ann", User.UserType.MANAGEMENT, PasswordHash.of("her password")));
+        known.look();
+        isAway = true;
+        AdminTokens tokens = new AdminTokens("a".repeat(64), "b".repeat(64), Clock.systemUTC());
+        try (Passwords passwords = new Passwords(known, "", Clock.systemUTC())) {
+            UserLogin login = new UserLogin(sometimesAway(), passwords, tokens, known);
+            String refreshToken = login.login("10.0.0.7", "ann", "her password").refreshToken();
+            assertThat(login.refresh(refreshToken).user().name()).isEqualTo("ann");
+            assertThatThrownBy(() -> login.login("10.0.0.7", "ann", "a guess")).isInstanceOf(Refusal.class);
+            assertThatThrownBy(() -> login.login("10.0.0.7", "ben", "a guess")).isInstanceOf(Refusal.class);
+        }
     }
 }
