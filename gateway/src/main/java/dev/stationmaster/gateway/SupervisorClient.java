@@ -26,6 +26,9 @@ public final class SupervisorClient {
     /// A picture of the cluster does not wait for one of its witnesses.
     private static final Duration RECENT_PATIENCE = Duration.ofMillis(1500);
 
+    /// Longer than the supervisor gives all steps of five nodes together.
+    private static final Duration RESTART_PATIENCE = Duration.ofMinutes(40);
+
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Optional<Path> socket;
@@ -65,6 +68,11 @@ public final class SupervisorClient {
         if (socket.isPresent()) {
             ask(Map.of("op", "root-password", "password", password), Patience.CHANGE);
         }
+    }
+
+    /// Restarts node by node, then the gateway, as the release that is installed; returns when it is done.
+    public SupervisorStatus restart() {
+        return Json.mapper().treeToValue(ask(Map.of("op", "restart"), RESTART_PATIENCE), SupervisorStatus.class);
     }
 
     /// Has the whole cluster stopped; the supervisor ends after it, some time after the answer.

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// `action.ID.ask`, `action.ID.text` and `action.ID.verb` are the question, the consequence and the button.
 public enum Action {
     CLUSTER_STOP(Glyph.STOP, Guard.CONFIRM, null, "down"),
+    CLUSTER_RESTART(Glyph.LIVE, Guard.CONFIRM, null, "restart"),
     NODE_START(Glyph.PLAY, Guard.NONE, null, "node start {0}"),
     NODE_STOP(Glyph.STOP, Guard.CONFIRM, null, "node stop {0}"),
     NODE_KILL(Glyph.CROSS, Guard.CONFIRM, null, "node kill {0}"),
@@ -102,7 +103,11 @@ public enum Action {
 
     /// Whether the command line can do it only on the computer of the cluster: it asks the supervisor there.
     public boolean isLocal() {
-        return this == CLUSTER_STOP || this == NODE_START || this == NODE_STOP || this == NODE_KILL;
+        return this == CLUSTER_STOP
+                || this == CLUSTER_RESTART
+                || this == NODE_START
+                || this == NODE_STOP
+                || this == NODE_KILL;
     }
 
     /// Whether it is offered to somebody. The gateway has the last word, and knows more where the stations are not
@@ -116,6 +121,7 @@ public enum Action {
             case SAMPLE_START -> rights.kind() == UserKind.ROOT;
             case USER_PASSWORD -> rights.kind() == UserKind.ROOT || on.isEmpty() || on.contains(rights.user());
             case CLUSTER_STOP,
+                    CLUSTER_RESTART,
                     NODE_START,
                     NODE_STOP,
                     NODE_KILL,

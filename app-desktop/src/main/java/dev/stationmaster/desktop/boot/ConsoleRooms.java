@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.feature.cluster.ClusterScreen;
 import dev.stationmaster.desktop.feature.cluster.EventsModel;
 import dev.stationmaster.desktop.feature.cluster.FirstStepsModel;
 import dev.stationmaster.desktop.feature.cluster.SampleModel;
+import dev.stationmaster.desktop.feature.cluster.UpgradeModel;
 import dev.stationmaster.desktop.feature.connect.ConnectModel;
 import dev.stationmaster.desktop.feature.connect.ConnectScreen;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel;
@@ -79,6 +80,7 @@ public final class ConsoleRooms {
     private final StationDeeds stationDeeds;
     private final StationScreens stationScreens;
     private final ClusterScreen.Beginning beginning;
+    private final UpgradeModel upgrade;
     private final ShellView shell;
     private FirstRunModel firstRun;
     private LocalCluster.@Nullable Running running;
@@ -108,6 +110,7 @@ public final class ConsoleRooms {
         this.stationDeeds = new StationDeeds(desk, stations);
         this.stationScreens = new StationScreens(desk, stationDeeds::edit, clock);
         this.firstRun = newFirstRun();
+        this.upgrade = new UpgradeModel(local, this::localData, session::link, runner, clock);
         this.beginning = new ClusterScreen.Beginning(
                 new FirstStepsModel(session, shellModel, preferences, runner, clock),
                 new SampleModel(
@@ -249,6 +252,7 @@ public final class ConsoleRooms {
                 life,
                 new ClusterModel(
                         shellModel, events.events(), desk.session()::link, desk.runner(), desk.notices()::failed),
+                upgrade,
                 beginning,
                 clock,
                 this::stopCluster,
@@ -284,8 +288,12 @@ public final class ConsoleRooms {
     }
 
     /// Ends the local cluster; the console stays and offers to start it again.
+    private Path localData() {
+        return running == null ? local.defaultData() : running.data();
+    }
+
     private void stopCluster() {
-        Path data = running == null ? local.defaultData() : running.data();
+        Path data = localData();
         desk.runner()
                 .run(BackgroundTask.shown(t("cluster.task.stop"), progress -> {
                             local.stop(data);

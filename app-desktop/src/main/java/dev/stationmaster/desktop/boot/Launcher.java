@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cli.CommandLineMain;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
@@ -13,6 +14,10 @@ public final class Launcher {
         if (words.length > 0 && List.of("up", "broker").contains(words[0])) {
             // What runs for long tells more than a short command does.
             System.setProperty("stationmaster.log", System.getProperty("stationmaster.log", "info"));
+        }
+        if (words.length > 0 && words[0].equals("up") && OperatingSystem.current() != OperatingSystem.WINDOWS) {
+            // Else Java starts processes by a helper among its files, and that of an upgraded runtime refuses it.
+            System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
         }
         int code = words.length == 0 ? console() : CommandLineMain.run(words, System.out, System.err);
         System.exit(code);

@@ -28,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
         subcommands = {
             UpCommand.class,
             DownCommand.class,
+            RestartCommand.class,
             StatusCommand.class,
             NodeCommand.class,
             BrokerCommand.class,

@@ -2,7 +2,6 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
-import dev.stationmaster.gateway.SupervisorClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -52,9 +51,7 @@ final class NodeCommand implements Runnable {
     }
 
     private static int act(Common common, int node, String action, String done) {
-        SupervisorClient supervisor = LocalSupervisor.find(common.data())
-                .orElseThrow(() -> ClusterException.failed("SM-NOT-RUNNING", "nothing runs on " + common.data()));
-        supervisor.node("node-" + action, node);
+        LocalSupervisor.require(common.data()).node("node-" + action, node);
         System.out.println(common.json() ? "{\"ok\":true,\"node\":" + node + "}" : "Node " + node + " " + done + ".");
         return 0;
     }

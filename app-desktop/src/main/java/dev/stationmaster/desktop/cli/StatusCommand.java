@@ -36,17 +36,26 @@ final class StatusCommand implements Callable<Integer> {
         for (SupervisorStatus.Node node : status.nodes()) {
             String pid = node.pid() == null ? "-" : node.pid().toString();
             out.printf(
-                    "  node %d    %-10s  pid %-8s %s%s%s%n",
+                    "  node %d    %-10s  pid %-8s %s%s%s%s%n",
                     node.id(),
                     node.state(),
                     pid,
                     node.client(),
+                    node.release().equals(status.release().running()) ? "" : "  runs " + node.release(),
                     node.restarts() == 0 ? "" : "  restarts " + node.restarts(),
                     node.reason().isEmpty() ? "" : "  " + node.reason());
         }
         print("gateway", status.gateway(), status.api(), out);
         print("database", status.postgres(), "", out);
         out.println("  data      " + status.data());
+        SupervisorStatus.Releases release = status.release();
+        out.println("  release   " + release.running());
+        if (!release.waiting().isEmpty()) {
+            out.println("Another release is installed: restart to use " + release.waiting() + ".");
+            out.println("`stationmaster restart` does it node by node.");
+        } else if (!release.supervisor().equals(release.running())) {
+            out.println("Supervisor and database stay those of " + release.supervisor() + " until the next start.");
+        }
     }
 
     private static void print(String name, SupervisorStatus.Service service, String address, PrintStream out) {

@@ -1,14 +1,13 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.metadata.Release;
 import picocli.CommandLine.IVersionProvider;
 
 /// The version of this build.
 final class Version implements IVersionProvider {
-    private static final String UNPACKAGED = "development";
 
     @Override
     public String[] getVersion() {
-        String version = Version.class.getPackage().getImplementationVersion();
-        return new String[] {"Stationmaster " + (version == null ? UNPACKAGED : version)};
+        return new String[] {"Stationmaster " + Release.current()};
     }
 }

@@ -8,10 +8,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import javax.net.ssl.SSLContext;
 
-/// Asks a node whether a user can log in: `CONNECT` and `PING` of the NATS protocol, answered by `PONG`.
+/// Asks a node one thing on a connection of its own, in the NATS protocol.
 final class BrokerProbe {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int LINES_MAX = 16;
@@ -28,6 +30,21 @@ final class BrokerProbe {
 
     /// `""` when the login works, else why not.
     String login(String user, String password) {
+        try {
+            talk(user, password, "PING\r\n");
+            return "";
+        } catch (IOException cause) {
+            return String.valueOf(cause.getMessage());
+        }
+    }
+
+    /// The answer, of one line, to an empty request.
+    String request(String user, String password, String subject) throws IOException {
+        String inbox = "_INBOX." + UUID.randomUUID();
+        return talk(user, password, "SUB " + inbox + " 1\r\nPUB " + subject + " " + inbox + " 2\r\n{}\r\n");
+    }
+
+    private String talk(String user, String password, String operations) throws IOException {
         try (Socket plain = new Socket();
                 Socket socket = connect(plain)) {
             BufferedReader in =
@@ -50,11 +67,9 @@ final class BrokerProbe {
                     "0",
                     "protocol",
                     1));
-            out.write(("CONNECT " + connect + "\r\nPING\r\n").getBytes(StandardCharsets.UTF_8));
+            out.write(("CONNECT " + connect + "\r\n" + operations).getBytes(StandardCharsets.UTF_8));
             out.flush();
             return answer(in);
-        } catch (IOException cause) {
-            return String.valueOf(cause.getMessage());
         }
     }
 
@@ -73,15 +88,18 @@ final class BrokerProbe {
         for (int i = 0; i < LINES_MAX; i++) {
             String line = in.readLine();
             if (line == null) {
-                return "the node closed the connection";
+                throw new IOException("the node closed the connection");
             }
             if (line.startsWith("PONG")) {
                 return "";
             }
+            if (line.startsWith("MSG")) {
+                return Objects.requireNonNullElse(in.readLine(), "");
+            }
             if (line.startsWith("-ERR")) {
-                return line.substring(4).strip();
+                throw new IOException(line.substring(4).strip());
             }
         }
-        return "no PONG within " + LINES_MAX + " lines";
+        throw new IOException("no answer within " + LINES_MAX + " lines");
     }
 }

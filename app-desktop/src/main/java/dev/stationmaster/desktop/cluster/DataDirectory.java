@@ -97,6 +97,11 @@ public record DataDirectory(Path root) {
         return run().resolve("pids.json");
     }
 
+    /// Copies of releases that still run and are no longer installed.
+    Path keptReleases() {
+        return run().resolve("release");
+    }
+
     Path clusterFile() {
         return root.resolve("cluster.json");
     }

@@ -189,26 +189,31 @@ final class Database {
     /// Schema and root. A start that finds both does no more than two small queries.
     private boolean prepare(String rootPassword) {
         try (MetadataStores stores = MetadataStores.open(connection)) {
-            MetadataStatus status = stores.status();
-            if (status instanceof MetadataStatus.Unavailable away) {
-                throw ClusterException.failed("SM-METADATA-UNAVAILABLE", away.reason());
-            }
-            if (status instanceof MetadataStatus.WrongSchema wrong) {
-                if (wrong.found() > wrong.needed()) {
-                    throw ClusterException.failed(
-                            "SM-METADATA-VERSION",
-                            "the metadata has schema " + wrong.found()
-                                    + ", made by a newer Stationmaster (this one knows " + wrong.needed()
-                                    + "); use that version");
-                }
-                MetadataStores.migrate(connection);
-            }
+            migrate(stores, connection);
             Optional<User> root = stores.users().byName("root");
             if (root.isEmpty()) {
                 stores.users().create(User.create("root", User.UserType.ROOT, PasswordHash.of(rootPassword)));
             }
             return root.map(user -> PasswordHash.matches(rootPassword, user.passwordHash()))
                     .orElse(true);
+        }
+    }
+
+    /// Brings the schema to that of this release; a newer one is refused.
+    static void migrate(MetadataStores stores, MetadataConfig connection) {
+        MetadataStatus status = stores.status();
+        if (status instanceof MetadataStatus.Unavailable away) {
+            throw ClusterException.failed("SM-METADATA-UNAVAILABLE", away.reason());
+        }
+        if (status instanceof MetadataStatus.WrongSchema wrong) {
+            if (wrong.found() > wrong.needed()) {
+                throw ClusterException.failed(
+                        "SM-METADATA-VERSION",
+                        "the metadata has schema " + wrong.found()
+                                + ", made by a newer Stationmaster (this one knows " + wrong.needed()
+                                + "); use that version");
+            }
+            MetadataStores.migrate(connection);
         }
     }
 

@@ -24,7 +24,8 @@ public final class DetachedSupervisor {
     /// @throws ClusterException as the supervisor told it
     public static StartedCluster start(ClusterOptions options) throws InterruptedException {
         options.data().create();
-        List<String> command = JavaCommand.supervisor(LAUNCHER);
+        List<String> command =
+                JavaCommand.supervisor(Installation.ofThisProcess().classPath(), LAUNCHER);
         command.addAll(words(options));
         try {
             ProcessBuilder builder = new ProcessBuilder(command)

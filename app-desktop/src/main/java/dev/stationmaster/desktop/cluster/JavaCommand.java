@@ -1,21 +1,22 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.OperatingSystem;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/// Command lines of our own programs: the same Java and class path as this process, flags by role.
+/// Command lines of our own programs: the same Java as this process, flags by role.
 final class JavaCommand {
-    /// A terminal's Ctrl-C goes to the whole group; the children leave it, so that they are stopped in order.
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     private JavaCommand() {}
 
-    static List<String> node(String mainClass) {
+    static List<String> node(List<Path> classPath, String mainClass) {
         return java(
+                classPath,
                 mainClass,
                 "node.aot",
                 // Most of the work of a start was compiling: what runs a few times only is left as it is.
@@ -27,8 +28,9 @@ final class JavaCommand {
                 "-XX:MaxHeapFreeRatio=40");
     }
 
-    static List<String> gateway(String mainClass) {
+    static List<String> gateway(List<Path> classPath, String mainClass) {
         return java(
+                classPath,
                 mainClass,
                 "gateway.aot",
                 "-Xms16m",
@@ -41,15 +43,12 @@ final class JavaCommand {
                 "-XX:TrimNativeHeapInterval=5000");
     }
 
-    static List<String> supervisor(String mainClass) {
-        return java(mainClass, "stationmaster.aot", "-Xms12m", "-Xmx64m", "-XX:TieredStopAtLevel=1");
+    static List<String> supervisor(List<Path> classPath, String mainClass) {
+        return java(classPath, mainClass, "stationmaster.aot", "-Xms12m", "-Xmx64m", "-XX:TieredStopAtLevel=1");
     }
 
-    private static List<String> java(String mainClass, String archive, String... memory) {
-        List<String> command = new ArrayList<>();
-        if (Files.isExecutable(SETSID)) {
-            command.add(SETSID.toString());
-        }
+    private static List<String> java(List<Path> classPath, String mainClass, String archive, String... memory) {
+        List<String> command = new ArrayList<>(OperatingSystem.current().ownSession());
         command.add(javaProgram().toString());
         command.addAll(List.of(
                 // The JVM's own warnings would go to stdout, which is for the ready line.
@@ -65,9 +64,9 @@ final class JavaCommand {
                 "-Djava.awt.headless=true",
                 "-Dstationmaster.log=info"));
         command.addAll(List.of(memory));
-        String classPath = System.getProperty("java.class.path");
         archive(classPath, archive).ifPresent(file -> command.add("-XX:AOTCache=" + file));
-        command.addAll(List.of("-cp", classPath, mainClass));
+        String entries = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        command.addAll(List.of("-cp", entries, mainClass));
         return command;
     }
 
@@ -80,9 +79,8 @@ final class JavaCommand {
     }
 
     /// What a JVM loaded and learnt when the program was built, beside our own JAR: it halves the time of a start.
-    private static Optional<Path> archive(String classPath, String name) {
-        Path first = Path.of(classPath.split(File.pathSeparator, 2)[0]);
-        return Optional.of(first.resolveSibling(name)).filter(Files::exists);
+    private static Optional<Path> archive(List<Path> classPath, String name) {
+        return Optional.of(classPath.getFirst().resolveSibling(name)).filter(Files::exists);
     }
 
     private static Path javaProgram() {

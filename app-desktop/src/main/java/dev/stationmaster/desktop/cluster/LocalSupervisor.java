@@ -21,6 +21,11 @@ public final class LocalSupervisor {
         return Optional.of(new SupervisorClient(Optional.of(socket))).filter(SupervisorClient::isThere);
     }
 
+    /// For what cannot be done without one.
+    public static SupervisorClient require(DataDirectory data) {
+        return find(data).orElseThrow(() -> ClusterException.failed("SM-NOT-RUNNING", "nothing runs on " + data));
+    }
+
     /// Stops the whole cluster; returns when its supervisor has ended.
     ///
     /// @return false when nothing ran

@@ -17,10 +17,11 @@ final class StatusReport {
             Database database,
             Map<Integer, Supervised> nodes,
             Supervised gateway,
+            Releases releases,
             String state,
             long uptimeMillis) {
         List<SupervisorStatus.Node> views = nodes.entrySet().stream()
-                .map(entry -> node(plan, entry.getKey(), entry.getValue()))
+                .map(entry -> node(plan, entry.getKey(), entry.getValue(), releases))
                 .toList();
         return new SupervisorStatus(
                 true,
@@ -44,7 +45,8 @@ final class StatusReport {
                 plan.url(PortKey.API),
                 plan.url(PortKey.EXPORTER) + "/metrics",
                 uptimeMillis,
-                plan.data().toString());
+                plan.data().toString(),
+                releases.status());
     }
 
     /// Only the gateway knows whether it was told to speak TLS there.
@@ -75,7 +77,7 @@ final class StatusReport {
         }
     }
 
-    private static SupervisorStatus.Node node(ClusterPlan plan, int number, Supervised node) {
+    private static SupervisorStatus.Node node(ClusterPlan plan, int number, Supervised node, Releases releases) {
         boolean full = node.state() == Supervised.State.HEALTHY
                 && isDiskFull(plan.data().node(number));
         return new SupervisorStatus.Node(
@@ -92,6 +94,7 @@ final class StatusReport {
                 plan.address(PortKey.WEBSOCKET, number),
                 plan.address(PortKey.MONITOR, number),
                 plan.address(PortKey.CLUSTER, number),
-                plan.address(PortKey.LINK, number));
+                plan.address(PortKey.LINK, number),
+                releases.of(node.name()).toString());
     }
 }

@@ -21,6 +21,8 @@ import tools.jackson.databind.JsonNode;
 /// unasked) → starting (the wait is over); restarting → crashed when it ended too often; killed, crashed, restarting →
 /// starting (asked).
 final class Supervised {
+    static final String GATEWAY = "gateway";
+
     private static final Logger LOG = LoggerFactory.getLogger(Supervised.class);
 
     /// A JVM stops its threads with SIGUSR2, such as for a recording, unless told another signal: a broker takes
@@ -69,6 +71,14 @@ final class Supervised {
         this.loop = loop;
         this.processes = processes;
         this.restartAllowed = restartAllowed;
+    }
+
+    static String nodeName(int node) {
+        return "node-" + node;
+    }
+
+    String name() {
+        return program.name();
     }
 
     State state() {

@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,8 @@ public final class Supervisor {
 
     private final ClusterOptions options;
     private final Programs programs;
+    private final Installation installation;
+    private final AtomicBoolean restarting = new AtomicBoolean();
     private final SupervisorLoop loop = new SupervisorLoop();
     private final long startedNanos = System.nanoTime();
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -60,9 +63,19 @@ public final class Supervisor {
     private boolean running;
 
     /// What was made for this start.
-    private record Cluster(ClusterPlan plan, Database database, Map<Integer, Supervised> nodes, Supervised gateway) {}
+    private record Cluster(
+            ClusterPlan plan,
+            Database database,
+            Map<Integer, Supervised> nodes,
+            Supervised gateway,
+            Releases releases) {}
 
     public Supervisor(ClusterOptions options, Programs programs) {
+        this(options, programs, Installation.ofThisProcess());
+    }
+
+    Supervisor(ClusterOptions options, Programs programs, Installation installation) {
+        this.installation = installation;
         this.options = options;
         this.programs = programs;
         this.processes = new Processes(options.data());
@@ -107,6 +120,7 @@ public final class Supervisor {
                 stopAll(List.of(made.gateway()), GATEWAY_STOP_PATIENCE);
                 stopAll(made.nodes().values(), NODE_STOP_PATIENCE);
                 made.database().stop(DATABASE_STOP_PATIENCE);
+                made.releases().close();
             }
             ControlSocket control = socket;
             if (control != null) {
@@ -168,7 +182,13 @@ public final class Supervisor {
         ControlSocket control = ControlSocket.open(data, this::handle);
         socket = control;
         writeSupervisorFile(control.path());
-        return new Cluster(plan, database, supervisedNodes(plan), supervisedGateway(plan, control.path()));
+        Releases releases = new Releases(installation, data.keptReleases(), plan.nodes());
+        return new Cluster(
+                plan,
+                database,
+                supervisedNodes(plan, releases),
+                supervisedGateway(plan, releases, control.path()),
+                releases);
     }
 
     private ClusterPorts ports(int nodes, PortCheck check) {
@@ -204,12 +224,12 @@ public final class Supervisor {
         }
     }
 
-    private Map<Integer, Supervised> supervisedNodes(ClusterPlan plan) {
+    private Map<Integer, Supervised> supervisedNodes(ClusterPlan plan, Releases releases) {
         Map<Integer, Supervised> nodes = new LinkedHashMap<>();
         for (int node : plan.nodes()) {
-            String name = "node-" + node;
+            String name = Supervised.nodeName(node);
             nodes.put(node, supervised(name, RestartPolicy.ofNode(), () -> {
-                List<String> command = JavaCommand.node(programs.nodeMain());
+                List<String> command = JavaCommand.node(releases.classPath(name), programs.nodeMain());
                 command.addAll(List.of("--config", plan.writeNodeConfig(node).toString()));
                 return command;
             }));
@@ -217,9 +237,9 @@ public final class Supervisor {
         return nodes;
     }
 
-    private Supervised supervisedGateway(ClusterPlan plan, Path control) {
-        return supervised("gateway", RestartPolicy.ofService(), () -> {
-            List<String> command = JavaCommand.gateway(programs.gatewayMain());
+    private Supervised supervisedGateway(ClusterPlan plan, Releases releases, Path control) {
+        return supervised(Supervised.GATEWAY, RestartPolicy.ofService(), () -> {
+            List<String> command = JavaCommand.gateway(releases.classPath(Supervised.GATEWAY), programs.gatewayMain());
             command.addAll(List.of("--config", plan.writeGatewayConfig(control).toString()));
             return command;
         });
@@ -309,7 +329,7 @@ public final class Supervisor {
         }
     }
 
-    private static void pause() {
+    static void pause() {
         try {
             TimeUnit.MILLISECONDS.sleep(50);
         } catch (InterruptedException interrupted) {
@@ -348,7 +368,7 @@ public final class Supervisor {
         }
     }
 
-    private static RuntimeException unwrapped(Throwable failure) {
+    static RuntimeException unwrapped(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)
                 && cause.getCause() != null) {
@@ -394,9 +414,8 @@ public final class Supervisor {
             throw ClusterException.failed("SM-STARTING", "the cluster is being prepared; try again");
         }
         return switch (op) {
-            case "status" ->
-                onLoop(() -> StatusReport.of(
-                        made.plan(), made.database(), made.nodes(), made.gateway(), state(), uptimeMillis()));
+            case "status" -> status(made);
+            case "restart" -> restart(made);
             case "node-kill" -> endNode(node(made, request), true);
             case "node-stop" -> endNode(node(made, request), false);
             case "node-start" -> startNode(node(made, request));
@@ -414,8 +433,27 @@ public final class Supervisor {
                 throw ClusterException.failed(
                         "SM-USAGE",
                         "unknown op '" + op
-                                + "' (expected: status, node-kill, node-stop, node-start, root-password or stop)");
+                                + "' (expected: status, restart, node-kill, node-stop, node-start, root-password or stop)");
         };
+    }
+
+    private SupervisorStatus status(Cluster made) {
+        return onLoop(() -> StatusReport.of(
+                made.plan(), made.database(), made.nodes(), made.gateway(), made.releases(), state(), uptimeMillis()));
+    }
+
+    private SupervisorStatus restart(Cluster made) {
+        if (!restarting.compareAndSet(false, true)) {
+            throw ClusterException.failed("SM-RESTART", "a restart is under way already");
+        }
+        try {
+            RollingRestart.requireWhole(status(made));
+            new RollingRestart(made.plan(), made.releases(), process -> endNode(process, false), this::startNode)
+                    .run(made.nodes(), made.gateway());
+            return status(made);
+        } finally {
+            restarting.set(false);
+        }
     }
 
     private static Supervised node(Cluster made, JsonNode request) {
@@ -481,8 +519,7 @@ public final class Supervisor {
 
     private StartedCluster started(Cluster made) {
         ClusterPlan plan = made.plan();
-        SupervisorStatus status = onLoop(
-                () -> StatusReport.of(plan, made.database(), made.nodes(), made.gateway(), "running", uptimeMillis()));
+        SupervisorStatus status = status(made);
         List<StartedCluster.Node> nodes = status.nodes().stream()
                 .map(node -> new StartedCluster.Node(
                         node.id(),

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.link;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -58,4 +59,11 @@ public interface LocalCluster {
 
     /// Stops it whole, gracefully.
     void stop(Path data);
+
+    /// The release that is installed and waits for a restart. `""` when none does, or when the cluster on this folder
+    /// is not the one behind `api`.
+    String waitingRelease(Path data, URI api);
+
+    /// Restarts it node by node as the installed release.
+    void restart(Path data);
 }

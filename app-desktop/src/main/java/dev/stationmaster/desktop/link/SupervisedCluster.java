@@ -86,6 +86,20 @@ public final class SupervisedCluster implements LocalCluster {
         asked(() -> LocalSupervisor.stop(new DataDirectory(data)));
     }
 
+    @Override
+    public String waitingRelease(Path data, URI api) {
+        return asked(() -> LocalSupervisor.find(new DataDirectory(data))
+                .map(SupervisorClient::status)
+                .filter(status -> URI.create(status.api()).equals(api))
+                .map(status -> status.release().waiting())
+                .orElse(""));
+    }
+
+    @Override
+    public void restart(Path data) {
+        asked(() -> LocalSupervisor.require(new DataDirectory(data)).restart());
+    }
+
     private static ClusterOptions options(Plan plan) {
         DataDirectory data = new DataDirectory(plan.data());
         return new ClusterOptions(

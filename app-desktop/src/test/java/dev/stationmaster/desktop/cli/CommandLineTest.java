@@ -160,6 +160,12 @@ class CommandLineTest {
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("--port-base").contains("Ctrl-C");
     }
 
+    @Test
+    void theVersionIsThatOfTheBuild() {
+        assertThat(run("--version")).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8).strip()).matches("Stationmaster \\d+\\.\\d+\\.\\d+[^$]*");
+    }
+
     private int run(String words) {
         return run(words.split(" "));
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
+import dev.stationmaster.metadata.Release;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -13,7 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Stands for a node: says that it is ready, lets root and the internal user in, ends with its stdin. A file
-/// `fail` in its directory makes it end with an error line; while a file `closed` is there, nobody is let in.
+/// `fail` in its directory makes it end with an error line; while a file `closed` is there, nobody is let in. It
+/// writes its version into the file `version`, and knows a cluster in which all are in step.
 public final class FakeNodeMain {
     private FakeNodeMain() {}
 
@@ -23,6 +25,9 @@ public final class FakeNodeMain {
             System.out.println("{\"event\":\"error\",\"code\":\"SM-FAKE\",\"message\":\"told to fail\"}");
             System.exit(1);
         }
+        Files.writeString(
+                Files.createDirectories(config.directory()).resolve("version"),
+                Release.current().version());
         ServerSocket clients = new ServerSocket(config.ports().client(), 10, InetAddress.getByName(config.host()));
         Path closed = config.directory().resolve("closed");
         Thread.ofVirtual().start(() -> serve(clients, closed));
@@ -47,9 +52,12 @@ public final class FakeNodeMain {
             BufferedReader in =
                     new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
             String connect = in.readLine();
-            in.readLine();
+            String answer = "PONG\r\n";
+            if (in.readLine().startsWith("SUB")) {
+                answer = "MSG inbox 1 25\r\n{\"groups\":[{\"leader\":1}]}\r\n";
+            }
             boolean known = connect.contains("\"root\"") || connect.contains("\"$sm\"");
-            String reply = known && !Files.exists(closed) ? "PONG\r\n" : "-ERR 'Authorization Violation'\r\n";
+            String reply = known && !Files.exists(closed) ? answer : "-ERR 'Authorization Violation'\r\n";
             client.getOutputStream().write(reply.getBytes(StandardCharsets.UTF_8));
         } catch (IOException gone) {
             // As a broker would.

@@ -9,6 +9,7 @@ import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.PasswordHash;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +23,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -285,6 +288,43 @@ class SupervisorTest {
         start(1);
         assertThat(postmaster.isAlive()).isFalse();
         assertThat(notices).singleElement().asString().contains("postgres");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files that are open cannot be replaced")
+    void afterAnUpgradeNodesStayTheirReleaseUntilTheyAreRestartedOneByOne() throws IOException {
+        Path jar = InstallationTest.install(directory.resolve("release.jar"), "1.0.0");
+        Supervisor supervisor = new Supervisor(
+                ClusterFixture.options(data().root(), Optional.of(3)),
+                ClusterFixture.PROGRAMS,
+                new Installation(jar + File.pathSeparator + System.getProperty("java.class.path")));
+        supervisors.add(supervisor);
+        supervisor.start(notices::add);
+        SupervisorClient running = running();
+        assertThat(running.status().release().waiting()).isEmpty();
+
+        InstallationTest.install(jar, "2.0.0");
+        running.node("node-kill", 2);
+        assertThatThrownBy(running::restart).hasMessageContaining("node start 2");
+        running.node("node-start", 2);
+        assertThat(data().node(2).resolve("version")).hasContent("1.0.0");
+        assertThat(running.status().release()).isEqualTo(new SupervisorStatus.Releases("1.0.0", "2.0.0", "1.0.0"));
+
+        Path fail = Files.createFile(data().node(2).resolve("fail"));
+        assertThatThrownBy(running::restart).hasMessageContaining("told to fail");
+        assertThat(running.status().nodes())
+                .extracting(SupervisorStatus.Node::release)
+                .containsExactly("2.0.0", "2.0.0", "1.0.0");
+        assertThat(running.status().release().waiting()).isEqualTo("2.0.0");
+        running.node("node-stop", 2);
+        Files.delete(fail);
+        running.node("node-start", 2);
+
+        assertThat(running.restart().release()).isEqualTo(new SupervisorStatus.Releases("2.0.0", "", "1.0.0"));
+        assertThat(List.of(1, 2, 3))
+                .allSatisfy(
+                        node -> assertThat(data().node(node).resolve("version")).hasContent("2.0.0"));
+        assertThat(data().keptReleases()).isEmptyDirectory();
     }
 
     private StartedCluster start(int nodes) {

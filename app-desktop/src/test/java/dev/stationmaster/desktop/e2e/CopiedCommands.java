@@ -211,7 +211,7 @@ final class CopiedCommands implements AutoCloseable {
             case USER_REMOVE -> link.removeUser(station);
             case NOTIFY_TEST -> link.tryNotification(station);
             case NOTIFY_REMOVE -> link.removeNotification(station);
-            case NODE_START, NODE_STOP, NODE_KILL, CLUSTER_STOP, SAMPLE_START, NOTIFY, OPEN ->
+            case NODE_START, NODE_STOP, NODE_KILL, CLUSTER_STOP, CLUSTER_RESTART, SAMPLE_START, NOTIFY, OPEN ->
                 throw new IllegalArgumentException(action.id());
         }
     }

@@ -98,9 +98,27 @@ class ThreeNodeTest {
         }
     }
 
-    /// Criterion 12 of the console.
     @Test
     @Order(4)
+    void aRestartNodeByNodeLosesNothing() throws InterruptedException {
+        NpmClient.run("station", Map.of("port", cluster.clientPort(1), "station", "restarts", "replicas", 3));
+        List<Integer> ports =
+                IntStream.rangeClosed(1, 3).mapToObj(cluster::clientPort).toList();
+        List<JsonNode> pids = cluster.status().get("nodes").findValues("pid");
+        try (AckedPublisher publisher = new AckedPublisher(ports, "restarts", 0, true)) {
+            awaitMore(publisher, 500);
+            publisher.stop();
+            Product.Result restart =
+                    Product.run(Duration.ofMinutes(6), Product.command("restart", "--data", data.toString()));
+            assertThat(restart.exit()).as(restart.err()).isZero();
+            assertThat(cluster.status().get("nodes").findValues("pid")).doesNotContainAnyElementsOf(pids);
+            Stored.holdsAll(publisher.acked(), RawClient.readAll(cluster.clientPort(1), "restarts$1"));
+        }
+    }
+
+    /// Criterion 12 of the console.
+    @Test
+    @Order(5)
     void aCheckLosesNothingWhileTheLeaderIsKilled() {
         Product.Result check = cluster.run("check", "--order", "--members", "2", "--messages", "4000", "--kill-leader");
         System.out.println(check.out());

@@ -14,6 +14,7 @@ public class PreviewCluster implements LocalCluster {
     public boolean portTaken;
     public boolean portReserved;
     public volatile boolean isRunning;
+    public volatile String waitingRelease = "";
 
     @Override
     public Path defaultData() {
@@ -64,4 +65,14 @@ public class PreviewCluster implements LocalCluster {
 
     @Override
     public void stop(Path data) {}
+
+    @Override
+    public String waitingRelease(Path data, URI api) {
+        return waitingRelease;
+    }
+
+    @Override
+    public void restart(Path data) {
+        waitingRelease = "";
+    }
 }

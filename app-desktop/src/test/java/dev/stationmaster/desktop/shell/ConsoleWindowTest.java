@@ -357,4 +357,25 @@ class ConsoleWindowTest extends WindowTest {
                         .isVisible())
                 .isFalse();
     }
+
+    @Test
+    void aReleaseThatWasInstalledIsOfferedUntilTheClusterIsRestarted(FxRobot robot) {
+        go(robot, new Place.Cluster());
+        seen(robot, "#upgrade-strip");
+        var strip = robot.lookup("#upgrade-strip").query();
+        assertThat(strip.isVisible()).isFalse();
+
+        cluster.waitingRelease = "0.2.0 (6f81a191, built 2026-03-01T12:00:00Z)";
+        await().atMost(Duration.ofSeconds(60)).until(() -> {
+            robot.interact(rooms.shell()::tick);
+            return strip.isVisible();
+        });
+        assertThat(((Label) strip.lookup(".label")).getText()).contains("restart to use 0.2.0");
+        robot.interact(() -> robot.lookup("#act-cluster-restart").queryButton().fire());
+        seen(robot, "#dialog-act");
+        robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> !strip.isVisible());
+        assertThat(cluster.waitingRelease).isEmpty();
+    }
 }

@@ -70,6 +70,7 @@ import dev.stationmaster.gateway.user.UsersQuery;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.Release;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -77,7 +78,7 @@ import java.util.Optional;
 
 /// Puts the management API together.
 final class Sites {
-    static final String VERSION = "0.1.0";
+    static final String VERSION = Release.current().version();
 
     private final GatewayConfig config;
     private final Brokers brokers;

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.contract;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Answer to `status` on the supervisor's socket, and what `stationmaster status --json` prints: its processes as
@@ -19,12 +20,20 @@ public record SupervisorStatus(
         String api,
         String exporter,
         long uptimeMs,
-        String data) {
+        String data,
+        Releases release) {
+    /// Each as `--version` says it.
+    ///
+    /// @param running that of nodes and gateway; while they are restarted, the one before
+    /// @param waiting what is installed and waits for a restart; `""` when they all run it
+    /// @param supervisor its own, which changes with the next start of the cluster
+    public record Releases(String running, String waiting, String supervisor) {}
 
     /// @param state `healthy`, `degraded` (its disk is full), `starting`, `stopped`, `killed`, `crashed` or
     /// `restarting`
     /// @param reason why it is not healthy, `""` otherwise
     /// @param pid null when it does not run
+    /// @param release that it runs, or will be started as
     public record Node(
             int id,
             String state,
@@ -37,7 +46,12 @@ public record SupervisorStatus(
             String websocket,
             String monitor,
             String cluster,
-            String link) {}
+            String link,
+            String release) {
+        public Node {
+            release = Objects.requireNonNullElse(release, "");
+        }
+    }
 
     /// @param at milliseconds since 1970
     public record Exit(int code, long at) {}
@@ -48,5 +62,7 @@ public record SupervisorStatus(
 
     public SupervisorStatus {
         nodes = List.copyOf(nodes);
+        // A supervisor of an older version may still run.
+        release = Objects.requireNonNullElse(release, new Releases("", "", ""));
     }
 }

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -49,13 +50,15 @@ public final class ClusterScreen implements Screen {
     /// @param missing nodes that can be started
     private record Banner(ClusterModel.Sentence sentence, List<Integer> missing) {}
 
-    private static final int STEPS_BEATS = 5;
+    private static final int ASKING_BEATS = 5;
 
     private final Desk desk;
     private final ClusterModel model;
     private final Clock clock;
     private final PageHead head;
     private final VBox banner = new VBox();
+    private final UpgradeModel upgrade;
+    private final Deed restart;
     private final Deed stop;
     private final Deed create;
     private final Deed sample;
@@ -75,17 +78,21 @@ public final class ClusterScreen implements Screen {
             Desk desk,
             Lifetime life,
             ClusterModel model,
+            UpgradeModel upgrade,
             Beginning beginning,
             Clock clock,
             Runnable stopCluster,
             Runnable newStation) {
         this.desk = desk;
         this.model = model;
+        this.upgrade = upgrade;
         this.beginning = beginning;
         this.clock = clock;
         line = new NodeLine(this::act, desk.actions().isOpen(Action.NODE_STOP));
         head = new PageHead(t("cluster.title"), List.of(new PageHead.Crumb(t("nav.cluster"), () -> {})));
         stop = Deed.of(Action.CLUSTER_STOP, List.of(), stopCluster).saying(Action.CLUSTER_STOP.text(".text"));
+        restart = Deed.of(Action.CLUSTER_RESTART, List.of(), () -> upgrade.restartCluster(desk.notices()::failed))
+                .saying(Action.CLUSTER_RESTART.text(".text"));
         create = Deed.of(Action.STATION_CREATE, List.of("new-station"), newStation);
         Button stopping = desk.actions().button(stop);
         stopping.setGraphic(new Icon(Glyph.STOP, 11));
@@ -120,7 +127,7 @@ public final class ClusterScreen implements Screen {
         VBox.setVgrow(content.getChildren().getLast(), Priority.ALWAYS);
         StatePane<ClusterView> states = new StatePane<>(life, content, model.live(), Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);
-        root = new VBox(12, head, states);
+        root = new VBox(12, head, upgradeStrip(life), states);
         root.setId("screen-cluster");
         life.follow(model.live().stateProperty(), state -> state.best().ifPresent(this::show));
         life.onChange(model.busy(), () -> model.live().state().best().ifPresent(this::show));
@@ -136,13 +143,34 @@ public final class ClusterScreen implements Screen {
         Stream<Deed> ofNodes = model.live().state().best().stream()
                 .flatMap(view -> view.nodes().stream())
                 .flatMap(node -> NodeCard.actions(node).stream().map(action -> deed(node.id(), action)));
-        return Stream.concat(Stream.of(create, stop, sample), ofNodes).toList();
+        Stream<Deed> ofAll = upgrade.waiting().isEmpty()
+                ? Stream.of(create, stop, sample)
+                : Stream.of(create, stop, restart, sample);
+        return Stream.concat(ofAll, ofNodes).toList();
     }
 
     /// The picture of the cluster comes without asking.
     @Override
     public List<LiveModel<?>> live() {
-        return beginning.steps().hasToAsk() && beats++ % STEPS_BEATS == 0 ? List.of(beginning.steps()) : List.of();
+        if (beats++ % ASKING_BEATS != 0) {
+            return List.of();
+        }
+        return beginning.steps().hasToAsk() ? List.of(upgrade, beginning.steps()) : List.of(upgrade);
+    }
+
+    private Region upgradeStrip(Lifetime life) {
+        Label sentence = Labels.text("");
+        Button button = desk.actions().button(restart);
+        life.follow(upgrade.restartingProperty(), button::setDisable);
+        HBox strip = Labels.row(12, sentence, Labels.spring(), button);
+        strip.setId("upgrade-strip");
+        strip.getStyleClass().addAll("strip", "strip-accent");
+        strip.managedProperty().bind(strip.visibleProperty());
+        life.follow(upgrade.stateProperty(), _ -> {
+            sentence.setText(t("cluster.upgrade", upgrade.waiting()));
+            strip.setVisible(!upgrade.waiting().isEmpty());
+        });
+        return strip;
     }
 
     private static void only(Button button, ObservableValue<Boolean> when) {
