@@ -1,21 +1,22 @@
 package dev.stationmaster.engine;
 
-import java.io.IOException;
-import java.nio.file.FileStore;
+import java.nio.file.Path;
 
 /// The part of a volume that is kept for acknowledgements, deletes, purges and checkpoints: once it is touched, the
 /// node stores no more messages.
+///
+/// The volume is asked through a directory on it: a `FileStore` needs the table of mounts, which a chroot lacks.
 public final class DiskReserve {
     private static final long BYTES_MAX = 1L << 30;
 
     private DiskReserve() {}
 
-    /// A twentieth of the volume, but no more than 1 GiB.
-    public static long bytes(FileStore volume) throws IOException {
-        return Math.min(volume.getTotalSpace() / 20, BYTES_MAX);
+    /// A twentieth of the volume, but no more than 1 GiB; 0 where its size cannot be had.
+    public static long bytes(Path directory) {
+        return Math.min(directory.toFile().getTotalSpace() / 20, BYTES_MAX);
     }
 
-    public static boolean isTouched(FileStore volume) throws IOException {
-        return volume.getUsableSpace() < bytes(volume);
+    public static boolean isTouched(Path directory) {
+        return directory.toFile().getUsableSpace() < bytes(directory);
     }
 }

@@ -2,8 +2,6 @@ package dev.stationmaster.gateway;
 
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// The supervisor behind its Unix-domain socket: one JSON request and one JSON reply a line. Gateway, console and
+/// The supervisor behind its [ControlChannel]: one JSON request and one JSON reply a line. Gateway, console and
 /// command line talk to it by this. Thread-safe.
 public final class SupervisorClient {
     private static final int REPLY_BYTES_MAX = 1 << 20;
@@ -45,9 +43,9 @@ public final class SupervisorClient {
         if (socket.isEmpty()) {
             return false;
         }
-        try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(socket.get()))) {
+        try (SocketChannel _ = ControlChannel.connect(socket.get())) {
             return true;
-        } catch (IOException | IllegalArgumentException away) {
+        } catch (IOException away) {
             return false;
         }
     }
@@ -146,8 +144,7 @@ public final class SupervisorClient {
     }
 
     private static byte[] exchange(Path socket, byte[] line) throws IOException {
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            channel.connect(UnixDomainSocketAddress.of(socket));
+        try (SocketChannel channel = ControlChannel.connect(socket)) {
             ByteBuffer out = ByteBuffer.allocate(line.length + 1)
                     .put(line)
                     .put((byte) '\n')

@@ -20,7 +20,7 @@ public interface EmbeddedDatabase {
     /// Ends the server: fast and clean first, hard when `patience` is over. Does nothing when it is not running.
     void stop(Duration patience);
 
-    /// The server's process; completes `exit` when it ends, with its exit code.
+    /// The server's process; completes `exit` when it ends, with its exit code, on Windows with -1.
     ///
     /// @throws IllegalStateException when it was never started
     Running running();

@@ -46,6 +46,14 @@ public interface MetadataStores extends AutoCloseable {
         return new PostgresStores(config);
     }
 
+    /// The same for a start, which cannot go on without them: connects now, and waits for a slow server much longer
+    /// than a client's request may.
+    ///
+    /// @throws MetadataException when the server refuses, or does not answer
+    static MetadataStores connect(MetadataConfig config) {
+        return PostgresStores.connected(config);
+    }
+
     /// Brings the database to the schema of this version. One process does this, the supervisor; all others only look
     /// at [#status()]. Does nothing where nothing is missing.
     static void migrate(MetadataConfig config) {

@@ -2,6 +2,8 @@ package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cli.CommandLineMain;
 import dev.stationmaster.metadata.OperatingSystem;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +20,10 @@ public final class Launcher {
         if (words.length > 0 && words[0].equals("up") && OperatingSystem.current() != OperatingSystem.WINDOWS) {
             // Else Java starts processes by a helper among its files, and that of an upgraded runtime refuses it.
             System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
+        }
+        if (List.of(words).contains("--json")) {
+            // What programs read is UTF-8; what people read is in the encoding of their terminal.
+            System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
         }
         int code = words.length == 0 ? console() : CommandLineMain.run(words, System.out, System.err);
         System.exit(code);

@@ -1,14 +1,12 @@
 package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cluster.SocketPlace;
+import dev.stationmaster.gateway.ControlChannel;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,12 +31,10 @@ final class OnlyConsole implements AutoCloseable {
     private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
 
     private final FileChannel file;
-    private final Path path;
-    private final ServerSocketChannel calls;
+    private final ControlChannel calls;
 
-    private OnlyConsole(FileChannel file, Path path, ServerSocketChannel calls) {
+    private OnlyConsole(FileChannel file, ControlChannel calls) {
         this.file = file;
-        this.path = path;
         this.calls = calls;
     }
 
@@ -55,19 +51,18 @@ final class OnlyConsole implements AutoCloseable {
             return Optional.empty();
         }
         Path path = SocketPlace.in(folder, name + ".sock");
-        ServerSocketChannel calls = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        calls.bind(UnixDomainSocketAddress.of(path));
+        ControlChannel calls = ControlChannel.listen(path);
         file.truncate(0);
         file.write(ByteBuffer.wrap(path.toString().getBytes(StandardCharsets.UTF_8)));
-        return Optional.of(new OnlyConsole(file, path, calls));
+        return Optional.of(new OnlyConsole(file, calls));
     }
 
     /// @param action run for each call, on a thread of ours
     void onCall(Runnable action) {
         Thread.ofVirtual().name("console-calls").start(() -> {
             while (calls.isOpen()) {
-                try (SocketChannel _ = calls.accept()) {
-                    action.run();
+                try (SocketChannel caller = calls.accept()) {
+                    answer(caller, action);
                 } catch (IOException closed) {
                     return;
                 }
@@ -79,10 +74,18 @@ final class OnlyConsole implements AutoCloseable {
     public void close() {
         try {
             calls.close();
-            Files.deleteIfExists(path);
             file.close();
         } catch (IOException cause) {
-            LOG.warn("{} was not removed: {}", path, cause.getMessage());
+            LOG.warn("{} was not removed: {}", calls.path(), cause.getMessage());
+        }
+    }
+
+    private void answer(SocketChannel caller, Runnable action) {
+        try {
+            calls.admit(caller);
+            action.run();
+        } catch (IOException stranger) {
+            LOG.debug("a call was not taken: {}", stranger.getMessage());
         }
     }
 
@@ -98,7 +101,7 @@ final class OnlyConsole implements AutoCloseable {
     private static void call(Path lock) throws IOException {
         long giveUp = System.nanoTime() + CALL_PATIENCE.toNanos();
         while (true) {
-            try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(Files.readString(lock)))) {
+            try (SocketChannel _ = ControlChannel.connect(Path.of(Files.readString(lock)))) {
                 return;
             } catch (IOException early) {
                 if (System.nanoTime() > giveUp) {

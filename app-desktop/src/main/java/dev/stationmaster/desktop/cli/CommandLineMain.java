@@ -5,7 +5,6 @@ import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.Refusal;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -76,8 +75,8 @@ public final class CommandLineMain implements Runnable {
             return fail(unknownLetters(), json, out, err);
         }
         CommandLine line = new CommandLine(new CommandLineMain());
-        line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8));
-        line.setErr(new PrintWriter(err, true, StandardCharsets.UTF_8));
+        line.setOut(new PrintWriter(out, true, out.charset()));
+        line.setErr(new PrintWriter(err, true, err.charset()));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.registerConverter(Path.class, new PathWord());
         line.setParameterExceptionHandler((cause, arguments) -> wrongUsage(cause, json, out, err));

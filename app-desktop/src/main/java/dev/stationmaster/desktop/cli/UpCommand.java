@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.cluster.StartedCluster;
 import dev.stationmaster.desktop.cluster.Supervisor;
 import dev.stationmaster.desktop.cluster.TlsChoice;
 import dev.stationmaster.gateway.Environment;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,6 +102,9 @@ final class UpCommand implements Callable<Integer> {
     @Option(names = "--detach", description = "Print the ready line and return; the cluster goes on.")
     private boolean detach;
 
+    @Option(names = DetachedSupervisor.STOP_ON_INPUT, hidden = true)
+    private boolean stopsOnInput;
+
     @Override
     public Integer call() throws InterruptedException {
         ClusterOptions options = options();
@@ -115,15 +119,30 @@ final class UpCommand implements Callable<Integer> {
         Supervisor supervisor = new Supervisor(options, programs());
         Thread stop = new Thread(() -> endBySignal(supervisor), "stop");
         Runtime.getRuntime().addShutdownHook(stop);
+        if (stopsOnInput) {
+            Thread.ofPlatform().daemon().name("input").start(UpCommand::exitOnInput);
+        }
         try {
             say(supervisor.start(UpCommand::notice), options, System.out);
-        } catch (ClusterException cause) {
+        } catch (RuntimeException | Error cause) {
             if (forget(stop)) {
+                supervisor.stop();
                 throw cause;
             }
         }
         supervisor.awaitStopped();
         return 0;
+    }
+
+    @SuppressWarnings("SystemExitOutsideMain") // the way that a signal takes
+    private static void exitOnInput() {
+        try {
+            if (System.in.read() >= 0) {
+                System.exit(0);
+            }
+        } catch (IOException gone) {
+            LoggerFactory.getLogger(UpCommand.class).debug("who started this supervisor is gone", gone);
+        }
     }
 
     /// Ctrl-C, SIGTERM and a normal end come by here. A clean stop is a success, whatever asked for it.

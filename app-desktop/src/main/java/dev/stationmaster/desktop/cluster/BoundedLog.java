@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -64,7 +65,12 @@ final class BoundedLog {
 
     private void rotateIfFull() throws IOException {
         if (Files.exists(file) && Files.size(file) > BYTES_MAX) {
-            Files.move(file, file.resolveSibling(file.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
+            try {
+                FileReplacement.replace(file, file.resolveSibling(file.getFileName() + ".1"));
+            } catch (IOException held) {
+                // On Windows, by somebody who follows the log.
+                cutIfFull(file);
+            }
         }
     }
 }

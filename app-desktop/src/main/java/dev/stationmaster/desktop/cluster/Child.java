@@ -70,13 +70,17 @@ final class Child {
         return process.isAlive();
     }
 
-    /// SIGTERM, by the handle: the process's own method would close its pipes as well. One that is not ready yet
-    /// has nothing to end in order, and would go on with its start first: it is killed.
+    /// Closes its stdin: Windows has no signal but the one that kills. One that is not ready yet has nothing to end in
+    /// order, and would go on with its start first: it is killed.
     void terminate() {
-        if (ready.isDone()) {
-            process.toHandle().destroy();
-        } else {
+        if (!ready.isDone()) {
             kill();
+            return;
+        }
+        try {
+            process.getOutputStream().close();
+        } catch (IOException notClosed) {
+            process.toHandle().destroy();
         }
     }
 

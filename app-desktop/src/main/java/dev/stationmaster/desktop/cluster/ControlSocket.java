@@ -1,19 +1,15 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.ControlChannel;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -22,20 +18,19 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// The supervisor's Unix-domain socket: one JSON request a line, one JSON reply a line, mode 0600. Thread-safe.
+/// The supervisor's [ControlChannel]: one JSON request a line, one JSON reply a line. Thread-safe.
 final class ControlSocket implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
     static final String NAME = "supervisor.sock";
     private static final int REQUEST_CHARS_MAX = 16 << 10;
     private static final int CONNECTIONS_MAX = 32;
 
-    private final Path path;
-    private final ServerSocketChannel server;
+    private final ControlChannel server;
     private final Function<JsonNode, Object> handler;
     private final Semaphore connections = new Semaphore(CONNECTIONS_MAX);
 
-    private ControlSocket(Path path, ServerSocketChannel server, Function<JsonNode, Object> handler) {
-        this.path = path;
+    private ControlSocket(ControlChannel server, Function<JsonNode, Object> handler) {
+
         this.server = server;
         this.handler = handler;
     }
@@ -43,15 +38,7 @@ final class ControlSocket implements AutoCloseable {
     /// @param handler answers a request, may block; what it throws becomes an error reply
     static ControlSocket open(DataDirectory data, Function<JsonNode, Object> handler) {
         try {
-            Path path = SocketPlace.in(data.run(), NAME);
-            ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-            server.bind(UnixDomainSocketAddress.of(path));
-            if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
-            }
-            ControlSocket socket = new ControlSocket(path, server, handler);
-            Thread.ofPlatform().daemon().name("control").start(socket::accept);
-            return socket;
+            return at(SocketPlace.in(data.run(), NAME), handler);
         } catch (IOException cause) {
             throw new ClusterException(
                     "SM-DATA",
@@ -61,17 +48,23 @@ final class ControlSocket implements AutoCloseable {
         }
     }
 
+    static ControlSocket at(Path path, Function<JsonNode, Object> handler) throws IOException {
+        ControlSocket socket = new ControlSocket(ControlChannel.listen(path), handler);
+        Thread.ofPlatform().daemon().name("control").start(socket::accept);
+        return socket;
+    }
+
     Path path() {
-        return path;
+        return server.path();
     }
 
     @Override
     public void close() {
         try {
             server.close();
-            Files.deleteIfExists(path);
+
         } catch (IOException cause) {
-            LOG.warn("the supervisor's socket {} was not removed: {}", path, cause.getMessage());
+            LOG.warn("the supervisor's socket {} was not removed: {}", path(), cause.getMessage());
         }
     }
 
@@ -94,6 +87,7 @@ final class ControlSocket implements AutoCloseable {
         try (client;
                 BufferedReader lines = new BufferedReader(
                         new InputStreamReader(Channels.newInputStream(client), StandardCharsets.UTF_8))) {
+            server.admit(client);
             for (String line = readLine(lines); !line.isEmpty(); line = readLine(lines)) {
                 String reply = JsonFile.JSON.writeValueAsString(answer(line)) + "\n";
                 ByteBuffer bytes = ByteBuffer.wrap(reply.getBytes(StandardCharsets.UTF_8));

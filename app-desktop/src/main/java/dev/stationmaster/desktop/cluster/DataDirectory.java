@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,13 +16,13 @@ public record DataDirectory(Path root) {
     /// The user's own, by operating system.
     public static DataDirectory standard(Map<String, String> environment) {
         Path home = Path.of(System.getProperty("user.home"));
-        String os = System.getProperty("os.name");
-        if (os.startsWith("Windows")) {
+        OperatingSystem os = OperatingSystem.current();
+        if (os == OperatingSystem.WINDOWS) {
             String local = environment.getOrDefault(
                     "LOCALAPPDATA", home.resolve("AppData/Local").toString());
             return new DataDirectory(Path.of(local, "Stationmaster", "data"));
         }
-        if (os.startsWith("Mac")) {
+        if (os == OperatingSystem.MACOS) {
             return new DataDirectory(home.resolve("Library/Application Support/Stationmaster/data"));
         }
         String share = environment.getOrDefault("XDG_DATA_HOME", "");

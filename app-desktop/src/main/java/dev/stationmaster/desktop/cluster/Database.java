@@ -188,7 +188,7 @@ final class Database {
 
     /// Schema and root. A start that finds both does no more than two small queries.
     private boolean prepare(String rootPassword) {
-        try (MetadataStores stores = MetadataStores.open(connection)) {
+        try (MetadataStores stores = MetadataStores.connect(connection)) {
             migrate(stores, connection);
             Optional<User> root = stores.users().byName("root");
             if (root.isEmpty()) {

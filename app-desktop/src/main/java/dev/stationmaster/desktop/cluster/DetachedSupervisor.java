@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,10 @@ import tools.jackson.databind.JsonNode;
 
 /// Starts a supervisor that outlives this process.
 public final class DetachedSupervisor {
+    /// With this option of `up`, a byte on stdin stops the supervisor. Not the end of stdin, which comes when its
+    /// starter dies, and no signal, which would kill it on Windows.
+    public static final String STOP_ON_INPUT = "--stop-on-input";
+
     private static final String LAUNCHER = "dev.stationmaster.desktop.boot.Launcher";
     /// Ended by force, a supervisor would leave what it has started.
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(60);
@@ -40,19 +45,28 @@ public final class DetachedSupervisor {
 
     private static StartedCluster awaitReady(Process process, ClusterOptions options)
             throws IOException, InterruptedException {
-        process.getOutputStream().close();
+
         String[] line = new String[1];
         Thread reader = Thread.ofPlatform().daemon().name("supervisor-line").start(() -> line[0] = firstLine(process));
         try {
             reader.join();
+            process.getOutputStream().close();
         } catch (InterruptedException interrupted) {
-            process.toHandle().destroy();
+            callOff(process);
             if (!process.waitFor(STOP_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
             }
             throw interrupted;
         }
         return started(line[0], process, options);
+    }
+
+    private static void callOff(Process process) {
+        try (OutputStream input = process.getOutputStream()) {
+            input.write('\n');
+        } catch (IOException notHeard) {
+            process.toHandle().destroy();
+        }
     }
 
     private static String firstLine(Process process) {
@@ -102,8 +116,8 @@ public final class DetachedSupervisor {
     }
 
     private static List<String> words(ClusterOptions options) {
-        List<String> words =
-                new ArrayList<>(List.of("up", "--json", "--data", options.data().toString(), "--host", options.host()));
+        List<String> words = new ArrayList<>(
+                List.of("up", "--json", STOP_ON_INPUT, "--data", options.data().toString(), "--host", options.host()));
         options.nodes().ifPresent(nodes -> words.addAll(List.of("--nodes", String.valueOf(nodes))));
         options.sync().ifPresent(sync -> words.addAll(List.of("--sync", sync)));
         options.allowedOrigins().forEach(origin -> words.addAll(List.of("--allow-origin", origin)));

@@ -62,6 +62,9 @@ final class JavaCommand {
                 "--enable-native-access=" + nativeAccess(),
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Djava.awt.headless=true",
+                // Their output is read by us, whatever the code page of the system.
+                "-Dstdout.encoding=UTF-8",
+                "-Dstderr.encoding=UTF-8",
                 "-Dstationmaster.log=info"));
         command.addAll(List.of(memory));
         archive(classPath, archive).ifPresent(file -> command.add("-XX:AOTCache=" + file));

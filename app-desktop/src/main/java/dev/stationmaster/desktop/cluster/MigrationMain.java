@@ -26,7 +26,7 @@ public final class MigrationMain {
         Credentials kept = Credentials.read(data)
                 .orElseThrow(() -> ClusterException.failed("SM-CREDENTIALS", "cannot read " + data.credentialsFile()));
         MetadataConfig connection = new MetadataConfig(kept.jdbcUrl(), kept.jdbcUser(), kept.jdbcPassword());
-        try (MetadataStores stores = MetadataStores.open(connection)) {
+        try (MetadataStores stores = MetadataStores.connect(connection)) {
             Database.migrate(stores, connection);
         }
     }

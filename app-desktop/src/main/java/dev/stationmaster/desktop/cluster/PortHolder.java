@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.OperatingSystem;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,17 +9,53 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// Who listens on a port, where the system tells: on Linux, through `/proc`.
+/// Who listens on a port, where the system tells: on Linux through `/proc`, on macOS through `lsof`.
 final class PortHolder {
     private static final Path PROC = Path.of("/proc");
     private static final String LISTENING = "0A";
+    private static final int LSOF_SECONDS_MAX = 5;
 
     private PortHolder() {}
 
     /// Program and pid, as in `java (pid 123)`; empty where it cannot be seen.
     static Optional<String> of(int port) {
+        return switch (OperatingSystem.current()) {
+            case LINUX -> byProc(port);
+            case MACOS -> byLsof(port);
+            case WINDOWS -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> byLsof(int port) {
+        try {
+            Process lsof = new ProcessBuilder("/usr/sbin/lsof", "-nP", "-t", "-iTCP:" + port, "-sTCP:LISTEN")
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try (BufferedReader pids = lsof.inputReader()) {
+                return lsof.waitFor(LSOF_SECONDS_MAX, TimeUnit.SECONDS) ? firstOf(pids.lines()) : Optional.empty();
+            } finally {
+                lsof.destroyForcibly();
+            }
+        } catch (IOException unknown) {
+            return Optional.empty();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    /// @param pids as `lsof -t` prints them
+    static Optional<String> firstOf(Stream<String> pids) {
+        return pids.filter(pid -> pid.matches("[0-9]{1,10}"))
+                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                .findFirst()
+                .map(PortHolder::described);
+    }
+
+    private static Optional<String> byProc(int port) {
         Set<String> sockets = new HashSet<>();
         for (String table : List.of("tcp", "tcp6")) {
             sockets.addAll(listeners(PROC.resolve("net").resolve(table), port));
@@ -44,7 +82,11 @@ final class PortHolder {
         return ProcessHandle.allProcesses()
                 .filter(process -> holds(process.pid(), sockets))
                 .findFirst()
-                .map(process -> name(process) + " (pid " + process.pid() + ")");
+                .map(PortHolder::described);
+    }
+
+    private static String described(ProcessHandle process) {
+        return name(process) + " (pid " + process.pid() + ")";
     }
 
     private static boolean holds(long pid, Set<String> sockets) {

@@ -63,8 +63,8 @@ final class Processes {
         data.pidsFile().toFile().delete();
     }
 
-    /// Ends what a dead supervisor left. Nodes and gateway are ending themselves already; one that does not is
-    /// killed.
+    /// Ends what a dead supervisor left. Nodes and gateway are ending themselves already, as their stdin has
+    /// closed; one that does not is killed.
     ///
     /// @return names with pids of what still ran
     List<String> endLeftOvers() {
@@ -75,7 +75,6 @@ final class Processes {
                 .filter(entry ->
                         entry.getValue().find().filter(Processes::isOther).isPresent())
                 .toList();
-        left.forEach(entry -> entry.getValue().find().ifPresent(ProcessHandle::destroy));
         left.forEach(entry -> entry.getValue().find().ifPresent(Processes::end));
         return left.stream()
                 .map(entry -> entry.getKey() + " (pid " + entry.getValue().pid() + ")")

@@ -2,9 +2,6 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -67,19 +64,9 @@ final class StatusReport {
         return rest.contains("/") ? rest.substring(0, rest.indexOf('/')) : rest;
     }
 
-    /// As the node sees it that has its files there.
-    private static boolean isDiskFull(Path directory) {
-        try {
-            return DiskReserve.isTouched(Files.getFileStore(directory));
-        } catch (IOException unknown) {
-            // The node asks the same volume, and reports what is wrong with it.
-            return false;
-        }
-    }
-
     private static SupervisorStatus.Node node(ClusterPlan plan, int number, Supervised node, Releases releases) {
         boolean full = node.state() == Supervised.State.HEALTHY
-                && isDiskFull(plan.data().node(number));
+                && DiskReserve.isTouched(plan.data().node(number));
         return new SupervisorStatus.Node(
                 number,
                 full ? "degraded" : node.state().word(),

@@ -116,7 +116,7 @@ final class Supervised {
         return running != null ? running.ready() : launch();
     }
 
-    /// SIGTERM; it stays down.
+    /// Asks it to end; it stays down.
     void stop() {
         end(State.STOPPED, Child::terminate);
     }

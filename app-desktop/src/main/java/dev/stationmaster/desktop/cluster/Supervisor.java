@@ -158,11 +158,13 @@ public final class Supervisor {
         requireSpace(data);
         ClusterIdentity identity = ClusterIdentity.loadOrForm(options);
         Secrets secrets = Secrets.loadOrMake(options);
-        List<String> left = new ArrayList<>(processes.endLeftOvers());
+        // The database first: it does not end by itself, and would be killed with what hangs.
+        List<String> left = new ArrayList<>();
         EmbeddedDatabase.Config bundled = bundled(secrets, 1);
         if (EmbeddedDatabase.endLeftOver(bundled)) {
             left.add(Database.NAME);
         }
+        left.addAll(processes.endLeftOvers());
         if (!left.isEmpty()) {
             notice.accept("ended what a dead supervisor had left: " + String.join(", ", left));
         }
@@ -216,7 +218,8 @@ public final class Supervisor {
     private static void requireSpace(DataDirectory data) {
         long free = data.root().toFile().getUsableSpace();
         boolean first = !data.clusterFile().toFile().exists();
-        if (first && free < FIRST_START_BYTES_MIN) {
+        boolean isKnown = data.root().toFile().getTotalSpace() > 0;
+        if (first && isKnown && free < FIRST_START_BYTES_MIN) {
             throw ClusterException.failed(
                     "SM-DISK-FULL",
                     "no space for a cluster in " + data + ": " + (free >> 20)

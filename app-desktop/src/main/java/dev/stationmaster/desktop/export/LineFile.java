@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.export;
 
 import dev.stationmaster.gateway.contract.ExportView;
+import dev.stationmaster.metadata.FileReplacement;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,7 +11,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Function;
 
@@ -58,7 +58,7 @@ final class LineFile implements MessageFile {
         file.force(true);
         // Some systems rename no file that is open.
         file.close();
-        Files.move(MessageFile.unfinished(target), target, StandardCopyOption.REPLACE_EXISTING);
+        FileReplacement.replace(MessageFile.unfinished(target), target);
     }
 
     @Override

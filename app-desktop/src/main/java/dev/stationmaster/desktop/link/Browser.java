@@ -1,9 +1,9 @@
 package dev.stationmaster.desktop.link;
 
+import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
-import java.util.Locale;
 
 /// The browser that this computer's user prefers.
 public final class Browser {
@@ -28,9 +28,10 @@ public final class Browser {
     }
 
     private static List<String> command(URI page) {
-        String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-        return system.startsWith("windows")
-                ? List.of("rundll32", "url.dll,FileProtocolHandler", page.toString())
-                : List.of(system.startsWith("mac") ? "open" : "xdg-open", page.toString());
+        return switch (OperatingSystem.current()) {
+            case WINDOWS -> List.of("rundll32", "url.dll,FileProtocolHandler", page.toString());
+            case MACOS -> List.of("open", page.toString());
+            case LINUX -> List.of("xdg-open", page.toString());
+        };
     }
 }

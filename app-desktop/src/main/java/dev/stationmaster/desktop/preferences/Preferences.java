@@ -1,11 +1,12 @@
 package dev.stationmaster.desktop.preferences;
 
+import dev.stationmaster.metadata.FileReplacement;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,13 +37,13 @@ public final class Preferences {
 
     /// The place each system keeps such a file in.
     public static Path usualFile() {
-        String os = System.getProperty("os.name", "").toLowerCase(java.util.Locale.ROOT);
+        OperatingSystem os = OperatingSystem.current();
         Path home = Path.of(System.getProperty("user.home", "."));
         Path folder;
-        if (os.contains("win")) {
+        if (os == OperatingSystem.WINDOWS) {
             String roaming = System.getenv("APPDATA");
             folder = (roaming == null ? home : Path.of(roaming)).resolve("Stationmaster");
-        } else if (os.contains("mac")) {
+        } else if (os == OperatingSystem.MACOS) {
             folder = home.resolve("Library/Application Support/Stationmaster");
         } else {
             String config = System.getenv("XDG_CONFIG_HOME");
@@ -71,7 +72,7 @@ public final class Preferences {
             try (Writer writer = Files.newBufferedWriter(next)) {
                 values.store(writer, "Stationmaster console");
             }
-            Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
+            FileReplacement.replace(next, file);
         } catch (IOException unwritable) {
             LOG.warn("preferences {} cannot be written: {}", file, unwritable.toString());
         }

@@ -2,7 +2,13 @@ package dev.stationmaster.desktop.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.desktop.cluster.DetachedSupervisor;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -32,5 +38,49 @@ class LauncherTest {
         assertThat(console.exitValue()).isEqualTo(1);
         assertThat(said.strip().lines()).as(said).hasSizeLessThanOrEqualTo(2);
         assertThat(said).contains("cannot open a window").doesNotContain("Exception");
+    }
+
+    @Test
+    void aStartThatSomethingUnforeseenEndsIsAFailure() throws Exception {
+        Process up = up("--ports", "auto", "--postgres", "jdbc:postgresql://127.0.0.1/none?user=%zz");
+        assertThat(up.inputReader().readLine()).contains("SM-FAILED");
+        assertThat(up.waitFor()).isEqualTo(1);
+    }
+
+    @Test
+    void jsonIsUtf8WhateverTheTerminalHas() throws Exception {
+        // By a file, since the locale of this test may have no such letter for a command line.
+        Process up = up("@" + Files.writeString(home.resolve("words"), "--ports für"));
+        assertThat(up.inputReader(StandardCharsets.UTF_8).readLine()).contains("für");
+        assertThat(up.waitFor()).isEqualTo(2);
+    }
+
+    @Test
+    void aStartIsCalledOffWithoutASignal() throws Exception {
+        Process up = up("--ports", "auto", DetachedSupervisor.STOP_ON_INPUT);
+        try {
+            up.getOutputStream().write('\n');
+            up.getOutputStream().close();
+            assertThat(up.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(up.exitValue()).isZero();
+        } finally {
+            up.destroy();
+        }
+    }
+
+    /// The real program, in a terminal that knows only ASCII.
+    private Process up(String... words) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dstdout.encoding=US-ASCII",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Launcher.class.getName()));
+        command.addAll(List.of("up", "--json", "--data", home.resolve("data").toString()));
+        command.addAll(List.of(words));
+        return new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 }

@@ -24,4 +24,30 @@ class ChildTest {
         child.terminate();
         assertThat(child.exit().get(60, TimeUnit.SECONDS)).isEqualTo(137);
     }
+
+    /// After a signal its exit code would be 143, and on Windows it would have been killed.
+    @Test
+    void whatIsReadyIsStoppedWithoutASignal() throws Exception {
+        Child child = ready();
+        child.terminate();
+        assertThat(child.exit().get(60, TimeUnit.SECONDS)).isZero();
+    }
+
+    @Test
+    void itsLineKeepsItsLettersInAnyLocale() throws Exception {
+        Child child = ready();
+        child.kill();
+        child.exit().get(60, TimeUnit.SECONDS);
+        assertThat(child.ready().get().path("data").asString()).isEqualTo("für");
+    }
+
+    private Child ready() throws Exception {
+        List<String> command =
+                JavaCommand.gateway(Installation.ofThisProcess().classPath(), FakeGatewayMain.class.getName());
+        Map<String, String> codePage = Map.of("JAVA_TOOL_OPTIONS", "-Dstdout.encoding=US-ASCII");
+        // In no folder, so that nothing is written while the test's own is deleted.
+        Child child = Child.start("gateway", command, codePage, new BoundedLog(directory.resolve("none/log")));
+        child.ready().get(60, TimeUnit.SECONDS);
+        return child;
+    }
 }

@@ -7,7 +7,7 @@ public final class FakeGatewayMain {
     private FakeGatewayMain() {}
 
     public static void main(String[] args) throws IOException {
-        System.out.println("{\"event\":\"ready\"}");
+        System.out.println("{\"event\":\"ready\",\"data\":\"für\"}");
         awaitEndOfInput();
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,5 +127,14 @@ class PortsTest {
         assertThat(first.of(PortKey.REST)).isEqualTo(4999);
         JsonFile.write(data.portsFile(), new PortChoice.Kept(first.byName()));
         assertThat(choice.choose(5, PortBases.parse("rest=4999"), data)).isEqualTo(first);
+    }
+
+    @Test
+    void aHolderIsNamedByWhatLsofPrintsAsOnMacOs() {
+        long pid = ProcessHandle.current().pid();
+        assertThat(PortHolder.firstOf(Stream.of("", String.valueOf(pid))).orElseThrow())
+                .startsWith("java")
+                .endsWith("(pid " + pid + ")");
+        assertThat(PortHolder.firstOf(Stream.of())).isEmpty();
     }
 }

@@ -334,6 +334,24 @@ class SupervisorTest {
         return started;
     }
 
+    @Test
+    void aStartWaitsForADatabaseThatIsSlowAndSaysWhyOneRefuses() {
+        start(1);
+        Credentials kept = Credentials.read(data()).orElseThrow();
+        MetadataConfig slow = new MetadataConfig(
+                kept.jdbcUrl() + "?options=-c%20post_auth_delay%3D3", kept.jdbcUser(), kept.jdbcPassword());
+        MetadataConfig refusing = new MetadataConfig(kept.jdbcUrl(), kept.jdbcUser(), "wrong");
+        try (SupervisorLoop loop = new SupervisorLoop()) {
+            CompletableFuture<Boolean> refused =
+                    Database.external(refusing, loop, new Processes(data())).start("memphis");
+            assertThat(Database.external(slow, loop, new Processes(data()))
+                            .start("memphis")
+                            .join())
+                    .isTrue();
+            assertThatThrownBy(refused::join).hasMessageContaining("password authentication failed");
+        }
+    }
+
     private DataDirectory data() {
         return new DataDirectory(directory.resolve("data"));
     }

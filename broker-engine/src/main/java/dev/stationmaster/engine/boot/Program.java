@@ -3,7 +3,7 @@ package dev.stationmaster.engine.boot;
 import dev.stationmaster.engine.net.PortTakenException;
 import dev.stationmaster.engine.replication.ReplicationException;
 import dev.stationmaster.engine.storage.StorageException;
-import java.io.IOException;
+import dev.stationmaster.metadata.ParentWatch;
 import java.io.PrintStream;
 import java.net.BindException;
 import java.util.LinkedHashMap;
@@ -64,7 +64,7 @@ final class Program {
         CountDownLatch stop = new CountDownLatch(1);
         CountDownLatch stopped = new CountDownLatch(1);
         if (supervised) {
-            watchParent(stop);
+            ParentWatch.start(System.in, stop::countDown);
         }
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
@@ -137,19 +137,6 @@ final class Program {
                 .filter(field -> field.getValue() != null && !field.getKey().equals("event"))
                 .map(field -> field.getKey() + " " + field.getValue())
                 .collect(Collectors.joining(", ", "ready: ", ""));
-    }
-
-    private static void watchParent(CountDownLatch stop) {
-        Thread.ofPlatform().daemon().name("parent-watch").start(() -> {
-            try {
-                while (System.in.read() >= 0) {
-                    // The supervisor says nothing; only the end counts.
-                }
-            } catch (IOException ended) {
-                // The same as the end.
-            }
-            stop.countDown();
-        });
     }
 
     private static Logger log() {

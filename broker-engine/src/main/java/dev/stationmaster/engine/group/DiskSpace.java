@@ -1,10 +1,6 @@
 package dev.stationmaster.engine.group;
 
 import dev.stationmaster.engine.DiskReserve;
-import dev.stationmaster.engine.replication.ReplicationException;
-import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -12,14 +8,12 @@ import org.slf4j.LoggerFactory;
 
 /// Whether the volume of a node's data has room for more messages. The last part of it is kept for acknowledgements,
 /// deletes, purges and checkpoints: a log that cannot be written stops its replica. Looked at by one thread, asked by
-/// any.
+/// any. A volume that does not tell its space counts as having room.
 final class DiskSpace {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Path directory;
-    private final FileStore volume;
-    private final long keptBytes;
     private long lookedTicks;
     /// Whether the last look failed, which is said once.
     private boolean silent;
@@ -28,12 +22,6 @@ final class DiskSpace {
 
     DiskSpace(Path directory) {
         this.directory = directory;
-        try {
-            this.volume = Files.getFileStore(directory);
-            this.keptBytes = DiskReserve.bytes(volume);
-        } catch (IOException e) {
-            throw new ReplicationException("the volume of " + directory + " cannot be asked for its space", e);
-        }
         look(System.nanoTime());
     }
 
@@ -54,25 +42,22 @@ final class DiskSpace {
 
     private void look(long ticks) {
         lookedTicks = ticks;
-        try {
-            long free = volume.getUsableSpace();
-            boolean now = free < keptBytes;
-            if (now != full) {
-                LOG.warn(
-                        now
-                                ? "{} bytes are left on the volume of {}, less than {}: no messages are stored here"
-                                : "{} bytes are left on the volume of {}, no less than {}: messages are stored again",
-                        free,
-                        directory,
-                        keptBytes);
-            }
-            full = now;
-            silent = false;
-        } catch (IOException e) {
-            if (!silent) {
-                LOG.warn("the volume of {} cannot be asked for its space", directory, e);
-            }
-            silent = true;
+        long free = directory.toFile().getUsableSpace();
+        long keptBytes = DiskReserve.bytes(directory);
+        boolean now = free < keptBytes;
+        if (now != full) {
+            LOG.warn(
+                    now
+                            ? "{} bytes are left on the volume of {}, less than {}: no messages are stored here"
+                            : "{} bytes are left on the volume of {}, no less than {}: messages are stored again",
+                    free,
+                    directory,
+                    keptBytes);
         }
+        full = now;
+        if (keptBytes == 0 && !silent) {
+            LOG.warn("the volume of {} does not tell its space: nothing of it is kept in reserve", directory);
+        }
+        silent = keptBytes == 0;
     }
 }

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.storage;
 
+import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -11,8 +12,7 @@ import java.util.List;
 /// A file or directory that must be on disk before a checkpoint may name it. Immutable; flushed by the checkpointer,
 /// with a channel of its own, so the loop goes on writing meanwhile.
 public record FlushTarget(Path path) {
-    private static final boolean WINDOWS =
-            System.getProperty("os.name", "").toLowerCase(java.util.Locale.ROOT).startsWith("windows");
+    private static final boolean WINDOWS = OperatingSystem.current() == OperatingSystem.WINDOWS;
 
     /// The files with bytes that no durable checkpoint names, and the directories in which new ones must be found.
     static List<FlushTarget> ofDirty(List<AppendFile> files, Path directory) {

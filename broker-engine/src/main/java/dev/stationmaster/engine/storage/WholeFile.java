@@ -1,11 +1,10 @@
 package dev.stationmaster.engine.storage;
 
+import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /// Replaces a small file so that it is there whole or not at all, also when the power goes: written aside, flushed,
@@ -26,7 +25,7 @@ public final class WholeFile {
             }
             channel.force(true);
         }
-        Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        FileReplacement.replace(aside, file);
         try {
             new FlushTarget(file.resolveSibling(".")).flush();
         } catch (StorageException e) {

@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.RestSettings;
 import dev.stationmaster.gateway.WithoutEffect;
+import dev.stationmaster.metadata.ParentWatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -84,15 +85,7 @@ final class GatewayProcess {
     }
 
     private static void awaitEnd(InputStream in, CountDownLatch end) {
-        Thread.ofPlatform().daemon().name("stdin").start(() -> {
-            try {
-                in.skip(Long.MAX_VALUE);
-                while (in.read() >= 0) {
-                    // Nothing is said there; only its end counts.
-                }
-            } catch (IOException e) {
-                log.debug("stdin: {}", e.toString());
-            }
+        ParentWatch.start(in, () -> {
             log.info("standard input ended, so does the gateway");
             end.countDown();
         });

@@ -1,10 +1,10 @@
 package dev.stationmaster.gateway.watch;
 
 import dev.stationmaster.gateway.Json;
+import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,7 @@ public final class StateFile<T> {
         Path next = file.resolveSibling(file.getFileName() + ".next");
         try {
             Files.write(next, Json.bytes(state));
-            Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            FileReplacement.replace(next, file);
             failing = false;
         } catch (IOException e) {
             if (!failing) {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,5 +153,24 @@ class GatewayProcessTest {
                         "--config",
                         directory.resolve("none").toString()))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void waitsForTheEndOfAPipeThatCannotBeSkippedAsOnWindows() {
+        AtomicBoolean ended = new AtomicBoolean();
+        InputStream pipe = new InputStream() {
+            @Override
+            public long skip(long count) throws IOException {
+                throw new IOException("Incorrect function");
+            }
+
+            @Override
+            public int read() {
+                ended.set(true);
+                return -1;
+            }
+        };
+        assertThat(run(pipe, "--config", config(0))).isZero();
+        assertThat(ended).isTrue();
     }
 }

@@ -1,9 +1,8 @@
 package dev.stationmaster.metadata.embedded;
 
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -12,22 +11,18 @@ import java.util.concurrent.TimeUnit;
 /// goes to all in its session, and they are ended in order. And since they refuse the superuser, root starts them
 /// in a user namespace, where they are nobody to themselves and keep root's files.
 final class CommandPrefix {
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     private CommandPrefix() {}
 
     /// @throws EmbeddedDatabaseException where a namespace is needed and not to be had
     static List<String> words() {
-        List<String> words = new ArrayList<>();
-        if (Files.isExecutable(SETSID)) {
-            words.add(SETSID.toString());
-        }
+        List<String> words = new ArrayList<>(OperatingSystem.current().ownSession());
         words.addAll(namespace());
         return words;
     }
 
     private static List<String> namespace() {
-        boolean root = isRoot();
+        boolean root = OperatingSystem.current().isRoot();
         boolean nameless = System.getProperty("user.name").equals("?");
         if (!root && !nameless) {
             return List.of();
@@ -41,17 +36,6 @@ final class CommandPrefix {
                         + ", and this system allows no user namespace for it (`unshare -U` failed); run stationmaster"
                         + " as an ordinary user, or name another database with --postgres"
                         + " jdbc:postgresql://host/database");
-    }
-
-    private static boolean isRoot() {
-        Path self = Path.of("/proc/self");
-        try {
-            return Files.exists(self)
-                    ? Integer.valueOf(0).equals(Files.getAttribute(self, "unix:uid"))
-                    : "root".equals(System.getProperty("user.name"));
-        } catch (IOException | UnsupportedOperationException cause) {
-            return false;
-        }
     }
 
     private static boolean works() {

@@ -3,6 +3,7 @@ package dev.stationmaster.metadata.embedded;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,8 @@ import org.slf4j.LoggerFactory;
 /// The bundled PostgreSQL. The server is our direct child, started without `pg_ctl`, so its pid is known and its
 /// end is seen at once. When we die it lives on; the next owner of the data finds it by `postmaster.pid` and ends
 /// it: a running server is never adopted.
+///
+/// On Windows the server refuses an administrator, so there `pg_ctl` starts it, which gives those rights up.
 public final class EmbeddedPostgres implements EmbeddedDatabase {
     static final String USER = "stationmaster";
     static final String DATABASE = "stationmaster";
@@ -35,11 +38,20 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
     private static final Duration CRASH_PATIENCE = Duration.ofSeconds(20);
     private static final int POLL_MILLIS = 20;
 
+    /// Only its parent learns the exit code of a process.
+    private static final int UNKNOWN_EXIT = -1;
+
+    private final OperatingSystem system;
     private final Config config;
     private final Binaries binaries;
     private volatile @Nullable Running running;
 
     public EmbeddedPostgres(Config config) {
+        this(config, OperatingSystem.current());
+    }
+
+    EmbeddedPostgres(Config config, OperatingSystem system) {
+        this.system = system;
         this.config = config;
         this.binaries = new Binaries(config.binariesDirectory());
     }
@@ -103,8 +115,40 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
     }
 
     private Running launch() {
+        return system == OperatingSystem.WINDOWS
+                ? launchByControl()
+                : run(ServerSettings.server(binaries.program("postgres"), config.dataDirectory(), config.port()));
+    }
+
+    /// The settings go by the file that the server reads last, since `pg_ctl` hands its words to a shell.
+    ///
+    /// @return the server, or the ended `pg_ctl` where none came of it
+    private Running launchByControl() {
+        Path data = config.dataDirectory();
+        Path settings = data.resolve("postgresql.auto.conf");
+        try {
+            Files.write(settings, ServerSettings.lines(config.port()));
+        } catch (IOException cause) {
+            throw new EmbeddedDatabaseException(
+                    "SM-DATABASE-START", "cannot write " + settings + ": " + cause.getMessage(), cause);
+        }
+        Running control = run(List.of(
+                binaries.program("pg_ctl").toString(),
+                "start",
+                "--silent",
+                "--timeout=" + START_PATIENCE.toSeconds(),
+                "--pgdata=" + data));
+        // Also when interrupted: a server that nobody knows of could not be stopped.
+        control.exit().join();
+        return PostmasterFile.read(data)
+                .flatMap(file -> file.process(data))
+                .map(server -> new Running(server, server.onExit().thenApply(_ -> UNKNOWN_EXIT)))
+                .orElse(control);
+    }
+
+    private Running run(List<String> words) {
         List<String> command = new ArrayList<>(CommandPrefix.words());
-        command.addAll(ServerSettings.server(binaries.program("postgres"), config.dataDirectory(), config.port()));
+        command.addAll(words);
         try {
             Process process = new ProcessBuilder(command)
                     .directory(config.dataDirectory().toFile())

@@ -62,7 +62,8 @@ record PostmasterFile(long pid, Instant startedAt, String state) {
         return ProcessHandle.of(pid)
                 .filter(ProcessHandle::isAlive)
                 .filter(PostmasterFile::isPostgres)
-                .filter(process -> names(process, dataDirectory) || startedThen(process));
+                .filter(process -> names(process, dataDirectory)
+                        || startedThen(process.info().startInstant()));
     }
 
     /// True also where the system does not tell.
@@ -80,10 +81,9 @@ record PostmasterFile(long pid, Instant startedAt, String state) {
                 .isPresent();
     }
 
-    private boolean startedThen(ProcessHandle process) {
-        return process.info()
-                .startInstant()
-                .map(start -> Duration.between(start, startedAt).abs().compareTo(START_TOLERANCE) < 0)
-                .orElse(true);
+    /// Every system tells when our own processes started. macOS and Windows may tell nothing of those of others.
+    boolean startedThen(Optional<Instant> told) {
+        return told.map(start -> Duration.between(start, startedAt).abs().compareTo(START_TOLERANCE) < 0)
+                .orElse(false);
     }
 }

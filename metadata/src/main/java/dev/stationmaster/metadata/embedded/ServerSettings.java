@@ -61,4 +61,11 @@ final class ServerSettings {
         SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting.getKey() + "=" + setting.getValue())));
         return command;
     }
+
+    /// The same as a configuration file.
+    static List<String> lines(int port) {
+        List<String> lines = new ArrayList<>(List.of("port = " + port));
+        SETTINGS.forEach(setting -> lines.add(setting.getKey() + " = '" + setting.getValue() + "'"));
+        return lines;
+    }
 }

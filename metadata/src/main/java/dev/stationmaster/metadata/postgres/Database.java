@@ -2,6 +2,7 @@ package dev.stationmaster.metadata.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.pool.HikariPool;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataException.Kind;
@@ -22,6 +23,9 @@ final class Database implements AutoCloseable {
     /// How long a call waits for a connection before it says that the database is away.
     private static final Duration CONNECTION_WAIT = Duration.ofSeconds(2);
 
+    /// The same at a start, when a slow or scanned machine loads everything for the first time.
+    private static final Duration START_WAIT = Duration.ofSeconds(40);
+
     private static final int STATEMENT_SECONDS_MAX = 40;
 
     /// A machine that loses power in the middle of a transaction ends no connection: its rows would stay locked for as
@@ -36,9 +40,30 @@ final class Database implements AutoCloseable {
     private final String where;
 
     Database(MetadataConfig config) {
-        pool = new HikariDataSource(poolConfig(config));
+        this(poolConfig(config));
+    }
+
+    private Database(HikariConfig config) {
+        pool = new HikariDataSource(config);
         jdbi = Jdbi.create(pool).installPlugin(new PostgresPlugin());
-        where = config.jdbcUrl();
+        where = config.getJdbcUrl();
+    }
+
+    /// With its first connection made: a server that is slow is waited for, one that refuses is not.
+    static Database connected(MetadataConfig config) {
+        HikariConfig pool = poolConfig(config);
+        pool.setMinimumIdle(1);
+        pool.setInitializationFailTimeout(CONNECTION_WAIT.toMillis());
+        pool.setConnectionTimeout(START_WAIT.toMillis());
+        pool.addDataSourceProperty("sslResponseTimeout", String.valueOf(START_WAIT.toMillis()));
+        try {
+            return new Database(pool);
+        } catch (HikariPool.PoolInitializationException cause) {
+            throw new MetadataException(
+                    Kind.UNAVAILABLE,
+                    "no connection to the metadata at " + config.jdbcUrl() + ": " + rootMessage(cause),
+                    cause);
+        }
     }
 
     <T> T call(Function<Handle, T> work) {

@@ -24,7 +24,15 @@ public final class PostgresStores implements MetadataStores {
     private final Database database;
 
     public PostgresStores(MetadataConfig config) {
-        database = new Database(config);
+        this(new Database(config));
+    }
+
+    private PostgresStores(Database database) {
+        this.database = database;
+    }
+
+    public static PostgresStores connected(MetadataConfig config) {
+        return new PostgresStores(Database.connected(config));
     }
 
     @Override

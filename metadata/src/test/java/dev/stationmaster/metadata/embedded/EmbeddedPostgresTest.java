@@ -8,6 +8,7 @@ import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.OperatingSystem;
 import dev.stationmaster.metadata.TestDatabase;
 import dev.stationmaster.metadata.User;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,6 +194,34 @@ class EmbeddedPostgresTest {
                     .hasMessageContaining("did not start")
                     .hasMessageContaining(config.logFile().toString());
         }
+    }
+
+    @Test
+    void startsThroughPgCtlAsOnWindows() throws Exception {
+        database = new EmbeddedPostgres(config, OperatingSystem.WINDOWS);
+        database.start();
+        assertThat(database.running().process().pid())
+                .isEqualTo(PostmasterFile.read(config.dataDirectory())
+                        .orElseThrow()
+                        .pid());
+        assertThat(database.running().exit()).isNotDone();
+        MetadataConfig connection = database.connection();
+        try (Connection sql =
+                        DriverManager.getConnection(connection.jdbcUrl(), connection.user(), connection.password());
+                Statement statement = sql.createStatement()) {
+            assertThat(setting(statement, "listen_addresses")).isEqualTo("127.0.0.1");
+            assertThat(setting(statement, "log_line_prefix")).isEqualTo("%m [%p] ");
+        }
+        database.stop(Duration.ofSeconds(60));
+        database.running().exit().get(60, TimeUnit.SECONDS);
+        assertThat(PostmasterFile.read(config.dataDirectory())).isEmpty();
+    }
+
+    @Test
+    void aProcessOfWhichNothingIsToldIsNotTakenForTheServer() {
+        PostmasterFile file = new PostmasterFile(1, Instant.EPOCH, "ready");
+        assertThat(file.startedThen(Optional.of(Instant.EPOCH))).isTrue();
+        assertThat(file.startedThen(Optional.empty())).isFalse();
     }
 
     /// Leaves the files as a power cut does, and waits until the dead server's children have ended too.

@@ -2,12 +2,12 @@ package dev.stationmaster.engine.replication.local;
 
 import dev.stationmaster.engine.replication.ReplicationException;
 import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,7 @@ final class LogSlot {
             made.write(ByteBuffer.allocate(1), BYTES - 1);
             made.force(true);
         }
-        Files.move(aside, path, StandardCopyOption.ATOMIC_MOVE);
+        FileReplacement.replace(aside, path);
         new FlushTarget(path.resolveSibling(".")).flush();
         return open(path);
     }
