@@ -259,7 +259,7 @@ class EveryScreenTest extends WindowTest {
                 .contains("act-connect")
                 .allMatch(
                         id -> id.matches(
-                                "state-.*|word-.*|payload-copy|act-(open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
+                                "state-.*|word-.*|payload-(copy|schema)|act-(open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
                                         + "|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 

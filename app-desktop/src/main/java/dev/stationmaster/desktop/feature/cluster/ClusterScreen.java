@@ -161,9 +161,9 @@ public final class ClusterScreen implements Screen {
     private Region upgradeStrip(Lifetime life) {
         Label sentence = Labels.text("");
         Button button = desk.actions().button(restart);
-        life.follow(upgrade.restartingProperty(), button::setDisable);
         HBox strip = Labels.row(12, sentence, Labels.spring(), button);
         strip.setId("upgrade-strip");
+        life.follow(upgrade.restartingProperty(), strip::setDisable);
         strip.getStyleClass().addAll("strip", "strip-accent");
         strip.managedProperty().bind(strip.visibleProperty());
         life.follow(upgrade.stateProperty(), _ -> {
