@@ -2,9 +2,6 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -17,10 +14,11 @@ final class StatusReport {
             Database database,
             Map<Integer, Supervised> nodes,
             Supervised gateway,
+            Releases releases,
             String state,
             long uptimeMillis) {
         List<SupervisorStatus.Node> views = nodes.entrySet().stream()
-                .map(entry -> node(plan, entry.getKey(), entry.getValue()))
+                .map(entry -> node(plan, entry.getKey(), entry.getValue(), releases))
                 .toList();
         return new SupervisorStatus(
                 true,
@@ -44,7 +42,8 @@ final class StatusReport {
                 plan.url(PortKey.API),
                 plan.url(PortKey.EXPORTER) + "/metrics",
                 uptimeMillis,
-                plan.data().toString());
+                plan.data().toString(),
+                releases.status());
     }
 
     /// Only the gateway knows whether it was told to speak TLS there.
@@ -65,19 +64,9 @@ final class StatusReport {
         return rest.contains("/") ? rest.substring(0, rest.indexOf('/')) : rest;
     }
 
-    /// As the node sees it that has its files there.
-    private static boolean isDiskFull(Path directory) {
-        try {
-            return DiskReserve.isTouched(Files.getFileStore(directory));
-        } catch (IOException unknown) {
-            // The node asks the same volume, and reports what is wrong with it.
-            return false;
-        }
-    }
-
-    private static SupervisorStatus.Node node(ClusterPlan plan, int number, Supervised node) {
+    private static SupervisorStatus.Node node(ClusterPlan plan, int number, Supervised node, Releases releases) {
         boolean full = node.state() == Supervised.State.HEALTHY
-                && isDiskFull(plan.data().node(number));
+                && DiskReserve.isTouched(plan.data().node(number));
         return new SupervisorStatus.Node(
                 number,
                 full ? "degraded" : node.state().word(),
@@ -92,6 +81,7 @@ final class StatusReport {
                 plan.address(PortKey.WEBSOCKET, number),
                 plan.address(PortKey.MONITOR, number),
                 plan.address(PortKey.CLUSTER, number),
-                plan.address(PortKey.LINK, number));
+                plan.address(PortKey.LINK, number),
+                releases.of(node.name()).toString());
     }
 }

@@ -21,6 +21,8 @@ import tools.jackson.databind.JsonNode;
 /// unasked) → starting (the wait is over); restarting → crashed when it ended too often; killed, crashed, restarting →
 /// starting (asked).
 final class Supervised {
+    static final String GATEWAY = "gateway";
+
     private static final Logger LOG = LoggerFactory.getLogger(Supervised.class);
 
     /// A JVM stops its threads with SIGUSR2, such as for a recording, unless told another signal: a broker takes
@@ -71,6 +73,14 @@ final class Supervised {
         this.restartAllowed = restartAllowed;
     }
 
+    static String nodeName(int node) {
+        return "node-" + node;
+    }
+
+    String name() {
+        return program.name();
+    }
+
     State state() {
         return state;
     }
@@ -106,7 +116,7 @@ final class Supervised {
         return running != null ? running.ready() : launch();
     }
 
-    /// SIGTERM; it stays down.
+    /// Asks it to end; it stays down.
     void stop() {
         end(State.STOPPED, Child::terminate);
     }
