@@ -67,6 +67,8 @@
     <wire.version>6.4.7</wire.version>
     <xz.version>1.12</xz.version>
 
+    <!-- Set by the profiles below. A system without a profile still builds, and runs with a database of its own. -->
+    <postgres.system>linux-amd64</postgres.system>
     <argLine/>
   </properties>
 
@@ -250,4 +252,33 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- Each system gets its own PostgreSQL, as it gets its own JavaFX. By hand: -Dpostgres.system=… -Djavafx.platform=… -->
+  <profiles>
+    <profile>
+      <id>linux-amd64</id>
+      <activation><os><name>linux</name><arch>amd64</arch></os></activation>
+      <properties><postgres.system>linux-amd64</postgres.system></properties>
+    </profile>
+    <profile>
+      <id>linux-arm64v8</id>
+      <activation><os><name>linux</name><arch>aarch64</arch></os></activation>
+      <properties><postgres.system>linux-arm64v8</postgres.system></properties>
+    </profile>
+    <profile>
+      <id>darwin-amd64</id>
+      <activation><os><name>mac os x</name><arch>x86_64</arch></os></activation>
+      <properties><postgres.system>darwin-amd64</postgres.system></properties>
+    </profile>
+    <profile>
+      <id>darwin-arm64v8</id>
+      <activation><os><name>mac os x</name><arch>aarch64</arch></os></activation>
+      <properties><postgres.system>darwin-arm64v8</postgres.system></properties>
+    </profile>
+    <profile>
+      <id>windows-amd64</id>
+      <activation><os><family>windows</family><arch>amd64</arch></os></activation>
+      <properties><postgres.system>windows-amd64</postgres.system></properties>
+    </profile>
+  </profiles>
 </project>

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Shared by ./stationmaster, ./verify and jpackage/: sourced, never run. Callers set `home` to the checkout.
+# Shared by ./stationmaster, ./verify and installers/: sourced, never run. Callers set `home` to the checkout.
 
 # The version of the JDK in folder $1 (25, 17, …), read from its release file: no JVM is started for it.
 jdk_major() {
@@ -95,8 +95,9 @@ rehearse() {
   stage=$home/target/rehearsal
   rm -rf "$stage" && mkdir -p "$stage"
   archives=$2
+  # An archive gets no machine code: that would be for this processor, and a package runs on others.
   set -- "$1/bin/java" -XX:+UseSerialGC "--enable-native-access=$4" --sun-misc-unsafe-memory-access=allow \
-    -Xlog:disable -cp "$3"
+    -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -Xlog:disable -cp "$3"
   "$@" dev.stationmaster.desktop.boot.Launcher \
     up --nodes 3 --ports auto --data "$stage/data" --json >"$stage/cluster" 2>"$stage/cluster.log" </dev/null &
   cluster=$!
@@ -105,6 +106,8 @@ rehearse() {
   rehearsed=1
   await_ready "$stage/cluster" $cluster && rehearse_node "$@" && rehearse_gateway "$@" && rehearse_console "$@" &&
     mv "$stage"/*.aot "$archives" && rehearsed=0
+  # On Windows a signal would end the supervisor alone.
+  "$@" dev.stationmaster.desktop.boot.Launcher down --data "$stage/data" >>"$stage/load" 2>&1 || true
   kill $cluster 2>/dev/null || true
   wait $cluster || true
   trap - INT TERM
@@ -127,21 +130,25 @@ await_ready() {
 # node would compile all of it again at once, while it starts.
 rehearse_node() {
   "$@" dev.stationmaster.desktop.boot.Launcher node stop 1 --data "$stage/data" >"$stage/load" 2>&1 || return 1
-  mkfifo "$stage/hold"
-  "$@" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTCacheOutput="$stage/node.aot" \
+  : >"$stage/hold"
+  hold | "$@" -XX:-AOTRecordTraining -XX:AOTCacheOutput="$stage/node.aot" \
     dev.stationmaster.engine.boot.NodeMain --config "$stage/data/run/node-1.json" \
-    <"$stage/hold" >"$stage/node" 2>"$stage/node.log" &
+    >"$stage/node" 2>"$stage/node.log" &
   node=$!
-  exec 9>"$stage/hold"
   if await_ready "$stage/node" $node; then
     for load in "both --replicas 3 --messages 10000" "both --messages 10000" "streams --streams 50"; do
       # shellcheck disable=SC2086 # the load is words
       "$@" dev.stationmaster.desktop.boot.Launcher bench $load --size 256 --data "$stage/data" >>"$stage/load" 2>&1 || true
     done
   fi
-  exec 9>&-
+  rm "$stage/hold"
   wait $node || true
   [ -s "$stage/node.aot" ]
+}
+
+# Lasts as long as the file `hold` and this script. A named pipe would not reach a JVM on Windows.
+hold() {
+  while [ -e "$stage/hold" ] && kill -0 $$ 2>/dev/null; do sleep 0.2; done
 }
 
 # A second gateway of the cluster, on ports of its own; it ends as soon as it is ready, since nobody holds its standard input.

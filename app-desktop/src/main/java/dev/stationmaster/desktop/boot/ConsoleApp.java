@@ -15,6 +15,7 @@ import javafx.application.Application;
 import javafx.application.ColorScheme;
 import javafx.application.Platform;
 import javafx.scene.Scene;
+import javafx.scene.image.Image;
 import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,6 +59,7 @@ public final class ConsoleApp extends Application {
         Scene scene = new Scene(rooms.shell(), 1280, 800);
         theme.dress(scene);
         stage.setTitle("Stationmaster");
+        stage.getIcons().addAll(icon(48), icon(256));
         stage.setMinWidth(960);
         stage.setMinHeight(640);
         stage.setScene(scene);
@@ -71,6 +73,10 @@ public final class ConsoleApp extends Application {
                 rooms.tick();
             }
         });
+    }
+
+    private static Image icon(int pixels) {
+        return new Image("/dev/stationmaster/desktop/boot/icon-" + pixels + ".png");
     }
 
     /// Window managers let a window come over that of another program only when it asks to stay there.

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,14 @@ public record DataDirectory(Path root) {
     }
 
     Path postgresPrograms() {
-        return root.resolve("postgres-bin");
+        return postgresPrograms(System.getProperty("java.class.path"));
+    }
+
+    /// A package has PostgreSQL's programs beside its JARs; a checkout unpacks them among the data.
+    Path postgresPrograms(String classPath) {
+        Path jar = Path.of(classPath.split(File.pathSeparator, 2)[0]).toAbsolutePath();
+        Path packaged = jar.resolveSibling("postgres-bin");
+        return Files.isDirectory(packaged) ? packaged : root.resolve("postgres-bin");
     }
 
     Path log(String process) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.tukaani.xz.XZInputStream;
 
 /// PostgreSQL's programs, unpacked once from the class path into a lasting directory: 60 MB, about two seconds.
+/// A package brings them unpacked, and no archive: their directory is then only read.
 final class Binaries {
     /// Names what was unpacked: the archive, then size and path of each file.
     private static final String LIST = "unpacked";
@@ -59,6 +61,17 @@ final class Binaries {
                     "cannot unpack PostgreSQL into " + directory + ": " + cause.getMessage(),
                     cause);
         }
+    }
+
+    /// The same programs in a directory that is not there yet.
+    Binaries copyTo(Path target) throws IOException {
+        Path source = directory.toRealPath();
+        try (Stream<Path> walk = Files.walk(source)) {
+            for (Path path : walk.toList()) {
+                Files.copy(path, target.resolve(source.relativize(path)), LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+        return new Binaries(target);
     }
 
     Path program(String name) {

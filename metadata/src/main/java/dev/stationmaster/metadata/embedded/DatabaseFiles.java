@@ -46,14 +46,12 @@ final class DatabaseFiles {
     }
 
     /// `initdb` hands the path of the server's program to a shell, between double quotes. Where the shell would
-    /// read more in it than a name, programs unpacked elsewhere do this one job.
+    /// read more in it than a name, programs copied elsewhere do this one job.
     private void initialise(Path directory, Path passwordFile, String user) throws IOException {
         if (!isPlainToShell(binaries.program("initdb"))) {
             Path elsewhere = Files.createTempDirectory("stationmaster-");
             try {
-                Binaries copy = new Binaries(elsewhere.resolve("postgres-bin"));
-                copy.unpack();
-                run(copy, directory, passwordFile, user);
+                run(binaries.copyTo(elsewhere.resolve("postgres-bin")), directory, passwordFile, user);
             } finally {
                 Binaries.delete(elsewhere);
             }

@@ -1,0 +1,83 @@
+// The load of installers/try: node numbered.mjs send|read FOLDER. FOLDER has the cluster's ready line in ready.json.
+//   send   numbered messages to three replicas, 5,000 a second, each until it is acknowledged. Makes the file `sending`
+//          when it is under way and ends when that is gone; the file `sent` has the count of all runs.
+//   read   fails unless the stream has each of those numbers, once.
+import assert from "node:assert";
+import fs from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import nats from "nats";
+
+const PER_SECOND = 5000;
+const UNANSWERED_MAX = 5000;
+const PATIENCE_MS = 300_000;
+const STREAM = "NUMBERED";
+
+const [verb, folder] = process.argv.slice(2);
+process.chdir(folder);
+const before = fs.existsSync("sent") ? Number(fs.readFileSync("sent", "utf8")) : 0;
+const connection = await nats.connect({
+  servers: JSON.parse(fs.readFileSync("ready.json", "utf8")).nodes.map((node) => node.client),
+  user: "root",
+  pass: "memphis",
+  maxReconnectAttempts: -1,
+  reconnectTimeWait: 250,
+  noAsyncTraces: true,
+});
+const js = connection.jetstream();
+
+// Nodes come and go during the trial.
+async function insist(call) {
+  const giveUp = Date.now() + PATIENCE_MS;
+  for (;;) {
+    try {
+      return await call();
+    } catch (error) {
+      if (Date.now() > giveUp) throw error;
+      await sleep(500);
+    }
+  }
+}
+
+async function send() {
+  if (before === 0) {
+    const manager = await connection.jetstreamManager();
+    await manager.streams.add({ name: STREAM, num_replicas: 3, duplicate_window: nats.nanos(PATIENCE_MS) });
+  }
+  const began = Date.now();
+  const seconds = () => (Date.now() - began) / 1000;
+  let sent = 0;
+  let acknowledged = 0;
+  async function sendWhile(goesOn) {
+    while (goesOn()) {
+      while (sent < Math.min(seconds() * PER_SECOND, acknowledged + UNANSWERED_MAX)) {
+        const number = String(before + sent++);
+        insist(() => js.publish(STREAM, number.padEnd(128), { msgID: number })).then(() => acknowledged++);
+      }
+      await sleep(10);
+    }
+  }
+  await sendWhile(() => acknowledged < 2 * PER_SECOND);
+  fs.writeFileSync("sending", "");
+  await sendWhile(() => fs.existsSync("sending"));
+  while (acknowledged < sent) await sleep(10);
+  fs.writeFileSync("sent", String(before + sent));
+  console.log(`${sent} messages acknowledged in ${seconds().toFixed(1)} s: ${Math.round(sent / seconds())} a second`);
+}
+
+async function read() {
+  setTimeout(() => assert.fail("the messages did not all come"), PATIENCE_MS);
+  const { state } = await insist(async () => (await js.streams.get(STREAM)).info());
+  assert.strictEqual(state.messages, before, `${before} were acknowledged, ${state.messages} are stored`);
+  const missing = new Set(Array(before).keys());
+  const consumer = await js.consumers.get(STREAM);
+  for await (const message of await consumer.consume({ max_messages: 5000 })) {
+    assert.ok(missing.delete(Number(message.string())), `message ${message.seq} was not sent, or is there twice`);
+    if (missing.size === 0) break;
+  }
+  assert.strictEqual(missing.size, 0);
+  console.log(`${before} messages read: none lost, none twice`);
+}
+
+await { send, read }[verb]();
+await connection.close();
+process.exit(0);

@@ -1,0 +1,82 @@
+# shellcheck shell=sh
+# Linux in installers/build. The packages are files and nothing else: no script runs when they come or go.
+
+image=$images/stationmaster
+app=$image/lib/app
+runtime=$image/lib/runtime
+kinds=tar
+if command -v dpkg-deb >/dev/null; then kinds="$kinds deb"; else echo "no .deb: dpkg-deb is not installed" >&2; fi
+if command -v rpmbuild >/dev/null; then kinds="$kinds rpm"; else echo "no .rpm: rpmbuild is not installed" >&2; fi
+
+maintainer=${STATIONMASTER_MAINTAINER:-"The Stationmaster authors <nobody@example.org>"}
+root=$work/root
+
+lay_out() {
+  mkdir -p "$app"
+  cp -R "$linked" "$runtime"
+  install -D jpackage/stationmaster "$image/bin/stationmaster"
+}
+
+# Prints the file $1 of this folder with its @WORDS@ filled in.
+fill() {
+  sed -e "s/@VERSION@/$version/; s/@PROCESSOR@/$processor/; s/@DAY@/$(date -u +%F)/" "installers/linux/$1"
+}
+
+# Menu entry, icons, manual and completion, into the folder $1.
+share() {
+  id=dev.stationmaster.console
+  install -Dm644 installers/linux/$id.desktop "$1/applications/$id.desktop"
+  install -Dm644 jpackage/icon.svg "$1/icons/hicolor/scalable/apps/$id.svg"
+  for size in 48 256; do
+    install -Dm644 "app-desktop/src/main/resources/dev/stationmaster/desktop/boot/icon-$size.png" \
+      "$1/icons/hicolor/${size}x$size/apps/$id.png"
+  done
+  mkdir -p "$1/metainfo" "$1/doc/stationmaster"
+  fill $id.metainfo.xml >"$1/metainfo/$id.metainfo.xml"
+  cp README.md NOTICE "$1/doc/stationmaster"
+  gzip -9nc CHANGELOG.md >"$1/doc/stationmaster/NEWS.gz"
+  "$runtime/bin/java" -XX:TieredStopAtLevel=1 -cp "$(class_path)" dev.stationmaster.desktop.cli.Manual "$1"
+  gzip -9n "$1"/man/man1/*.1
+}
+
+# The files of .deb and .rpm, under `root`.
+system_files() {
+  fresh "$root"
+  mkdir -p "$root/usr/bin" "$root/usr/lib"
+  cp -a "$image" "$root/usr/lib"
+  find "$root" -type f \( -name '*.so' -o -name '*.so.*' \) -exec chmod 644 {} +
+  ln -s ../lib/stationmaster/bin/stationmaster "$root/usr/bin/stationmaster"
+  share "$root/usr/share"
+}
+
+build_tar() {
+  fresh "$root"
+  cp -a "$image" "$root"
+  share "$root/stationmaster/share"
+  tar -czf "$1" --owner=0 --group=0 --sort=name -C "$root" stationmaster
+}
+
+build_deb() {
+  system_files
+  cp installers/linux/copyright "$root/usr/share/doc/stationmaster"
+  printf 'stationmaster (%s) unstable; urgency=medium\n\n  * NEWS.gz says what changed.\n\n -- %s  %s\n' \
+    "$version" "$maintainer" "$(date -R)" | gzip -9n >"$root/usr/share/doc/stationmaster/changelog.gz"
+  install -Dm644 installers/linux/lintian-overrides "$root/usr/share/lintian/overrides/stationmaster"
+  mkdir "$root/DEBIAN"
+  {
+    fill control
+    sed 's/^$/./; s/^/ /' installers/linux/description
+    echo "Maintainer: $maintainer"
+    echo "Installed-Size: $(du -sk --apparent-size "$root/usr" | cut -f1)"
+  } >"$root/DEBIAN/control"
+  (cd "$root" && find usr -type f -exec md5sum {} + >DEBIAN/md5sums)
+  dpkg-deb --root-owner-group -Zzstd -z9 --build "$root" "$1" >/dev/null
+}
+
+build_rpm() {
+  system_files
+  fresh "$work/rpm"
+  fill stationmaster.spec | sed '/^%description/r installers/linux/description' >"$work/rpm/stationmaster.spec"
+  rpmbuild -bb --quiet --define "_topdir $work/rpm" --define "files_root $root" "$work/rpm/stationmaster.spec"
+  mv "$work"/rpm/RPMS/*/*.rpm "$1"
+}

@@ -1,0 +1,47 @@
+# shellcheck shell=sh
+# Windows in installers/build, in the shell of Git for Windows. The .msi needs WiX 3, whose installer sets WIX. Signed
+# where STATIONMASTER_SIGN is the thumbprint of a certificate in the user's store.
+
+# Windows would not tell Stationmaster.exe from stationmaster.exe.
+image="$images/Stationmaster Console"
+app=$image/app
+runtime=$image/runtime
+kinds=zip
+if [ -n "${WIX:-}" ]; then kinds="$kinds msi"; else echo "no .msi: WiX 3 is not installed" >&2; fi
+
+lay_out() {
+  native_launchers --name "Stationmaster Console" --app-version "$version" --icon installers/windows/icon.ico \
+    --add-launcher stationmaster=installers/windows/stationmaster.properties
+  cp installers/windows/stop.ps1 "$app"
+  # PostgreSQL needs the libraries of Visual C++, which a new Windows lacks and the JDK brings.
+  cp "$runtime"/bin/vcruntime140*.dll "$runtime"/bin/msvcp140.dll "$work/app/postgres-bin/bin"
+  chmod u+w "$image"/*.exe
+  sign "$image"/*.exe "$work"/app/postgres-bin/bin/*.exe
+}
+
+sign() {
+  [ -n "${STATIONMASTER_SIGN:-}" ] || return 0
+  # The last is the newest.
+  for signtool in "/c/Program Files (x86)/Windows Kits/10/bin"/10.*/x64/signtool.exe; do :; done
+  "$signtool" sign -sha1 "$STATIONMASTER_SIGN" -fd sha256 -td sha256 -tr http://timestamp.digicert.com "$@"
+}
+
+build_zip() {
+  fresh "$work/zip"
+  cp -pR "$image" "$work/zip/stationmaster"
+  "$JAVA_HOME/bin/jar" --create --no-manifest --file "$1" -C "$work/zip" stationmaster
+}
+
+build_msi() (
+  wix=$(cygpath -u "$WIX")/bin
+  fresh "$work/msi"
+  cd "$work/msi" || exit
+  cp "$home/installers/windows/stationmaster.wxs" "$home/installers/windows/icon.ico" .
+  files=$(cygpath -w "$image")
+  "$wix/heat" dir "$files" -nologo -gg -srd -sreg -scom -sfrag -cg Files -dr INSTALLDIR -var var.Image -out files.wxs
+  "$wix/candle" -nologo -arch x64 "-dImage=$files" "-dVersion=$version" stationmaster.wxs files.wxs
+  # Three checks are for packages that serve several users or roaming folders; ICE61 is against reinstalling a version.
+  "$wix/light" -nologo -spdb -ext WixUtilExtension -sice:ICE38 -sice:ICE64 -sice:ICE91 -sice:ICE61 \
+    -out "$(cygpath -w "$1")" stationmaster.wixobj files.wixobj
+  sign "$1"
+)

@@ -1,0 +1,122 @@
+# shellcheck shell=sh
+# The steps of installers/build that are the same on all systems: from the sources to an image that runs.
+
+main_class=dev.stationmaster.desktop.boot.Launcher
+linked=$work/runtime$variant
+if [ "$variant" = -headless ]; then
+  modules=$(grep -E '^(java|jdk)\.' jpackage/modules.txt | paste -sd , -)
+  native_access=ALL-UNNAMED
+else
+  modules=$(paste -sd , jpackage/modules.txt)
+  native_access=ALL-UNNAMED,javafx.graphics
+fi
+
+# The JARs have no versions in their names, so that an upgrade replaces them. Libraries keep their group: two are
+# called jackson-core.
+build_jars() {
+  find_maven
+  rm -rf ./*/target/libraries
+  "$maven" -q -B -ntp -Dmaven.test.skip=true package org.apache.maven.plugins:maven-dependency-plugin:copy-dependencies \
+    -DincludeScope=runtime -DexcludeGroupIds=dev.stationmaster -DoutputDirectory=target/libraries \
+    -Dmdep.stripVersion=true -Dmdep.prependGroupId=true \
+    "-Drelease.commit=$(git rev-parse --short=8 HEAD 2>/dev/null)" "-Drelease.built=$(date -u +%Y-%m-%dT%H:%M:%SZ)"
+  fresh "$work/app"
+  fresh "$work/javafx"
+  for module in app-desktop broker-engine gateway metadata; do
+    built=$(sed -n 's/^version=//p' "$module/target/maven-archiver/pom.properties" | tr -d '\r')
+    cp "$module/target/$module-$built.jar" "$work/app/$module.jar"
+  done
+  for jar in "$home"/app-desktop/target/libraries/*.jar; do
+    case ${jar##*/} in
+      # JavaFX is linked into the runtime; each of its JARs has an empty twin.
+      org.openjfx.*-linux*.jar | org.openjfx.*-mac*.jar | org.openjfx.*-win.jar) cp "$jar" "$work/javafx" ;;
+      org.openjfx.*) ;;
+      io.zonky.*) unpack_postgres "$jar" "$work/app/postgres-bin" ;;
+      *) cp "$jar" "$work/app" ;;
+    esac
+  done
+  # BoringSSL for five systems, 6 MB: all TLS here is the JDK's. Git for Windows has no zip.
+  if command -v zip >/dev/null; then
+    zip -qd "$work/app/org.apache.ratis.ratis-thirdparty-misc.jar" 'META-INF/native/*tcnative*'
+  fi
+  [ "$system" != macos ] || sign_inside_jars
+}
+
+# Unpacks the JAR $1 into the folder $2, without what compilers need and the extensions that nothing here loads.
+unpack_postgres() (
+  mkdir "$2"
+  cd "$2" || exit
+  "$JAVA_HOME/bin/jar" --extract --file "$1"
+  tar -xJof postgres-*.txz
+  rm -rf postgres-*.txz META-INF lib/pkgconfig lib/postgresql/pgxs
+  rm -f lib/*.a lib/*.lib lib/libecpg* lib/libpgtypes* lib/libxslt* lib/libossp-uuid*
+  find . -type f \( -path './lib/postgresql/*' -o -path '*/extension/*' \) \
+    ! -name 'plpgsql*' ! -name 'dict_snowball*' -exec rm {} +
+)
+
+build_runtime() {
+  rm -rf "$linked"
+  "$JAVA_HOME/bin/jlink" --module-path "$work/javafx" --add-modules "$modules" --output "$linked" \
+    --strip-java-debug-attributes --no-header-files --no-man-pages --compress zip-6
+}
+
+build_image() {
+  fresh "$images"
+  lay_out
+  cp -R "$work/app/." LICENSE NOTICE jpackage/launch.sh "$app"
+  jar_names >"$app/jars.txt"
+  java_options >"$app/options.txt"
+  # An archive of classes remembers the times of the JARs, and some packages keep only even seconds.
+  touch -t "$(date +%Y%m%d%H%M)" "$app"/*.jar
+  chmod -R u+w,go+rX,go-w "$image"
+}
+
+build_rehearsal() {
+  rm -f "$app"/*.aot
+  rehearse "$runtime" "$app" "$(class_path)" "$native_access" || fail "the rehearsal failed: see target/rehearsal"
+  chmod 644 "$app"/*.aot
+}
+
+jar_names() {
+  for jar in "$work"/app/*.jar; do echo "${jar##*/}"; done | LC_ALL=C sort
+}
+
+class_path() {
+  while read -r jar; do echo "$app/$jar"; done <"$app/jars.txt" | paste -sd "$separator" -
+}
+
+java_options() {
+  grep -v '^#' jpackage/options.txt
+  echo "--enable-native-access=$native_access"
+}
+
+# Has jpackage lay out native launchers and the runtime, with the further arguments given. What the launchers start is
+# written here, so that they have the class path of the rehearsal.
+# shellcheck disable=SC2016 # $APPDIR is for the launcher
+native_launchers() {
+  fresh "$work/input"
+  cp "$work/app/app-desktop.jar" "$work/input"
+  "$JAVA_HOME/bin/jpackage" --type app-image --dest "$images" --runtime-image "$linked" --input "$work/input" \
+    --main-jar app-desktop.jar --main-class $main_class --vendor Stationmaster --description Stationmaster \
+    --copyright "$(sed -n 2p NOTICE)" "$@"
+  for launcher in "$app"/*.cfg; do
+    {
+      printf '[Application]\napp.mainclass=%s\n' $main_class
+      jar_names | sed 's,^,app.classpath=$APPDIR/,'
+      printf '\n[JavaOptions]\n'
+      java_options | sed 's/^/java-options=/'
+      printf 'java-options=%s\n' -Xmx512m '-XX:AOTCache=$APPDIR/stationmaster.aot'
+    } >"$launcher"
+  done
+}
+
+copy_as_next_version() {
+  version=$next_version
+  rm -rf "$images"
+  cp -pR "$home/target/image" "$images"
+  release=dev/stationmaster/metadata/release.properties
+  fresh "$work/next/${release%/*}"
+  printf 'version=%s\ncommit=\nbuilt=\n' "$version" >"$work/next/$release"
+  "$JAVA_HOME/bin/jar" --update --file "$app/metadata.jar" -C "$work/next" $release
+  chmod 644 "$app/metadata.jar"
+}

@@ -1,0 +1,17 @@
+# shellcheck shell=sh disable=SC2034
+# Sourced by the launchers of a checkout and of a package: sets `memory` by the command's first word, and the environment.
+case ${1:-} in
+  broker | node) memory="-Xmx512m -XX:MaxDirectMemorySize=256m -XX:+ExitOnOutOfMemoryError" ;;
+  # The supervisor stays as long as its cluster; a command ends at once.
+  up) memory="-Xms12m -Xmx96m -XX:TieredStopAtLevel=1" ;;
+  # Its own work must not be what it measures.
+  bench) memory="-Xmx1g" ;;
+  ?*) memory="-Xms12m -Xmx256m -XX:TieredStopAtLevel=1" ;;
+  *) memory="-Xmx512m -XX:TieredStopAtLevel=1" ;;
+esac
+# In a locale without letters beyond ASCII, Java would damage what it is told and could not open some folders.
+case $(locale charmap 2>/dev/null) in
+  ANSI_X3.4-1968 | US-ASCII | 646) export LC_ALL=C.UTF-8 ;;
+esac
+# SIGUSR2 sends a broker's clients elsewhere: the JVM gets another signal to stop its threads with.
+export _JAVA_SR_SIGNUM=30
