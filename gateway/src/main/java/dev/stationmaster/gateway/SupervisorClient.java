@@ -2,8 +2,6 @@ package dev.stationmaster.gateway;
 
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -19,12 +17,15 @@ import java.util.concurrent.TimeoutException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// The supervisor behind its Unix-domain socket: one JSON request and one JSON reply a line. Gateway, console and
+/// The supervisor behind its [ControlChannel]: one JSON request and one JSON reply a line. Gateway, console and
 /// command line talk to it by this. Thread-safe.
 public final class SupervisorClient {
     private static final int REPLY_BYTES_MAX = 1 << 20;
     /// A picture of the cluster does not wait for one of its witnesses.
     private static final Duration RECENT_PATIENCE = Duration.ofMillis(1500);
+
+    /// Longer than the supervisor gives all steps of five nodes together.
+    private static final Duration RESTART_PATIENCE = Duration.ofMinutes(40);
 
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -42,9 +43,9 @@ public final class SupervisorClient {
         if (socket.isEmpty()) {
             return false;
         }
-        try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(socket.get()))) {
+        try (SocketChannel _ = ControlChannel.connect(socket.get())) {
             return true;
-        } catch (IOException | IllegalArgumentException away) {
+        } catch (IOException away) {
             return false;
         }
     }
@@ -65,6 +66,11 @@ public final class SupervisorClient {
         if (socket.isPresent()) {
             ask(Map.of("op", "root-password", "password", password), Patience.CHANGE);
         }
+    }
+
+    /// Restarts node by node, then the gateway, as the release that is installed; returns when it is done.
+    public SupervisorStatus restart() {
+        return Json.mapper().treeToValue(ask(Map.of("op", "restart"), RESTART_PATIENCE), SupervisorStatus.class);
     }
 
     /// Has the whole cluster stopped; the supervisor ends after it, some time after the answer.
@@ -138,8 +144,7 @@ public final class SupervisorClient {
     }
 
     private static byte[] exchange(Path socket, byte[] line) throws IOException {
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            channel.connect(UnixDomainSocketAddress.of(socket));
+        try (SocketChannel channel = ControlChannel.connect(socket)) {
             ByteBuffer out = ByteBuffer.allocate(line.length + 1)
                     .put(line)
                     .put((byte) '\n')
