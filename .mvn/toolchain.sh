@@ -90,11 +90,12 @@ write_arguments() {
 # Runs a cluster of three for a moment, with messages, and keeps what its JVMs loaded and learnt in the folder $2: node.aot,
 # gateway.aot and, for the console and short commands, stationmaster.aot. Programs that start with them are ready in half
 # the time. $1 is the folder of the Java runtime, $3 the class path, $4 the modules with native access: those of the
-# rehearsal must be those of the program.
+# rehearsal must be those of the program. $5, if given, names the one function below that is to run.
 rehearse() {
   stage=$home/target/rehearsal
   rm -rf "$stage" && mkdir -p "$stage"
   archives=$2
+  parts=${5:-rehearse_all}
   # An archive gets no machine code: that would be for this processor, and a package runs on others.
   set -- "$1/bin/java" -XX:+UseSerialGC "--enable-native-access=$4" --sun-misc-unsafe-memory-access=allow \
     -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -Xlog:disable -cp "$3"
@@ -104,8 +105,7 @@ rehearse() {
   # In the background it does not hear Ctrl-C.
   trap 'kill $cluster 2>/dev/null; exit 130' INT TERM
   rehearsed=1
-  await_ready "$stage/cluster" $cluster && rehearse_node "$@" && rehearse_gateway "$@" && rehearse_console "$@" &&
-    mv "$stage"/*.aot "$archives" && rehearsed=0
+  await_ready "$stage/cluster" $cluster && "$parts" "$@" && mv "$stage"/*.aot "$archives" && rehearsed=0
   # On Windows a signal would end the supervisor alone.
   "$@" dev.stationmaster.desktop.boot.Launcher down --data "$stage/data" >>"$stage/load" 2>&1 || true
   kill $cluster 2>/dev/null || true
@@ -113,6 +113,10 @@ rehearse() {
   trap - INT TERM
   rm -rf "$stage/data"
   return $rehearsed
+}
+
+rehearse_all() {
+  rehearse_node "$@" && rehearse_gateway "$@" && rehearse_console "$@"
 }
 
 # Waits until the program with the pid $2 has said in the file $1 that it is ready.

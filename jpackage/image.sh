@@ -48,8 +48,8 @@ unpack_postgres() (
   cd "$2" || exit
   "$JAVA_HOME/bin/jar" --extract --file "$1"
   tar -xJof postgres-*.txz
-  rm -rf postgres-*.txz META-INF lib/pkgconfig lib/postgresql/pgxs
-  rm -f lib/*.a lib/*.lib lib/libecpg* lib/libpgtypes* lib/libxslt* lib/libossp-uuid*
+  rm -rf postgres-*.txz META-INF lib/pkgconfig lib/postgresql/pgxs share/locale
+  rm -f bin/wx*.dll lib/*.a lib/*.lib lib/libecpg* lib/libpgtypes* lib/libxslt* lib/libossp-uuid*
   find . -type f \( -path './lib/postgresql/*' -o -path '*/extension/*' \) \
     ! -name 'plpgsql*' ! -name 'dict_snowball*' -exec rm {} +
 )
@@ -73,8 +73,19 @@ build_image() {
 
 build_rehearsal() {
   rm -f "$app"/*.aot
-  rehearse "$runtime" "$app" "$(class_path)" "$native_access" || fail "the rehearsal failed: see target/rehearsal"
+  rehearse "$runtime" "$app" "$(class_path)" "$native_access" rehearse_shared ||
+    fail "the rehearsal failed: see target/rehearsal"
   chmod 644 "$app"/*.aot
+}
+
+# One archive serves all programs of a package; installers/README.md has the figures. The console's holds the bare
+# broker and the command line too.
+rehearse_shared() {
+  if [ "$variant" = -headless ]; then
+    rehearse_node "$@" && mv "$stage/node.aot" "$stage/stationmaster.aot"
+  else
+    rehearse_console "$@" -XX:-AOTRecordTraining
+  fi
 }
 
 jar_names() {

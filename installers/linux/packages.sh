@@ -70,7 +70,9 @@ build_deb() {
     echo "Installed-Size: $(du -sk --apparent-size "$root/usr" | cut -f1)"
   } >"$root/DEBIAN/control"
   (cd "$root" && find usr -type f -exec md5sum {} + >DEBIAN/md5sums)
-  dpkg-deb --root-owner-group -Zzstd -z9 --build "$root" "$1" >/dev/null
+  # zstd is much quicker, but to Debian's lintian such a package is malformed.
+  if [ "$variant" = -next ]; then compression=zstd; else compression=xz; fi
+  dpkg-deb --root-owner-group -Z$compression -z1 --build "$root" "$1" >/dev/null
 }
 
 build_rpm() {

@@ -1,7 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
-import java.io.File;
 import dev.stationmaster.metadata.OperatingSystem;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Command lines of our own programs: the same Java as this process, flags by role.
 final class JavaCommand {
@@ -82,8 +83,12 @@ final class JavaCommand {
     }
 
     /// What a JVM loaded and learnt when the program was built, beside our own JAR: it halves the time of a start.
+    /// A package has one archive for all its programs.
     private static Optional<Path> archive(List<Path> classPath, String name) {
-        return Optional.of(classPath.getFirst().resolveSibling(name)).filter(Files::exists);
+        return Stream.of(name, "stationmaster.aot")
+                .map(classPath.getFirst()::resolveSibling)
+                .filter(Files::exists)
+                .findFirst();
     }
 
     private static Path javaProgram() {

@@ -1,6 +1,8 @@
 package dev.stationmaster.metadata.embedded;
 
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
+import dev.stationmaster.metadata.FileReplacement;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -9,11 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tukaani.xz.XZInputStream;
@@ -54,7 +54,7 @@ final class Binaries {
             list.addAll(unpack(in, aside));
             Files.write(aside.resolve(LIST), list, StandardCharsets.ISO_8859_1);
             delete(directory);
-            Files.move(aside, directory, StandardCopyOption.ATOMIC_MOVE);
+            FileReplacement.replace(aside, directory);
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
                     "SM-DATABASE-UNPACK",
@@ -90,7 +90,7 @@ final class Binaries {
     }
 
     static boolean isWindows() {
-        return System.getProperty("os.name").startsWith("Windows");
+        return OperatingSystem.current() == OperatingSystem.WINDOWS;
     }
 
     private boolean isUnpacked(String content) throws IOException {
@@ -151,8 +151,11 @@ final class Binaries {
 
     /// Name of the bundled archive for this system.
     private static String archive() {
-        String name = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-        String os = name.startsWith("windows") ? "windows" : name.startsWith("mac") ? "darwin" : "linux";
+        String os = switch (OperatingSystem.current()) {
+            case LINUX -> "linux";
+            case MACOS -> "darwin";
+            case WINDOWS -> "windows";
+        };
         String arch = List.of("aarch64", "arm64").contains(System.getProperty("os.arch")) ? "arm_64" : "x86_64";
         return "/postgres-" + os + "-" + arch + ".txz";
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.metadata.embedded;
 
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
+import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class DatabaseFiles {
             OwnerOnly.write(passwordFile, config.password());
             initialise(aside, passwordFile, user);
             Files.deleteIfExists(data);
-            Files.move(aside, data);
+            FileReplacement.replace(aside, data);
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
                     "SM-DATABASE-INIT", "cannot make a database in " + data + ": " + cause.getMessage(), cause);

@@ -1,5 +1,6 @@
 package dev.stationmaster.metadata.embedded;
 
+import dev.stationmaster.metadata.OperatingSystem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,10 @@ final class ServerSettings {
             Map.entry("listen_addresses", "127.0.0.1"),
             Map.entry("unix_socket_directories", ""),
             Map.entry("fsync", "on"),
+            // On macOS nothing else flushes the disk's own cache, as the brokers do.
+            Map.entry(
+                    "wal_sync_method",
+                    OperatingSystem.current() == OperatingSystem.MACOS ? "fsync_writethrough" : "fdatasync"),
             Map.entry("synchronous_commit", "on"),
             Map.entry("full_page_writes", "on"),
             Map.entry("max_connections", "40"),
@@ -52,6 +57,8 @@ final class ServerSettings {
                 "--auth=scram-sha-256",
                 "--encoding=UTF8",
                 "--locale=C",
+                // Two segments of the usual 16 MB would be half of a new data directory.
+                "--wal-segsize=4",
                 "--no-instructions");
     }
 
