@@ -2,6 +2,7 @@ package dev.stationmaster.metadata.embedded;
 
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
+import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class DatabaseFiles {
             OwnerOnly.write(passwordFile, config.password());
             initialise(aside, passwordFile, user);
             Files.deleteIfExists(data);
-            Files.move(aside, data);
+            FileReplacement.replace(aside, data);
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
                     "SM-DATABASE-INIT", "cannot make a database in " + data + ": " + cause.getMessage(), cause);
@@ -46,14 +47,12 @@ final class DatabaseFiles {
     }
 
     /// `initdb` hands the path of the server's program to a shell, between double quotes. Where the shell would
-    /// read more in it than a name, programs unpacked elsewhere do this one job.
+    /// read more in it than a name, programs copied elsewhere do this one job.
     private void initialise(Path directory, Path passwordFile, String user) throws IOException {
         if (!isPlainToShell(binaries.program("initdb"))) {
             Path elsewhere = Files.createTempDirectory("stationmaster-");
             try {
-                Binaries copy = new Binaries(elsewhere.resolve("postgres-bin"));
-                copy.unpack();
-                run(copy, directory, passwordFile, user);
+                run(binaries.copyTo(elsewhere.resolve("postgres-bin")), directory, passwordFile, user);
             } finally {
                 Binaries.delete(elsewhere);
             }
