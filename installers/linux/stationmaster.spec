@@ -3,7 +3,7 @@
 %global debug_package %{nil}
 %global clamp_mtime_to_source_date_epoch 0
 %global _build_id_links none
-%global _binary_payload w9.zstdio
+%global _binary_payload w12.zstdio
 
 Name: stationmaster
 Version: @VERSION@
