@@ -99,8 +99,10 @@ final class Product {
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                     .start();
-            CompletableFuture<String> out = CompletableFuture.supplyAsync(() -> readAll(process.getInputStream()));
-            CompletableFuture<String> err = CompletableFuture.supplyAsync(() -> readAll(process.getErrorStream()));
+            CompletableFuture<String> out = CompletableFuture.supplyAsync(
+                    () -> readAll(process.getInputStream()), Thread.ofPlatform().daemon()::start);
+            CompletableFuture<String> err = CompletableFuture.supplyAsync(
+                    () -> readAll(process.getErrorStream()), Thread.ofPlatform().daemon()::start);
             if (!process.waitFor(limit.toMillis(), MILLISECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();

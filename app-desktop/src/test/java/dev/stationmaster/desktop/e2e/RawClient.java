@@ -37,6 +37,8 @@ final class RawClient {
                 .servers(servers)
                 .userInfo("root", "memphis")
                 .connectionTimeout(Duration.ofSeconds(60))
+                // Each flush is a ping: with a third one under way the client would give the connection up.
+                .maxPingsOut(Integer.MAX_VALUE)
                 .maxReconnects(-1)
                 .reconnectWait(Duration.ofMillis(200))
                 .errorListener(new QuietListener())
