@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /// Each is as strict as the strictest client, so whatever passes here passes there.
 enum Format {
     DATE_TIME("date-time", "a time like 2026-01-02T03:04:05Z", Format::isDateTime),
-    DATE("date", "a date like 2026-01-02", Format::isDate),
-    TIME("time", "a time of day like 03:04:05Z", Format::isTime),
+    DATE("date", "a date like 2026-01-02", text -> text.length() == 10 && beginsWithDate(text)),
+    TIME("time", "a time of day like 03:04:05Z", text -> isTime(text, 0)),
     EMAIL(
             "email",
             "an e-mail address",
@@ -72,24 +72,19 @@ enum Format {
     }
 
     private static boolean isDateTime(String text) {
-        return text.length() > 11
-                && text.charAt(10) == 'T'
-                && isDate(text.substring(0, 10))
-                && isTime(text.substring(11));
+        return text.length() > 11 && text.charAt(10) == 'T' && beginsWithDate(text) && isTime(text, 11);
     }
 
-    private static boolean isDate(String text) {
-        if (text.length() != 10 || text.charAt(4) != '-' || text.charAt(7) != '-') {
+    /// Of ten characters or more.
+    private static boolean beginsWithDate(String text) {
+        boolean hasDigits =
+                isBelow(100, text, 0) && isBelow(100, text, 2) && isBelow(13, text, 5) && isBelow(32, text, 8);
+        if (!hasDigits || text.charAt(4) != '-' || text.charAt(7) != '-') {
             return false;
-        }
-        for (int at : new int[] {0, 1, 2, 3, 5, 6, 8, 9}) {
-            if (text.charAt(at) < '0' || text.charAt(at) > '9') {
-                return false;
-            }
         }
         int month = (text.charAt(5) - '0') * 10 + text.charAt(6) - '0';
         int day = (text.charAt(8) - '0') * 10 + text.charAt(9) - '0';
-        if (month < 1 || month > 12 || day < 1 || day > 31) {
+        if (month < 1 || day < 1) {
             return false;
         }
         return day < 29 || isDay(Integer.parseInt(text, 0, 4, 10), month, day);
@@ -103,21 +98,26 @@ enum Format {
         }
     }
 
-    private static boolean isTime(String text) {
+    private static boolean isTime(String text, int from) {
         // Written out, since nearly every message has a time and an expression takes several times as long.
-        if (text.length() < 9 || !isHourAndMinute(text, 0) || text.charAt(5) != ':' || !isBelow(60, text, 6)) {
+        int point = from + 8;
+        if (text.length() <= point
+                || !isHourAndMinute(text, from)
+                || text.charAt(from + 5) != ':'
+                || !isBelow(60, text, from + 6)) {
             return false;
         }
-        int zone = text.length() - (text.endsWith("Z") ? 1 : 6);
-        if (zone != 8 && (zone < 10 || zone > 39 || text.charAt(8) != '.')) {
+        boolean isUtc = text.charAt(text.length() - 1) == 'Z';
+        int zone = text.length() - (isUtc ? 1 : 6);
+        if (zone != point && (zone < point + 2 || zone > point + 31 || text.charAt(point) != '.')) {
             return false;
         }
-        for (int at = 9; at < zone; at++) {
+        for (int at = point + 1; at < zone; at++) {
             if (text.charAt(at) < '0' || text.charAt(at) > '9') {
                 return false;
             }
         }
-        return text.endsWith("Z") || ("+-".indexOf(text.charAt(zone)) >= 0 && isHourAndMinute(text, zone + 1));
+        return isUtc || ("+-".indexOf(text.charAt(zone)) >= 0 && isHourAndMinute(text, zone + 1));
     }
 
     private static boolean isHourAndMinute(String text, int at) {

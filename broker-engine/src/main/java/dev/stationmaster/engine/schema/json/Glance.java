@@ -26,7 +26,6 @@ final class Glance {
     private static final int DIGITS_MAX = 15;
 
     private static final double[] TENS = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14};
-    private static final long EACH_BYTE = 0x0101010101010101L;
 
     private final byte[] in;
     private final Judge judge;
@@ -80,41 +79,40 @@ final class Glance {
     }
 
     private int object(Outline outline, int from, int depth) {
-        long missing = outline.required;
-        int at = blank(from + 1);
-        if (sign(at) == '}') {
-            return missing == 0 ? at + 1 : DOUBT;
-        }
-        Outline.Property[] properties = outline.properties;
-        int index = -1;
-        while (sign(at) == '"') {
-            // Mostly they come in the order of the schema.
-            if (++index < properties.length && properties[index].isAt(in, at + 1)) {
-                at += properties[index].length();
+        Usual[] usual = outline.usual;
+        long[] required = outline.requiredBefore;
+        long missing = required[usual.length];
+        int at = from;
+        int next = 0;
+        while (true) {
+            long passed = Usual.pass(usual, next, in, at);
+            int index = (int) (passed >>> 32);
+            missing &= ~(required[index] ^ required[next]);
+            at = blank((int) passed);
+            if (at > from && sign(at) != ',') {
+                return sign(at) == '}' && missing == 0 ? at + 1 : DOUBT;
+            }
+            if (index < usual.length && usual[index].isLedAt(in, at)) {
+                at += usual[index].leadBytes();
             } else {
-                int quote = plainEnd(at + 1);
-                if (sign(quote) != '"' || quote - at > NAME_BYTES_MAX || sign(blank(quote + 1)) != ':') {
+                int name = blank(at + 1);
+                if (sign(name) != '"') {
+                    return at == from && sign(name) == '}' && missing == 0 ? name + 1 : DOUBT;
+                }
+                int quote = Spellings.plainEnd(in, name + 1);
+                at = blank(quote + 1);
+                if (sign(quote) != '"' || quote - name > NAME_BYTES_MAX || sign(at++) != ':') {
                     return DOUBT;
                 }
-                index = outline.names.indexOf(in, at + 1, quote);
-                at = blank(quote + 1);
+                index = outline.names.indexOf(in, name + 1, quote);
             }
-            Outline inner = outline.rest;
-            if (index >= 0) {
-                inner = properties[index].outline();
-                missing &= ~properties[index].bit();
-            }
-            at = value(inner, blank(at + 1), depth);
+            next = index < 0 ? usual.length : index + 1;
+            missing &= index < 0 ? -1 : ~(required[next] ^ required[index]);
+            at = value(index < 0 ? outline.rest : outline.properties[index], blank(at), depth);
             if (at == DOUBT) {
                 return DOUBT;
             }
-            at = blank(at);
-            if (sign(at) != ',') {
-                return sign(at) == '}' && missing == 0 ? at + 1 : DOUBT;
-            }
-            at = blank(at + 1);
         }
-        return DOUBT;
     }
 
     private int list(Outline outline, int from, int depth) {
@@ -137,7 +135,7 @@ final class Glance {
     }
 
     private int text(Outline outline, int from) {
-        int quote = plainEnd(from + 1);
+        int quote = Spellings.plainEnd(in, from + 1);
         if (sign(quote) != '"') {
             return judged(outline, from, textEnd(quote));
         }
@@ -154,20 +152,6 @@ final class Glance {
             return length >= texts.min() && length <= texts.max();
         }
         return judge.text(texts, new String(in, from, length, StandardCharsets.ISO_8859_1)) == null;
-    }
-
-    /// Where the first quote, backslash, control sign or byte beyond ASCII is, or the message ends. Looks at eight
-    /// bytes at once: a subtraction sets the highest bit of the first one that is below what is taken from it.
-    private int plainEnd(int from) {
-        for (int at = from; ; at += 8) {
-            long bytes = Spellings.eight(in, at);
-            long quotes = (bytes ^ ('"' * EACH_BYTE)) - EACH_BYTE;
-            long backslashes = (bytes ^ ('\\' * EACH_BYTE)) - EACH_BYTE;
-            long found = (bytes | quotes | backslashes | (bytes - ' ' * EACH_BYTE)) & (EACH_BYTE << 7);
-            if (found != 0) {
-                return at + (Long.numberOfTrailingZeros(found) >>> 3);
-            }
-        }
     }
 
     /// Behind the quote that ends a text, whether or not its escapes and characters are sound.

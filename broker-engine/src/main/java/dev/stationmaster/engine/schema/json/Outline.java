@@ -1,8 +1,6 @@
 package dev.stationmaster.engine.schema.json;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -19,33 +17,6 @@ final class Outline {
     /// Of a value of which nothing is asked.
     static final Outline ANY = new Outline(Shape.of(true));
 
-    /// @param bit among the required ones, 0 where it may be absent
-    /// @param length of its name with the quote and the colon behind it; `head` and `tail` are those bytes
-    record Property(Outline outline, long bit, int length, long head, long headMask, long tail, long tailMask) {
-        static Property of(String name, Outline outline, long bit) {
-            if (!name.matches("[\\w$@.-]{0,14}")) {
-                // No bytes are 1 under an empty mask: such a name is always looked up.
-                return new Property(outline, bit, 0, 1, 0, 0, 0);
-            }
-            byte[] bytes = (name + "\":").getBytes(StandardCharsets.US_ASCII);
-            byte[] mask = new byte[bytes.length];
-            Arrays.fill(mask, (byte) -1);
-            return new Property(
-                    outline,
-                    bit,
-                    bytes.length,
-                    Spellings.eight(bytes, 0),
-                    Spellings.eight(mask, 0),
-                    Spellings.eight(bytes, 8),
-                    Spellings.eight(mask, 8));
-        }
-
-        boolean isAt(byte[] in, int from) {
-            return (Spellings.eight(in, from) & headMask) == head
-                    && (length <= 8 || (Spellings.eight(in, from + 8) & tailMask) == tail);
-        }
-    }
-
     final Shape shape;
     final int types;
 
@@ -56,11 +27,11 @@ final class Outline {
     Spellings names = NO_NAMES;
 
     /// In the order of the names.
-    Property[] properties = {};
+    Outline[] properties = {};
 
-    /// A bit for each required name.
-    long required;
-
+    Usual[] usual = {};
+    /// For each place among the names, and behind the last, a bit for each required one before it.
+    long[] requiredBefore = {0};
     /// Of properties without a name here.
     Outline rest = this;
 
@@ -140,12 +111,15 @@ final class Outline {
                 .toList();
         names = new Spellings(all);
 
-        properties = new Property[all.size()];
+        properties = new Outline[all.size()];
+        usual = new Usual[all.size()];
+        requiredBefore = new long[all.size() + 1];
         for (int i = 0; i < properties.length; i++) {
             Shape named = objects.properties().get(all.get(i));
-            long bit = objects.required().contains(all.get(i)) ? required + 1 : 0;
-            required |= bit;
-            properties[i] = Property.of(all.get(i), named == null ? rest : outlines.apply(named), bit);
+            properties[i] = named == null ? rest : outlines.apply(named);
+            usual[i] = Usual.of(all.get(i), i == 0, properties[i]);
+            requiredBefore[i + 1] =
+                    objects.required().contains(all.get(i)) ? 2 * requiredBefore[i] + 1 : requiredBefore[i];
         }
     }
 

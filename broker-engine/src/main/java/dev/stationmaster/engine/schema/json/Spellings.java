@@ -13,6 +13,7 @@ final class Spellings {
     /// So many may have to be compared, if all of them begin alike.
     static final int COUNT_MAX = 256;
 
+    private static final long EACH_BYTE = 0x0101010101010101L;
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /// @param head its first eight bytes
@@ -59,14 +60,30 @@ final class Spellings {
 
     /// Eight bytes, the first one lowest; zeros for those behind the end.
     static long eight(byte[] in, int from) {
-        return from <= in.length - 8 ? (long) LONGS.get(in, from) : last(in, from);
+        return from <= in.length - 8 ? inside(in, from) : last(in, from);
+    }
+
+    /// The same where all eight are there.
+    static long inside(byte[] in, int from) {
+        return (long) LONGS.get(in, from);
     }
 
     private static long last(byte[] in, int from) {
-        long bytes = 0;
-        for (int at = in.length - 1; at >= from; at--) {
-            bytes = (bytes << 8) | (in[at] & 0xFF);
+        byte[] enough = in.length < 8 ? Arrays.copyOf(in, 8) : in;
+        return from < in.length ? inside(enough, enough.length - 8) >>> (8 * (from + 8 - enough.length)) : 0;
+    }
+
+    /// Where the first quote, backslash, control sign or byte beyond ASCII is, or the message ends. Looks at eight
+    /// bytes at once: a subtraction sets the highest bit of the first one that is below what is taken from it.
+    static int plainEnd(byte[] in, int from) {
+        for (int at = from; ; at += 8) {
+            long bytes = eight(in, at);
+            long quotes = (bytes ^ ('"' * EACH_BYTE)) - EACH_BYTE;
+            long backslashes = (bytes ^ ('\\' * EACH_BYTE)) - EACH_BYTE;
+            long found = (bytes | quotes | backslashes | (bytes - ' ' * EACH_BYTE)) & (EACH_BYTE << 7);
+            if (found != 0) {
+                return at + (Long.numberOfTrailingZeros(found) >>> 3);
+            }
         }
-        return bytes;
     }
 }

@@ -214,6 +214,60 @@ class JsonSchemaPropertyTest {
         assertThat(taken).as("messages taken at a glance").isGreaterThan(6_000);
     }
 
+    /// Whatever byte of a message without blanks is changed or left out, and wherever it ends.
+    @Test
+    void whatIsWrittenAsUsualIsJudgedAsAllElse() throws Exception {
+        String[] rules = {
+            "{}",
+            "false",
+            "{'type': 'integer', 'minimum': 10}",
+            "{'exclusiveMinimum': 1, 'maximum': 100}",
+            "{'exclusiveMaximum': 10}",
+            "{'maximum': 99}",
+            "{'multipleOf': 2}",
+            "{'enum': [1, 'ab']}",
+            "{'not': {'const': 10}}",
+            "{'type': 'string', 'minLength': 2, 'maxLength': 3}",
+            "{'pattern': '^a'}",
+            "{'format': 'date'}"
+        };
+        for (String rule : rules) {
+            String schema = json("{'required': ['a', 'second_one'], 'properties': {'a': %s, 'b': {}, 'second_one': %s}}"
+                    .formatted(rule, rule));
+            JsonMessageSchema own = (JsonMessageSchema) JsonSchemas.read(text(schema));
+            for (String value :
+                    "1 10 100 9.5 99.5 1234567 123456.75 12345678 'a' 'ab' 'abcd' '2026-02-28'".split(" ")) {
+                String message =
+                        "{'a':%s,'b':1,'second_one':%s}".formatted(value, value).replace('\'', '"');
+                byte[] whole = message.getBytes(StandardCharsets.UTF_8);
+                assertThat(Glance.surelyFits(own.outline(), whole))
+                        .as("%s by %s", message, schema)
+                        .isEqualTo(own.judgeTree(whole).isEmpty());
+                for (String damaged : damaged(message)) {
+                    byte[] payload = damaged.getBytes(StandardCharsets.ISO_8859_1);
+                    if (Glance.surelyFits(own.outline(), payload)) {
+                        assertThat(own.judgeTree(payload))
+                                .as("%s by %s", damaged, schema)
+                                .isEmpty();
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<String> damaged(String message) {
+        List<String> all = new ArrayList<>();
+        for (int at = 0; at < message.length(); at++) {
+            all.add(message.substring(0, at));
+            all.add(message.substring(0, at) + message.substring(at + 1));
+            for (char sign : "\"\\{},:./-eE09 \0a°ÿ".toCharArray()) {
+                all.add(message.substring(0, at) + sign + message.substring(at + 1));
+                all.add(message.substring(0, at) + sign + message.substring(at));
+            }
+        }
+        return all;
+    }
+
     @Test
     void aTimeIsWhatItsExpressionSays() {
         Pattern time = Pattern.compile(
@@ -239,7 +293,8 @@ class JsonSchemaPropertyTest {
             String name = "n".repeat(length);
             JsonMessageSchema own =
                     (JsonMessageSchema) JsonSchemas.read(text(json("{'required': ['" + name + "', 'z']}")));
-            for (String form : List.of("{\"%s\":1,\"z\":1}", "{\"z\":1,\"%s\" :1}")) {
+            for (String form :
+                    List.of("{\"%s\":1,\"z\":1}", "{\"%s\":1,\"z\":\"far from the end\"}", "{\"z\":1,\"%s\" :1}")) {
                 for (String sent : List.of(name, name + "n", name.substring(1), name.substring(1) + "m")) {
                     assertThat(Glance.surelyFits(
                                     own.outline(), form.formatted(sent).getBytes(StandardCharsets.UTF_8)))
