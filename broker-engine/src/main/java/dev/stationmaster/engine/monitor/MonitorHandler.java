@@ -48,6 +48,10 @@ final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+        if (!context.channel().isActive()) {
+            // Half a request is handed over when its connection ends.
+            return;
+        }
         boolean keepAlive = HttpUtil.isKeepAlive(request);
         boolean head = request.method().equals(HttpMethod.HEAD);
         QueryStringDecoder asked = new QueryStringDecoder(request.uri());

@@ -86,6 +86,10 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+        if (!context.channel().isActive()) {
+            // Half a request is handed over when its connection ends.
+            return;
+        }
         HttpResponseStatus refusal = refusal(request);
         if (refusal.code() != HttpResponseStatus.OK.code()) {
             refuse(context, refusal);
