@@ -20,9 +20,23 @@ final class JavaCommand {
                 classPath,
                 mainClass,
                 "node.aot",
-                // Most of the work of a start was compiling: what runs a few times only is left as it is.
-                "-XX:CompileThresholdScaling=4",
-                "-Xms48m",
+                // The first compiler comes soon and does little; the second, which took most of a start, is for
+                // what runs for each message.
+                "-XX:Tier3InvocationThreshold=100",
+                "-XX:Tier0InvokeNotifyFreqLog=6",
+                "-XX:Tier3LoadFeedback=50",
+                "-XX:C1MaxInlineSize=6",
+                "-XX:C1MaxInlineLevel=2",
+                "-XX:Tier4InvocationThreshold=60000",
+                "-XX:Tier4MinInvocationThreshold=8000",
+                "-XX:Tier4CompileThreshold=200000",
+                "-XX:Tier4BackEdgeThreshold=400000",
+                // Room for messages under way to end young: the old generation is only emptied when it is full.
+                "-Xmn80m",
+                "-XX:SurvivorRatio=1",
+                "-XX:TargetSurvivorRatio=100",
+                "-XX:TrimNativeHeapInterval=5000",
+                "-Xms96m",
                 "-Xmx384m",
                 "-XX:MaxDirectMemorySize=256m",
                 "-XX:MinHeapFreeRatio=20",

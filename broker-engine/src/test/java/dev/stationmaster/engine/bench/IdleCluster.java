@@ -57,11 +57,7 @@ public final class IdleCluster {
         }
         System.out.printf("  %-24s %6d MB (goal: under %d MB)%n", "sum", sum / 1024, GOAL_MB);
         stop(second.process());
-        try (var paths = Files.walk(data.getParent())) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
+        remove(data.getParent());
         if (sum / 1024 >= GOAL_MB) {
             System.exit(1);
         }
@@ -122,11 +118,23 @@ public final class IdleCluster {
     }
 
     private static long pss(long pid) throws IOException {
+        return kilobytes(pid, "Pss:");
+    }
+
+    static long kilobytes(long pid, String kind) throws IOException {
         for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/smaps_rollup"))) {
-            if (line.startsWith("Pss:")) {
+            if (line.startsWith(kind)) {
                 return Long.parseLong(line.replaceAll("\\D", ""));
             }
         }
-        throw new IOException("no Pss of " + pid);
+        throw new IOException("no " + kind + " of " + pid);
+    }
+
+    static void remove(Path folder) throws IOException {
+        try (var paths = Files.walk(folder)) {
+            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
     }
 }

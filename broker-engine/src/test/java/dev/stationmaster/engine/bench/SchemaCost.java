@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,11 +58,7 @@ public final class SchemaCost {
             holds &= cost.measure("protobuf", Orders.PROTOBUF_SCHEMA, Orders.protobuf(), 10);
         } finally {
             IdleCluster.stop(cluster.process());
-            try (var paths = Files.walk(folder)) {
-                for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
+            IdleCluster.remove(folder);
         }
         System.exit(holds ? 0 : 1);
     }
