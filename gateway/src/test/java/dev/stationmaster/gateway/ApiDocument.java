@@ -2,6 +2,8 @@ package dev.stationmaster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,6 +28,11 @@ import tools.jackson.databind.node.ObjectNode;
 /// mistakes here, though callers should bear them. Thread-safe.
 final class ApiDocument {
     private static final Map<List<String>, ApiDocument> KNOWN = new ConcurrentHashMap<>();
+
+    static {
+        // It warns of each member of an OpenAPI document that no JSON schema has.
+        ((Logger) LoggerFactory.getLogger("com.networknt.schema")).setLevel(Level.ERROR);
+    }
 
     final JsonNode json;
     private final ObjectNode closedComponents;

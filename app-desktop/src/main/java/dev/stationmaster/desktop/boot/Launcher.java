@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cli.CommandLineMain;
 import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.ProcessLog;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,8 +15,7 @@ public final class Launcher {
 
     public static void main(String[] words) {
         if (words.length > 0 && List.of("up", "broker").contains(words[0])) {
-            // What runs for long tells more than a short command does.
-            System.setProperty("stationmaster.log", System.getProperty("stationmaster.log", "info"));
+            ProcessLog.tellMore();
         }
         if (words.length > 0 && words[0].equals("up") && OperatingSystem.current() != OperatingSystem.WINDOWS) {
             // Else Java starts processes by a helper among its files, and that of an upgraded runtime refuses it.

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.config.ConfigException;
 import dev.stationmaster.engine.jsapi.Quota;
 import dev.stationmaster.engine.time.WallClock;
 import dev.stationmaster.metadata.PasswordCheck;
+import dev.stationmaster.metadata.ProcessLog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -40,7 +41,7 @@ public final class BrokerMain {
     private static final int DIRECTORY_IN_USE = 4;
 
     public static void main(String[] arguments) {
-        Program.configureLogging();
+        ProcessLog.tellMore();
         boolean json = List.of(arguments).contains(JSON);
         String[] flags =
                 List.of(arguments).stream().filter(word -> !word.equals(JSON)).toArray(String[]::new);

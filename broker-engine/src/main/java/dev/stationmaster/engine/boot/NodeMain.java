@@ -2,6 +2,7 @@ package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
+import dev.stationmaster.metadata.ProcessLog;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,7 +10,7 @@ import java.util.Map;
 /// One node of a cluster as a process: `--config FILE`. Ends when its stdin ends, or on a signal.
 public final class NodeMain {
     public static void main(String[] arguments) {
-        Program.configureLogging();
+        ProcessLog.tellMore();
         Program program = Program.json(System.out);
         System.exit(program.run(() -> start(arguments), true));
     }

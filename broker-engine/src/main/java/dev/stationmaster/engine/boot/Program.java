@@ -21,7 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// stderr.
 final class Program {
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final String LOGGING = "logback.configurationFile";
     private static final String UNFORESEEN = "SM-START";
     private static final int PORT_TAKEN = 3;
     private static final long STOP_SECONDS_MAX = 8;
@@ -50,13 +49,6 @@ final class Program {
 
     static Program plain(PrintStream out, PrintStream errors) {
         return new Program(out, errors, false);
-    }
-
-    /// Before the first logger is made: logs go to stderr, stdout is for the ready line.
-    static void configureLogging() {
-        if (System.getProperty(LOGGING) == null) {
-            System.setProperty(LOGGING, "dev/stationmaster/engine/logback.xml");
-        }
     }
 
     /// Runs to the end; returns the exit code.

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.boot;
 
+import dev.stationmaster.metadata.ProcessLog;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -7,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 
 /// Entry of the gateway's process: `GatewayMain --config FILE`.
 public final class GatewayMain {
-    private static final String LOGGING = "logback.configurationFile";
 
     private GatewayMain() {}
 
@@ -15,9 +15,7 @@ public final class GatewayMain {
         PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         // Only the ready line may stand on stdout, whatever a library prints.
         System.setOut(System.err);
-        if (System.getProperty(LOGGING) == null) {
-            System.setProperty(LOGGING, "dev/stationmaster/gateway/logback.xml");
-        }
+        ProcessLog.tellMore();
         System.exit(GatewayProcess.run(args, System.getenv(), System.in, out));
     }
 }

@@ -25,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /// Brings notices to addresses. Thread-safe.
 ///
@@ -53,7 +54,8 @@ final class Webhook implements AutoCloseable {
     }
 
     private final Duration patience;
-    private final HttpClient http;
+    /// Made for the first notice: with its certificates it takes megabytes, and most clusters never send one.
+    private @Nullable HttpClient http;
     /// A look-up of a name blocks a whole thread, so it may not be one that others need.
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("webhook-", 1).factory());
@@ -61,11 +63,20 @@ final class Webhook implements AutoCloseable {
     /// @param patience for a whole call
     Webhook(Duration patience) {
         this.patience = patience;
-        this.http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(patience)
-                .build();
+    }
+
+    private synchronized HttpClient http() throws InterruptedException {
+        if (threads.isShutdown()) {
+            throw new InterruptedException("the gateway stops");
+        }
+        if (http == null) {
+            http = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .followRedirects(HttpClient.Redirect.NEVER)
+                    .connectTimeout(patience)
+                    .build();
+        }
+        return http;
     }
 
     Answer send(Target target, Notice notice) throws InterruptedException {
@@ -91,7 +102,7 @@ final class Webhook implements AutoCloseable {
                 .header("User-Agent", "Stationmaster")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body(target.form(), notice)))
                 .build();
-        HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> response = http().send(request, HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
             String text = new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
             return new Answer(response.statusCode(), target.withoutSecrets(text.strip()), millisSince(start));
@@ -157,8 +168,10 @@ final class Webhook implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         threads.shutdownNow();
-        http.shutdownNow();
+        if (http != null) {
+            http.shutdownNow();
+        }
     }
 }

@@ -1,0 +1,44 @@
+// What the gateway holds while somebody looks at a station of 1 MiB messages, with the calls that the console makes.
+import { connect } from "node:net";
+import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
+import { table } from "./cluster.mjs";
+
+const MESSAGES = 60;
+const MEGABYTES_MAX = 120;
+
+export async function memory(cluster, { seconds = 20 }) {
+  const resident = () => cluster.usage().gateway.megabytes;
+  const station = await cluster.station(MESSAGES);
+  await fill(cluster, station);
+  const end = new AbortController();
+  const get = async (path) => {
+    const answer = await fetch(`${cluster.api}/api/console/${path}`, { headers: { authorization: `Bearer ${cluster.apiToken}` }, signal: end.signal });
+    if (!answer.ok) throw new Error(`${path}: ${answer.status} ${await answer.text()}`);
+    return answer.arrayBuffer();
+  };
+  const seen = [resident()];
+  get("events").catch(() => {});
+  for (let second = 0; second < seconds; second++) {
+    const messages = `stations/${station}/messages`;
+    for (const path of ["overview", "cluster", `stations/${station}`, messages, `${messages}/1/${1 + (second % MESSAGES)}`]) await get(path);
+    seen.push(resident());
+    await sleep(1000);
+  }
+  end.abort();
+  table([["", "before", "at most", "after"], ["resident MB", seen[0], Math.max(...seen), resident()]]);
+  return [[`the gateway stays under ${MEGABYTES_MAX} MB`, Math.max(...seen) < MEGABYTES_MAX]];
+}
+
+/// Straight at the broker, as an SDK does.
+async function fill({ node, root }, station) {
+  const socket = connect(Number(node.client.split(":").at(-1)), "127.0.0.1");
+  const payload = JSON.stringify({ text: "x".repeat(1024 * 1024 - 11) });
+  socket.write(`CONNECT ${JSON.stringify({ user: root.username, pass: root.password, verbose: false })}\r\nSUB _INBOX.fill 1\r\n`);
+  for (let i = 0; i < MESSAGES; i++) socket.write(`PUB ${station}$1.final _INBOX.fill ${payload.length}\r\n${payload}\r\n`);
+  for await (const line of createInterface({ input: socket })) {
+    if (/^-ERR|"error"/.test(line)) throw new Error(line);
+    if (line.startsWith("{") && JSON.parse(line).seq === MESSAGES) break;
+  }
+  socket.destroy();
+}
