@@ -31,6 +31,8 @@ build_jars() {
       # JavaFX is linked into the runtime; each of its JARs has an empty twin.
       org.openjfx.*-linux*.jar | org.openjfx.*-mac*.jar | org.openjfx.*-win.jar) cp "$jar" "$work/javafx" ;;
       org.openjfx.*) ;;
+      # The protobuf form of metrics, 2 MB: the exporter writes text.
+      io.prometheus.prometheus-metrics-exposition-formats.jar) ;;
       io.zonky.*) unpack_postgres "$jar" "$work/app/postgres-bin" ;;
       *) cp "$jar" "$work/app" ;;
     esac

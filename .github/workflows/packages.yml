@@ -48,7 +48,7 @@ jobs:
         if: runner.os == 'Linux'
         run: |
           sudo apt-get update -qq
-          sudo apt-get install -y -qq --no-install-recommends rpm lintian zstd zip \
+          sudo apt-get install -y -qq --no-install-recommends rpm lintian zstd zip binutils icu-devtools \
             libpangoft2-1.0-0 libfreetype6 fontconfig fonts-dejavu-core
 
       # Without its secrets a step says so and the packages stay unsigned; pull requests from forks never have them.

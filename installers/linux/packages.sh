@@ -10,12 +10,35 @@ if command -v rpmbuild >/dev/null; then kinds="$kinds rpm"; else echo "no .rpm: 
 
 maintainer=${STATIONMASTER_MAINTAINER:-"The Stationmaster authors <nobody@example.org>"}
 root=$work/root
+# There Debian has icupkg.
+PATH=$PATH:/usr/sbin
 
 lay_out() {
   mkdir -p "$app"
   cp -R "$linked" "$runtime"
   install -D jpackage/stationmaster "$image/bin/stationmaster"
+  if command -v icupkg >/dev/null && command -v ld >/dev/null; then
+    thin_icu
+  else
+    echo "26 MB more: icupkg or ld is not installed" >&2
+  fi
 }
+
+# PostgreSQL comes with 27 MB of ICU's tables for all languages. Our database has the locale C, and initdb opens only the
+# root collation: the library, which is data and no code, is linked anew with that.
+thin_icu() (
+  library=$(readlink -f "$work/app/postgres-bin/lib/libicudata.so")
+  release=${library##*.so.}
+  name=icudt${release%%.*}
+  fresh "$work/icu"
+  cd "$work/icu" || exit
+  objcopy -O binary --only-section .rodata "$library" "${name}l.dat"
+  printf '%s\n' coll/root.res coll/ucadata.icu >kept.txt
+  icupkg --ignore-deps --extract kept.txt "${name}l.dat"
+  icupkg --add kept.txt new "${name}l.dat"
+  printf '%s\n' '.section .rodata' '.balign 16' ".globl ${name}_dat" "${name}_dat: .incbin \"${name}l.dat\"" | as -o data.o
+  ld -shared -s -z noexecstack -soname "libicudata.so.${release%%.*}" -o "$library" data.o
+)
 
 # Prints the file $1 of this folder with its @WORDS@ filled in.
 fill() {
@@ -53,7 +76,7 @@ build_tar() {
   fresh "$root"
   cp -a "$image" "$root"
   share "$root/stationmaster/share"
-  tar -czf "$1" --owner=0 --group=0 --sort=name -C "$root" stationmaster
+  tar -I 'gzip -9' -cf "$1" --owner=0 --group=0 --sort=name -C "$root" stationmaster
 }
 
 build_deb() {

@@ -1,5 +1,5 @@
 // The load of installers/try: node numbered.mjs send|read FOLDER. FOLDER has the cluster's ready line in ready.json.
-//   send   numbered messages to three replicas, 5,000 a second, each until it is acknowledged. Makes the file `sending`
+//   send   numbered messages to three replicas, 5,500 a second, each until it is acknowledged. Makes the file `sending`
 //          when it is under way and ends when that is gone; the file `sent` has the count of all runs.
 //   read   fails unless the stream has each of those numbers, once.
 import assert from "node:assert";
@@ -7,7 +7,8 @@ import fs from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import nats from "nats";
 
-const PER_SECOND = 5000;
+// A rate stays below what is offered, and 5,000 are to be shown.
+const PER_SECOND = 5500;
 const UNANSWERED_MAX = 5000;
 const PATIENCE_MS = 300_000;
 const STREAM = "NUMBERED";
@@ -47,11 +48,16 @@ async function send() {
   const seconds = () => (Date.now() - began) / 1000;
   let sent = 0;
   let acknowledged = 0;
+  let longestWait = 0;
   async function sendWhile(goesOn) {
     while (goesOn()) {
       while (sent < Math.min(seconds() * PER_SECOND, acknowledged + UNANSWERED_MAX)) {
         const number = String(before + sent++);
-        insist(() => js.publish(STREAM, number.padEnd(128), { msgID: number })).then(() => acknowledged++);
+        const sentAt = seconds();
+        insist(() => js.publish(STREAM, number.padEnd(128), { msgID: number })).then(() => {
+          acknowledged++;
+          longestWait = Math.max(longestWait, seconds() - sentAt);
+        });
       }
       await sleep(10);
     }
@@ -62,6 +68,7 @@ async function send() {
   while (acknowledged < sent) await sleep(10);
   fs.writeFileSync("sent", String(before + sent));
   console.log(`${sent} messages acknowledged in ${seconds().toFixed(1)} s: ${Math.round(sent / seconds())} a second`);
+  console.log(`the longest wait for an acknowledgement was ${longestWait.toFixed(1)} s`);
 }
 
 async function read() {
