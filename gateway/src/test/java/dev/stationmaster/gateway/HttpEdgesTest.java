@@ -113,7 +113,7 @@ class HttpEdgesTest {
 
     /// Linux answers on all of 127.0.0.0/8: a second address without a second machine.
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "calls from further addresses of the loopback")
     void loginsThatTakeLongKeepNobodyOfAnotherAddressOut() throws Exception {
         CountDownLatch entered = new CountDownLatch(50);
         CountDownLatch leave = new CountDownLatch(1);
@@ -135,7 +135,7 @@ class HttpEdgesTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "calls from further addresses of the loopback")
     void whoLeavesHisLoginsBehindUsesUpThePlacesOfHisAddressAlone() throws Exception {
         CountDownLatch entered = new CountDownLatch(2);
         CountDownLatch leave = new CountDownLatch(1);

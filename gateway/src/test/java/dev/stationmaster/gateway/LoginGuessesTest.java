@@ -127,7 +127,7 @@ class LoginGuessesTest {
 
     /// Linux answers on all of 127.0.0.0/8: a second address without a second machine.
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "calls from further addresses of the loopback")
     void keepNobodyElseOut() throws Exception {
         try (RunningGateway gateway = new RunningGateway();
                 HttpClient guesser = from("127.0.0.2");

@@ -20,7 +20,7 @@ class LauncherTest {
     Path home;
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems always have a display")
     void withoutADisplayTheConsoleSaysSoInALine() throws Exception {
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -17,7 +17,7 @@ class ChildTest {
 
     /// As a node does that is just opening its files.
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell and signals")
     void whatIsNotReadyYetCannotPutOffItsEnd() throws Exception {
         List<String> stubborn = List.of("sh", "-c", "trap '' TERM; while :; do sleep 1; done");
         Child child = Child.start("stubborn", stubborn, Map.of(), new BoundedLog(directory.resolve("log")));

@@ -30,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SupervisorTest {
+    private static final int KILLED = OS.WINDOWS.isCurrentOs() ? 1 : 137;
+
     @TempDir
     Path directory;
 
@@ -53,10 +55,12 @@ class SupervisorTest {
         assertThat(status.state()).isEqualTo("running");
         assertThat(List.of(status.rest(), status.api(), status.exporter()))
                 .isEqualTo(List.of(started.rest(), started.api(), started.exporter()));
-        assertThat(Files.getPosixFilePermissions(directory.resolve("data/run/credentials.json")))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(Files.getPosixFilePermissions(directory.resolve("data/secrets.json")))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        if (!OS.WINDOWS.isCurrentOs()) {
+            assertThat(Files.getPosixFilePermissions(directory.resolve("data/run/credentials.json")))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            assertThat(Files.getPosixFilePermissions(directory.resolve("data/secrets.json")))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
 
         List<ProcessHandle> all = processes(started, status);
         long begin = System.nanoTime();
@@ -77,11 +81,11 @@ class SupervisorTest {
             return node.state().equals("healthy") && node.restarts() == 1;
         });
         assertThat(pid(running)).isNotEqualTo(first);
-        assertThat(running.status().nodes().getFirst().lastExit().code()).isEqualTo(137);
+        assertThat(running.status().nodes().getFirst().lastExit().code()).isEqualTo(KILLED);
 
         running.node("node-kill", 1);
         assertThat(running.status().nodes().getFirst().state()).isEqualTo("killed");
-        assertThat(running.status().nodes().getFirst().lastExit().code()).isEqualTo(137);
+        assertThat(running.status().nodes().getFirst().lastExit().code()).isEqualTo(KILLED);
         assertThat(running.status().nodes().getFirst().pid()).isNull();
         running.node("node-start", 1);
         assertThat(running.status().nodes().getFirst().state()).isEqualTo("healthy");

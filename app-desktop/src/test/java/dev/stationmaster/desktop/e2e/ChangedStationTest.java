@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 /// A station is changed while a node is away: the change takes effect at once, and on that node when it is back.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@NeedsPosix
 class ChangedStationTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String STREAM = "kept$1";

@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Unmodified NATS clients of five languages against a bare broker: streams, consumers, key-value, object store. A
 /// client whose packages are not on the machine is skipped with its reason.
+@NeedsPosix
 class ClientFlowsTest {
     private static final Path CLIENTS = Product.root().resolve("app-desktop/src/test/clients");
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Messages through pipes and shells, on a cluster whose folder has signs that shells and lists know.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@NeedsPosix
 class CommandsTest {
     private static final Set<Action> NO_CHANGE = Set.of(Action.SAMPLE_START, Action.NOTIFY, Action.OPEN);
 

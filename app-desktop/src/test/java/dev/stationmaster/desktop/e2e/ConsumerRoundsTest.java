@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// Seeded rounds on three nodes: consumers settle a part of their messages, everything is stopped in order or killed,
 /// and starts again. `-Dstationmaster.rounds=20 -Dstationmaster.seed=N` sets their number and the first seed.
+@NeedsPosix
 class ConsumerRoundsTest {
     private static final String STATION = "rounds";
     private static final String STREAM = STATION + "$1";

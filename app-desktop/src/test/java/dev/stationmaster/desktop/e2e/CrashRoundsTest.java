@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// Seeded rounds: everything killed at once in the middle of publishing, then compared with what was acknowledged.
 /// `-Dstationmaster.rounds=20 -Dstationmaster.seed=N` sets their number and the first seed.
+@NeedsPosix
 class CrashRoundsTest {
     private static final int BEFORE_EACH = 1_000;
 

@@ -20,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /// The dashboard on port 9000 in a real browser; skipped with its reason where there is no Chromium.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@NeedsPosix
 class DashboardTest {
     private static final List<String> NAMES =
             List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");

@@ -16,9 +16,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /// Whatever a user or his machine does wrong ends in one clear line and the contract's exit code.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@NeedsPosix
 class FaultsTest {
     private static final List<String> KEYS =
             List.of("client", "websocket", "monitor", "cluster", "link", "rest", "api", "exporter", "postgres");
@@ -115,6 +118,7 @@ class FaultsTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "hides the JDKs in a mount namespace")
     void withoutAnyJdkOneLineSaysWhatToInstall() {
         assumeTrue(
                 Product.run(Duration.ofSeconds(10), List.of("unshare", "-m", "true"))

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@NeedsPosix
 class FiveNodeTest {
     /// Five nodes on a machine of two busy cores.
     @Test

@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 /// One node, every kind of client, then Ctrl-C and a second start on the same data.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@NeedsPosix
 class FlowTest {
     private static final int COUNT = 10_000;
     private final Path data = Product.newData("flow");

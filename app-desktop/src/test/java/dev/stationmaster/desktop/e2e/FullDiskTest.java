@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A file system of its own that really fills up: a small ext4 image, mounted by loop device.
+@NeedsPosix
 class FullDiskTest {
     private final Path data = Product.newData("disk");
     private final Path mount = data.resolveSibling("mount");

@@ -52,6 +52,7 @@ import org.testfx.framework.junit5.Start;
 
 /// From an empty folder to the first message on the screen: two times Enter, a real cluster, no other input.
 @ExtendWith(ApplicationExtension.class)
+@NeedsPosix
 class OneClickTest {
     private static final int USUAL_PORT = 6666;
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@NeedsPosix
 class PortsAutoTest {
     @Test
     void aSecondStartWithTheOldPortsTakenFindsNewOnesAndAllMessages() throws IOException {

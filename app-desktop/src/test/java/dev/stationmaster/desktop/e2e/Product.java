@@ -14,8 +14,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.condition.OS;
 import org.opentest4j.AssertionFailedError;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -54,7 +52,6 @@ final class Product {
     }
 
     static String program() {
-        Assumptions.assumeFalse(OS.WINDOWS.isCurrentOs(), "needs a POSIX shell and signals; see installers/try");
         return System.getProperty(
                 "stationmaster.command", ROOT.resolve("stationmaster").toString());
     }

@@ -20,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 /// started cluster. A promise that is still open passes here and is named; one that begins to hold fails until its list
 /// says so.
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@NeedsPosix
 class PromisesTest {
     private static final Path FOLDER = Product.root().resolve("app-desktop/src/test/promises");
     private static final Duration LIMIT = Duration.ofMinutes(15);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /// Dead letters are sent again by the gateway, which may die over it.
+@NeedsPosix
 class ResendTest {
     private static final String STATION = "resent";
     private static final int LETTERS = 1_000;

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,6 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// whose number stands first in its name. The table of them is printed at the end.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(ConformanceTable.class)
+@NeedsPosix
 class RestConformanceTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final String JSON = "application/json";
@@ -403,6 +406,7 @@ class RestConformanceTest {
 
     @Test
     @DisplayName("11 Tokens outlive the gateway, serve at another one, and work again after the brokers do")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads the command line of the gateway in /proc")
     void restarts() throws Exception {
         assertThat(statusWith(bearer())).isEqualTo(200);
         ProcessHandle gateway =

@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Messages and dead letters of a started cluster are read by the version that they were written with.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@NeedsPosix
 class SchemaVersionsTest {
     private static final String FIRST = "syntax = \"proto3\"; message Fare { int64 euros = 1; }";
     private static final String SECOND = FIRST.replace("euros", "cents");

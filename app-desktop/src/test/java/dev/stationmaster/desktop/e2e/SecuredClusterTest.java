@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// One cluster with mutual TLS and a connection token, and everything that talks to it.
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@NeedsPosix
 class SecuredClusterTest {
     private static final int NOT_HERE = 77;
 

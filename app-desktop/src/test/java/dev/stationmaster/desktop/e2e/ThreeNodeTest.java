@@ -20,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 /// Three nodes: any of them serves any client, and killing any one loses nothing.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@NeedsPosix
 class ThreeNodeTest {
     private final Path data = Product.newData("three");
     private RunningCluster cluster;

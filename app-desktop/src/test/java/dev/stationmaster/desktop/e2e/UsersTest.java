@@ -43,6 +43,7 @@ import tools.jackson.databind.JsonNode;
 /// Users and their roles over HTTP and on the command line, on one cluster.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@NeedsPosix
 class UsersTest {
     private static final String PASSWORD = "long enough";
     private static final List<String> NONE = List.of();

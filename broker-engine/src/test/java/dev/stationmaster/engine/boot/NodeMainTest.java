@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeMainTest {
@@ -26,6 +28,7 @@ class NodeMainTest {
     private NodeConfig config;
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGUSR2")
     void aNodeOfAClusterSendsItsClientsElsewhereOnTheSignal() throws Exception {
         Process node = start();
         try {

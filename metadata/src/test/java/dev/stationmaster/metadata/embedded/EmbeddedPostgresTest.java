@@ -2,6 +2,7 @@ package dev.stationmaster.metadata.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +62,11 @@ class EmbeddedPostgresTest {
         MetadataStores.migrate(database.connection());
         addUser("before-stop");
         database.stop(Duration.ofSeconds(10));
-        assertThat(database.running().exit().get(60, TimeUnit.SECONDS)).isZero();
+        int exit = database.running().exit().get(60, TimeUnit.SECONDS);
+        // There the server is not our child, and its code is not told.
+        if (!OS.WINDOWS.isCurrentOs()) {
+            assertThat(exit).isZero();
+        }
 
         database.start();
         addUser("before-kill");
@@ -118,6 +124,7 @@ class EmbeddedPostgresTest {
     @ParameterizedTest
     @ValueSource(strings = {"Meier, Hans", "$HOME `x` \"y\""})
     void startsInAnyFolder(String name) throws IOException {
+        assumeFalse(OS.WINDOWS.isCurrentOs() && name.contains("\""), "Windows allows no quote in a name");
         Path folder = Files.createDirectories(directory.resolve(name));
         config = new EmbeddedDatabase.Config(
                 folder.resolve("postgres"),
@@ -132,6 +139,7 @@ class EmbeddedPostgresTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs the program sleep")
     void strangerWithTheDeadServersPidNeitherStopsAStartNorIsEnded() throws Exception {
         crash();
         Process stranger = new ProcessBuilder("sleep", "600").start();
@@ -161,7 +169,7 @@ class EmbeddedPostgresTest {
 
     /// A terminal's Ctrl-C goes to all processes of its session.
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs setsid and /proc")
     void hasASessionOfItsOwn() throws IOException {
         database.start();
         long pid = database.running().process().pid();

@@ -18,7 +18,7 @@ class IntervalFlushTest {
     Path groups;
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a link to /dev/null")
     void tellsEachTimeThatALogCannotBeFlushedWhateverHappensToTheWord() throws Exception {
         Path current = Files.createDirectories(groups.resolve("group").resolve("current"));
         // The system refuses to flush a device without a disk.

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.replication.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.stationmaster.engine.NodeConfig;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,7 +18,9 @@ class RaftSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"Meier, Hans", "${user.home}", "100 $ {a,b} %20 #1; 'x' \"y\"", "Übung", " edge "})
     void aFolderIsKeptAsItIsNamed(String name) {
-        Path directory = Path.of("/data").resolve(name);
+        assumeFalse(
+                OS.WINDOWS.isCurrentOs() && (name.contains("\"") || name.endsWith(" ")), "Windows has no such name");
+        Path directory = Path.of("/data").toAbsolutePath().resolve(name);
         RaftProperties properties = RaftSettings.of(config(directory), 1);
         assertThat(RaftServerConfigKeys.storageDir(properties))
                 .containsExactly(directory.resolve("raft/none").toFile());
