@@ -99,7 +99,10 @@ public final class ConsoleShots {
         views.put("users", new Place.Users());
         views.put("connect", new Place.Connect());
         photograph(List.of(link), views);
-        photograph(List.of(link), Map.of("journey", recorded(link, station)));
+        // Where nobody reads, nothing is ever given up.
+        if (readers(link, station).findAny().isPresent()) {
+            photograph(List.of(link), Map.of("journey", recorded(link, station)));
+        }
         photograph(List.of(), Map.of("first-run", new Place.FirstRun()));
     }
 
