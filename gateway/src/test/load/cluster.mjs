@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
-const command = process.env.STATIONMASTER ?? fileURLToPath(new URL("../../../../stationmaster", import.meta.url));
+export const command = process.env.STATIONMASTER ?? fileURLToPath(new URL("../../../../stationmaster", import.meta.url));
 const TICKS_A_SECOND = 100;
 
 /// @param running data directory of a cluster that is left running; without it one is started, and ended by `stop`
@@ -31,7 +31,7 @@ export async function start(running) {
     const root = { username: "root", password: "memphis" };
     const call = async (url, body, token) => {
       const headers = { "content-type": "application/json", ...(token && { authorization: `Bearer ${token}` }) };
-      const answer = await fetch(url, { method: "POST", headers, body: JSON.stringify(body) });
+      const answer = await fetch(url, { method: body ? "POST" : "GET", headers, body: JSON.stringify(body) });
       if (!answer.ok) throw new Error(`${url}: ${answer.status} ${await answer.text()}`);
       return answer.json();
     };
@@ -45,26 +45,44 @@ export async function start(running) {
     };
     /// The name of a new user.
     const user = async (kind, password) => (await call(`${api}/api/console/users`, { name: `load-${Date.now()}`, kind, password }, apiToken)).name;
+    /// What the console would get; with a body it is a change.
+    const ask = (path, body) => call(`${api}/api/console/${path}`, body, apiToken);
     const postgresPid = () => parseInt(readFileSync(join(data, "postgres/postmaster.pid"), "utf8"));
-    return { folder, postgresPid, user, rest, api, node: nodes[0], root, restToken, apiToken, pids, station, status, stop, usage: () => usage(pids) };
+    return { ask, data, folder, postgresPid, user, rest, api, node: nodes[0], root, restToken, apiToken, pids, station, status, stop, usage: () => usage(pids) };
   } catch (e) {
     stop();
     throw e;
   }
 }
 
+export const cpuMicros = (pid) => {
+  const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1].split(" ");
+  return ((Number(fields[11]) + Number(fields[12])) / TICKS_A_SECOND) * 1e6;
+};
+export const megabytes = (pid) => Math.round(Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))[1]) / 1024);
+
 /// CPU time so far and resident memory, of the gateway and of the brokers together.
 function usage([gateway, ...brokers]) {
-  const cpuMicros = (pid) => {
-    const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1].split(" ");
-    return ((Number(fields[11]) + Number(fields[12])) / TICKS_A_SECOND) * 1e6;
-  };
-  const megabytes = (pid) => Math.round(Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))[1]) / 1024);
   const of = (pids) => ({
     cpuMicros: pids.reduce((sum, pid) => sum + cpuMicros(pid), 0),
     megabytes: pids.reduce((sum, pid) => sum + megabytes(pid), 0),
   });
   return { gateway: of([gateway]), brokers: of(brokers) };
+}
+
+/// How long some work takes, and how much CPU time of gateway and brokers; with what it returns.
+export async function timed(cluster, work) {
+  const cpuMillis = () => Object.values(cluster.usage()).reduce((sum, part) => sum + part.cpuMicros / 1000, 0);
+  const [cpu, begun] = [cpuMillis(), performance.now()];
+  const outcome = await work();
+  return { ...outcome, millis: performance.now() - begun, cpuMillis: cpuMillis() - cpu };
+}
+
+/// Five rounds of `timed`, the quickest first.
+export async function rounds(cluster, work) {
+  const all = [];
+  for (let round = 0; round < 5; round++) all.push(await timed(cluster, () => work(round)));
+  return all.sort((one, other) => one.millis - other.millis);
 }
 
 /// Value below which that part of the numbers lies.

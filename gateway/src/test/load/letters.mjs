@@ -13,12 +13,7 @@ const PATIENCE_MS = 600000;
 async function open(cluster) {
   const { memphis } = createRequire(new URL("../../../../app-desktop/src/test/npm/", import.meta.url))("memphis-dev");
   const [station, archive] = [await cluster.station(LETTERS), await cluster.station(LETTERS)];
-  const call = async (path, body) => {
-    const headers = { "content-type": "application/json", authorization: `Bearer ${cluster.apiToken}` };
-    const answer = await fetch(`${cluster.api}/api/console/${path}`, { method: body ? "POST" : "GET", headers, body: JSON.stringify(body) });
-    if (!answer.ok) throw new Error(`${path}: ${answer.status} ${await answer.text()}`);
-    return answer.json();
-  };
+  const call = cluster.ask;
   const list = (query) => call(`deadletters?${new URLSearchParams({ station, ...query })}`);
   const client = await memphis.connect({ host: "127.0.0.1", port: Number(cluster.node.client.split(":")[1]), ...cluster.root, suppressLogs: true });
   return { station, archive, call, list, client };

@@ -1,15 +1,18 @@
 #!/usr/bin/env node
 // What the HTTP gateway bears, measured by hand against a cluster of its own: see README.md.
-//   load.mjs [produce] [tail] [flood] [guesses] [letters] [kills] [--seconds N] [--only REGEX] [--data DIR]
+//   load.mjs [WORK…] [--seconds N] [--only REGEX] [--data DIR]
 import { parseArgs } from "node:util";
+import { depth, search } from "./browse.mjs";
 import { start } from "./cluster.mjs";
 import { flood } from "./flood.mjs";
+import { lags, record } from "./groups.mjs";
 import { guesses } from "./guesses.mjs";
 import { kills, letters } from "./letters.mjs";
+import { map } from "./map.mjs";
 import { produce } from "./produce.mjs";
 import { tail } from "./tail.mjs";
 
-const works = { produce, tail, flood, guesses, letters, kills };
+const works = { produce, tail, flood, guesses, letters, search, depth, record, map, lags, kills };
 const options = { seconds: { type: "string" }, only: { type: "string", default: "" }, data: { type: "string" } };
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const wrong = positionals.find((name) => !works[name]);
