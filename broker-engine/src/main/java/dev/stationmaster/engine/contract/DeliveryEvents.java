@@ -41,7 +41,7 @@ public record DeliveryEvents(long after, int limit, long keepMillis) {
     /// @param node that leads
     /// @param record names this record: numbers of another one mean nothing
     /// @param sinceNanos when this record began; what was before is not in it
-    /// @param first number of the oldest event that is still there
+    /// @param first number of the oldest event that is still there for the asker
     /// @param last number of the newest
     /// @param consumers names by index
     /// @param readers connections by index: what their client calls itself, with the id of a Memphis SDK

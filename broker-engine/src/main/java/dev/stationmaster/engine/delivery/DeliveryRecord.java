@@ -105,12 +105,14 @@ public final class DeliveryRecord {
         return Math.max(1, last - capacity() + 1);
     }
 
-    /// The events after one that the asker has, the oldest first.
+    /// The events after one that the asker has, the oldest first. Whom the ring has overtaken gets the newest page:
+    /// he would lose the older ones as well while he reads them.
     ///
     /// @param offsetNanos what makes ticks a time since 1970
     DeliveryEvents.Page page(int node, long after, int limit, long offsetNanos) {
         List<Event> events = new ArrayList<>();
-        for (long number = Math.max(first(), after + 1); number <= last && events.size() < limit; number++) {
+        long first = after > 0 && after + 1 < first() ? Math.max(first(), last - limit + 1) : first();
+        for (long number = Math.max(first, after + 1); number <= last && events.size() < limit; number++) {
             int at = at(number);
             long packed = words[at + 2];
             events.add(new Event(
@@ -123,7 +125,7 @@ public final class DeliveryRecord {
                     words[at + 1] + offsetNanos));
         }
         return new DeliveryEvents.Page(
-                ConsumerResult.DONE, node, name, sinceNanos, first(), last, consumers, readers, events);
+                ConsumerResult.DONE, node, name, sinceNanos, first, last, consumers, readers, events);
     }
 
     private static int known(long shifted) {

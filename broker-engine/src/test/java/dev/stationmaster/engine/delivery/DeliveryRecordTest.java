@@ -39,4 +39,15 @@ class DeliveryRecordTest {
         assertThat(record.page(1, 10, 10, 0).events().getFirst().number()).isEqualTo(11);
         assertThat(record.page(1, 25, 10, 0).events()).isEmpty();
     }
+
+    @Test
+    void whoWasOvertakenIsUpToDateWithOnePage() {
+        int all = 2 * DeliveryRecord.EVENTS_MAX;
+        for (int i = 1; i <= all; i++) {
+            record.add(Kind.DELIVERED, "c", null, i, 1, i);
+        }
+        DeliveryEvents.Page page = record.page(1, 7, 10, 0);
+        assertThat(page.first()).isEqualTo(all - 9);
+        assertThat(page.events().getLast().number()).isEqualTo(all);
+    }
 }
