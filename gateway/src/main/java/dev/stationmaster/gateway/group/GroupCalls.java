@@ -19,8 +19,12 @@ import java.util.function.Function;
 /// One consumer group at the leaders of its partitions: the same request to each, at the same time. Thread-safe.
 ///
 /// @param group external name
-record GroupCalls(BrokerLink link, StationsReply.Station station, String group) {
+record GroupCalls(BrokerLink link, StationsReply.Station station, String group, Duration timeout) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    GroupCalls(BrokerLink link, StationsReply.Station station, String group) {
+        this(link, station, group, TIMEOUT);
+    }
 
     /// What the consumer of each partition is called.
     String consumer() {
@@ -42,7 +46,7 @@ record GroupCalls(BrokerLink link, StationsReply.Station station, String group) 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             partitions.forEach(partition -> asked.put(partition.partition(), threads.submit(() -> {
                 byte[] body = Json.bytes(request.apply(partition));
-                T reply = Json.read(link.request(subjects + partition.stream(), body, TIMEOUT), type);
+                T reply = Json.read(link.request(subjects + partition.stream(), body, timeout), type);
                 check(result.apply(reply), partition);
                 return reply;
             })));

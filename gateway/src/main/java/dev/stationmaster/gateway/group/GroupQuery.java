@@ -14,6 +14,7 @@ import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.ConsumerMember;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +24,8 @@ import java.util.Optional;
 /// `GET /api/console/groups/{station}/{group}`. Thread-safe.
 public final class GroupQuery {
     private static final int IN_HAND_MAX = 1_000;
+    /// A leader that was killed never answers, and the news of that must not wait for it.
+    private static final Duration LOOK_TIMEOUT = Duration.ofMillis(1500);
 
     private final Watch watch;
     private final GroupsQuery groups;
@@ -114,7 +117,7 @@ public final class GroupQuery {
 
     private Members members(StationFigures station, GroupFigures group) throws InterruptedException {
         List<ConsumerMember> rows = rows(station.name(), group.name());
-        GroupCalls calls = new GroupCalls(link, station.facts(), group.name());
+        GroupCalls calls = new GroupCalls(link, station.facts(), group.name(), LOOK_TIMEOUT);
         Readers readers = new Readers(rows);
         List<GroupView.InHand> inHand = new ArrayList<>();
         List<Integer> missing = new ArrayList<>();

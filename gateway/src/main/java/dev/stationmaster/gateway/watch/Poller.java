@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 
 /// Asks the brokers for one [Sample]: the cluster and the stations from any node, the figures from each group's
@@ -37,8 +38,13 @@ final class Poller {
             Future<Optional<ClusterReply>> cluster = threads.submit(() -> ask("$SM.API.CLUSTER", ClusterReply.class));
             Optional<List<StationsReply.Station>> stations = stations();
             Map<String, Future<Optional<GroupStats>>> asked = new LinkedHashMap<>();
+            Set<String> unled = get(cluster).map(Poller::unled).orElse(Set.of());
             for (String group : groups(stations.orElse(List.of()))) {
-                asked.put(group, threads.submit(() -> ask("$SM.API.GROUP.STATS." + group, GroupStats.class)));
+                asked.put(
+                        group,
+                        threads.submit(() -> unled.contains(group)
+                                ? Optional.empty()
+                                : ask("$SM.API.GROUP.STATS." + group, GroupStats.class)));
             }
             return sample(get(cluster), stations, asked);
         }
@@ -58,6 +64,15 @@ final class Poller {
             after = page.get().next();
         } while (after != null && !StationsReply.isStream(after));
         return Optional.of(all);
+    }
+
+    /// Groups that have lost their leader with a node: waiting for their figures would delay all news.
+    private static Set<String> unled(ClusterReply cluster) {
+        List<Integer> away = cluster.missingList();
+        return cluster.groupList().stream()
+                .filter(group -> group.leader() == 0 ? !away.isEmpty() : away.contains(group.leader()))
+                .map(ClusterReply.Group::id)
+                .collect(Collectors.toSet());
     }
 
     private static Set<String> groups(List<StationsReply.Station> stations) {
