@@ -71,12 +71,20 @@ final class GroupCommand implements Runnable {
                 description = "What was stored since: 15m, 2h, 3d, or 2026-12-24T18:00:00Z.")
         private @Nullable String time;
 
-        GroupReset of(String station, String group, @Nullable Integer partition, boolean dryRun) {
+        GroupReset of(String station, List<String> groups, @Nullable Integer partition, boolean dryRun) {
             Long at = sequence != null ? sequence : back != null ? back : time != null ? (Long) Moment.of(time) : null;
             String to = start
                     ? "start"
                     : newest ? "newest" : sequence != null ? "sequence" : back != null ? "back" : "time";
-            return new GroupReset(List.of(new GroupReset.Name(station, group)), to, at, partition, dryRun);
+            return new GroupReset(
+                    groups.stream()
+                            .distinct()
+                            .map(group -> new GroupReset.Name(station, group))
+                            .toList(),
+                    to,
+                    at,
+                    partition,
+                    dryRun);
         }
     }
 
@@ -119,16 +127,18 @@ final class GroupCommand implements Runnable {
     @Command(
             name = "reset",
             mixinStandardHelpOptions = true,
-            description = "Puts a group elsewhere in its station; `group undo` takes it back.")
+            description = "Puts groups elsewhere in their station; `group undo` takes it back.")
     int reset(
             @Mixin Remote remote,
-            @Mixin Which which,
+            @Parameters(paramLabel = "GROUP", arity = "1..*") List<String> groups,
+            @Option(names = "--station", paramLabel = "NAME", required = true, description = "The station they read.")
+                    String station,
             @ArgGroup(multiplicity = "1") Target target,
             @Option(names = "--partition", paramLabel = "N", description = "Only this one.") @Nullable
                     Integer partition,
             @Option(names = "--dry-run", description = "Only say what it would do.") boolean dryRun) {
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "groups/reset", target.of(which.station, which.group, partition, dryRun));
+            JsonNode reply = api.call("POST", "groups/reset", target.of(station, groups, partition, dryRun));
             if (remote.json()) {
                 System.out.println(reply);
                 return 0;

@@ -94,6 +94,9 @@ class CommandsTest {
         assertThat(shell(take)).isEmpty();
         shell(group.formatted("resume g --station work"));
         assertThat(shell(take).lines()).containsExactly("18", "19", "20");
+        shell(take.replace("--group g", "--group h"));
+        assertThat(shell(group.formatted("reset g h --station work --back 5"))).startsWith("10 messages are");
+        shell(group.formatted("rm h --station work --yes"));
         shell(group.formatted("rm g --station work --yes"));
         assertThat(shell(group.formatted("ls --station work"))).isEqualTo("No consumer groups.");
     }
