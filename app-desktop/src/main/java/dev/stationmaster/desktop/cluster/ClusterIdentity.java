@@ -2,8 +2,10 @@ package dev.stationmaster.desktop.cluster;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +76,27 @@ public record ClusterIdentity(int version, String name, int nodes, String sync, 
                 VERSION, "stationmaster-" + randomHex(4), nodes, options.sync().orElse("always"), diskIds);
         JsonFile.write(data.clusterFile(), identity);
         return identity;
+    }
+
+    /// After a first start that was called off, lets the count of nodes be chosen again. The gateway is started once
+    /// database and nodes are up: from then on a client may have stored something, and everything stays.
+    static void forgetUnused(DataDirectory data) {
+        try (var _ = DataLock.take(data)) {
+            if (Files.exists(data.log(Supervised.GATEWAY))) {
+                return;
+            }
+            for (int node = PortSurvey.storedNodes(data); node > 0; node--) {
+                try (var paths = Files.walk(data.node(node))) {
+                    for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                        Files.delete(path);
+                    }
+                }
+            }
+            Files.deleteIfExists(data.portsFile());
+            Files.deleteIfExists(data.clusterFile());
+        } catch (IOException | ClusterException kept) {
+            // Another supervisor has it, or it cannot be changed: the count stays, and the console says why.
+        }
     }
 
     static String randomHex(int bytes) {

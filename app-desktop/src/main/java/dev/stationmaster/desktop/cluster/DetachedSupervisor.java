@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class DetachedSupervisor {
     /// @throws ClusterException as the supervisor told it
     public static StartedCluster start(ClusterOptions options) throws InterruptedException {
         options.data().create();
+        boolean isFirst = options.data().isNew() && !Files.exists(options.data().clusterFile());
         List<String> command =
                 JavaCommand.supervisor(Installation.ofThisProcess().classPath(), LAUNCHER);
         command.addAll(words(options));
@@ -38,6 +40,11 @@ public final class DetachedSupervisor {
                             options.data().log("supervisor-errors").toFile()));
             builder.environment().putAll(environment(options));
             return awaitReady(builder.start(), options);
+        } catch (InterruptedException calledOff) {
+            if (isFirst) {
+                ClusterIdentity.forgetUnused(options.data());
+            }
+            throw calledOff;
         } catch (IOException cause) {
             throw ClusterException.failed("SM-PROCESS-START", "cannot run a supervisor: " + cause.getMessage());
         }
