@@ -91,6 +91,10 @@ public final class Payload {
             }
             return "";
         } catch (JacksonException wrong) {
+            if (wrong.getLocation() == null) {
+                // Too long or too deep for the parser, which names no place then.
+                return wrong.getOriginalMessage().replaceAll(", from `.*`", "");
+            }
             return "line " + wrong.getLocation().getLineNr() + ", column "
                     + wrong.getLocation().getColumnNr() + ": " + wrong.getOriginalMessage();
         }
@@ -108,7 +112,7 @@ public final class Payload {
     }
 
     public static boolean isText(byte[] bytes) {
-        return utf8(bytes) != null;
+        return faultyByte(bytes) < 0;
     }
 
     /// The bytes in a form; what is no text is hex, whatever was asked.

@@ -128,4 +128,12 @@ class PayloadTest {
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
+
+    @Test
+    void whatIsTooMuchForTheParserIsText() {
+        for (String text : List.of("[" + "7".repeat(1_200) + "]", "[".repeat(2_000))) {
+            assertThat(Payload.guess(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(Payload.Form.TEXT);
+            assertThat(Payload.problem(text)).contains("exceeds").doesNotContain("`");
+        }
+    }
 }
