@@ -52,6 +52,9 @@ public final class ConsoleApp extends Application {
         }
         Preferences preferences = Preferences.read(Preferences.usualFile());
         Theme theme = new Theme(firstTone(preferences));
+        Theme.SIZES.stream()
+                .filter(size -> size.toString().equals(preferences.get("size", "")))
+                .forEach(theme.sizeProperty()::set);
         FxTaskRunner tasks = new FxTaskRunner();
         runner = tasks;
         ConsoleRooms rooms = new ConsoleRooms(

@@ -5,10 +5,11 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.desktop.theme.Theme;
+import java.util.List;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.AccessibleRole;
-import javafx.scene.canvas.Canvas;
+import javafx.scene.Node;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ToggleButton;
@@ -21,20 +22,22 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Drawing happens inside layout, which JavaFX runs once a pulse and only for nodes in a showing scene.
 public abstract class CanvasControl extends Region {
-    private final Canvas canvas = new Canvas();
+    private final Sheet canvas = new Sheet();
+    private final Signs signs = new Signs();
     private final Theme theme;
     private final Lifetime life;
     private final BooleanProperty tabular = new SimpleBooleanProperty(this, "tabular");
     private @Nullable FactsTable table;
     private boolean dirty = true;
+    private double drawnWidth;
+    private double drawnHeight;
 
     CanvasControl(Lifetime life, Theme theme) {
         this.theme = theme;
         this.life = life;
         getStyleClass().add("chart-canvas");
         setAccessibleRole(AccessibleRole.IMAGE_VIEW);
-        canvas.setManaged(false);
-        getChildren().add(canvas);
+        life.follow(theme.sizeProperty(), size -> redraw());
         life.follow(theme.toneProperty(), tone -> redraw());
         life.follow(tabular, this::turn);
     }
@@ -64,7 +67,7 @@ public abstract class CanvasControl extends Region {
         }
         // The content of an image is not read aloud.
         setAccessibleRole(isTable ? AccessibleRole.PARENT : AccessibleRole.IMAGE_VIEW);
-        getChildren().setAll(isTable && table != null ? table.node() : canvas);
+        getChildren().setAll(isTable && table != null ? List.of(table.node()) : List.of(canvas, signs));
         redraw();
     }
 
@@ -75,6 +78,11 @@ public abstract class CanvasControl extends Region {
     }
 
     protected abstract void draw(GraphicsContext graphics, Palette palette, double width, double height);
+
+    /// What lies over the drawing and may change without it; asked for at each layout.
+    List<Signs.Sign> signs(Palette palette, double width, double height) {
+        return List.of();
+    }
 
     /// What is drawn, for those who do not see it or want the figures.
     public abstract Facts facts();
@@ -93,17 +101,19 @@ public abstract class CanvasControl extends Region {
             }
             return;
         }
-        if (canvas.getWidth() != width || canvas.getHeight() != height) {
-            canvas.setWidth(width);
-            canvas.setHeight(height);
-            dirty = true;
+        if (width == 0 || height == 0) {
+            return;
         }
-        canvas.relocate(getInsets().getLeft(), getInsets().getTop());
-        if (dirty && width > 0 && height > 0) {
+        for (Node layer : getChildren()) {
+            layer.setLayoutX(getInsets().getLeft());
+            layer.setLayoutY(getInsets().getTop());
+        }
+        if (dirty || drawnWidth != width || drawnHeight != height) {
             dirty = false;
-            GraphicsContext graphics = canvas.getGraphicsContext2D();
-            graphics.clearRect(0, 0, width, height);
-            draw(graphics, theme.palette(), width, height);
+            drawnWidth = width;
+            drawnHeight = height;
+            draw(canvas.begin(width, height, theme.scale()), theme.palette(), width, height);
         }
+        signs.show(signs(theme.palette(), width, height), theme);
     }
 }

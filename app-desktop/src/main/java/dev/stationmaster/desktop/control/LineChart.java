@@ -131,7 +131,7 @@ public final class LineChart extends CanvasControl {
         }
         if (!events.isEmpty()) {
             row.add(events.stream()
-                    .filter(event -> Math.round(event.stepsAgo()) == stepsAgo)
+                    .filter(event -> Math.max(0, Math.round(event.stepsAgo())) == stepsAgo)
                     .map(Event::text)
                     .collect(Collectors.joining(", ")));
         }
@@ -180,21 +180,32 @@ public final class LineChart extends CanvasControl {
         graphics.strokeLine(0, snap(height - BOTTOM), width, snap(height - BOTTOM));
     }
 
-    /// Each text ends before the next tick, and before the figure at the right.
+    /// Each text ends before the next tick, and before the figure at the right. What has just happened has no room
+    /// there, and is written before its tick.
     private void ticks(GraphicsContext graphics, Palette palette, double step, double width, double height) {
         List<Event> fromLeft = events.stream()
                 .filter(event -> event.stepsAgo() * step <= width)
                 .sorted(Comparator.comparingDouble(Event::stepsAgo).reversed())
                 .toList();
-        for (int i = 0; i < fromLeft.size(); i++) {
-            double x = width - fromLeft.get(i).stepsAgo() * step;
-            double end = i + 1 < fromLeft.size() ? width - fromLeft.get(i + 1).stepsAgo() * step : width - FIGURE_ROOM;
-            tick(graphics, palette, fromLeft.get(i), x, end - x - 10, height);
+        double end = width - FIGURE_ROOM;
+        for (Event event : fromLeft.reversed()) {
+            double x = Math.min(width - 1, width - event.stepsAgo() * step);
+            double whole = Ellipsis.width(event.text(), Fonts.text(10)) + 11;
+            boolean isBefore = (x > width - FIGURE_ROOM || event.equals(fromLeft.getLast())) && x + whole > end;
+            double begin = isBefore ? Math.max(0, Math.min(x, end) - whole) : x;
+            tick(graphics, palette, event, x, begin, end - begin - 10, height);
+            end = Math.min(end, begin);
         }
     }
 
     private static void tick(
-            GraphicsContext graphics, Palette palette, Event event, double x, double room, double height) {
+            GraphicsContext graphics,
+            Palette palette,
+            Event event,
+            double x,
+            double begin,
+            double room,
+            double height) {
         graphics.setStroke(palette.get("faint"));
         graphics.setLineWidth(1);
         graphics.setLineDashes(3, 3);
@@ -205,7 +216,7 @@ public final class LineChart extends CanvasControl {
         graphics.setTextAlign(TextAlignment.LEFT);
         graphics.setTextBaseline(VPos.TOP);
         if (room >= TEXT_LEAST) {
-            graphics.fillText(Ellipsis.fit(event.text(), Fonts.text(10), room), x + 5, 2);
+            graphics.fillText(Ellipsis.fit(event.text(), Fonts.text(10), room), begin + 5, 2);
         }
     }
 
@@ -258,7 +269,8 @@ public final class LineChart extends CanvasControl {
         }
         graphics.setStroke(colour);
         graphics.setLineWidth(1.8);
-        graphics.setLineJoin(StrokeLineJoin.ROUND);
+        // At this width round joins look the same, and each is a curve to paint.
+        graphics.setLineJoin(StrokeLineJoin.BEVEL);
         graphics.setLineCap(StrokeLineCap.ROUND);
         graphics.stroke();
         if (filled) {

@@ -11,14 +11,17 @@ import dev.stationmaster.desktop.control.RailwayPlan.Group;
 import dev.stationmaster.desktop.control.RailwayPlan.Platform;
 import dev.stationmaster.desktop.control.RailwayPlan.Producer;
 import dev.stationmaster.desktop.control.RailwayPlan.Tick;
+import dev.stationmaster.desktop.control.Signs.Sign;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.theme.Fonts;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.desktop.theme.Theme;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntConsumer;
+import javafx.geometry.Rectangle2D;
 import javafx.geometry.VPos;
 import javafx.scene.Cursor;
 import javafx.scene.canvas.GraphicsContext;
@@ -46,6 +49,7 @@ public final class RailwayMap extends CanvasControl {
     private RailwayPlan plan = RailwayPlan.EMPTY;
     private Facts facts = Facts.NONE;
     private int chosen = -1;
+    private final Drawing tracksDrawing = new Drawing();
     private Columns columns = Columns.of(0);
     private IntConsumer onGroup = group -> {};
 
@@ -76,7 +80,65 @@ public final class RailwayMap extends CanvasControl {
             setPrefHeight(height);
             setMaxHeight(height + AIR);
         }
-        redraw();
+        tracksDrawing.of(tabularProperty().get() ? told : tracks(), this::redraw);
+        requestLayout();
+    }
+
+    /// All that lines and boxes show; the figures stand on signs.
+    private List<Object> tracks() {
+        List<Object> all = new ArrayList<>(List.of(chosen, plan.noProducers(), plan.noGroups()));
+        plan.producers().forEach(producer -> all.add(List.of(producer.name(), producer.line(), producer.flows())));
+        plan.groups().forEach(group -> all.add(List.of(group.name(), group.members(), group.warned())));
+        for (Platform platform : plan.platforms()) {
+            all.add(List.of(platform.partition(), platform.node(), platform.copies(), platform.sound()));
+            plan.producers()
+                    .forEach(producer ->
+                            all.add(thickness(producer.partitions().getOrDefault(platform.partition(), 0.0))));
+            for (int group = 0; group < plan.groups().size(); group++) {
+                all.add(thickness(delivered(platform, group)));
+            }
+        }
+        return all;
+    }
+
+    /// In steps, so that a rate that wavers leaves its line alone; 0 for one that is idle.
+    private static double thickness(double rate) {
+        return rate < RailwayPlan.RATE_MIN ? 0 : Math.min(7, 1.8 + 0.675 * Math.round(2 * Math.log10(1 + rate)));
+    }
+
+    @Override
+    List<Sign> signs(Palette palette, double width, double height) {
+        List<Sign> signs = new ArrayList<>();
+        RailwayLayout rows = producers(height);
+        for (int i = 0; i < rows.shown(); i++) {
+            Producer producer = plan.producers().get(i);
+            double y = rows.y(i) + PRODUCER_HEIGHT / 2;
+            signs.add(new Sign(
+                    new Rectangle2D(SIDE + columns.producer() + 14, y - 28, 100, 18),
+                    List.of(producer.flow(), producer.flows()),
+                    graphics -> rateText(graphics, palette, producer, y)));
+        }
+        rows = platforms(height);
+        for (int i = 0; i < rows.shown(); i++) {
+            Platform platform = plan.platforms().get(i);
+            double x = platformLeft(width);
+            double y = rows.y(i);
+            signs.add(new Sign(
+                    new Rectangle2D(x + 2, y + 27, columns.platform() - 4, 35),
+                    platform,
+                    graphics -> sequences(graphics, palette, platform, x, y)));
+        }
+        rows = groups(height);
+        for (int i = 0; i < rows.shown(); i++) {
+            Group group = plan.groups().get(i);
+            double x = groupLeft(width);
+            double y = rows.y(i);
+            signs.add(new Sign(
+                    new Rectangle2D(x + 14, y + 29, columns.group() - 24, 41),
+                    group,
+                    graphics -> lag(graphics, palette, group, x, y)));
+        }
+        return signs;
     }
 
     @Override
@@ -200,9 +262,6 @@ public final class RailwayMap extends CanvasControl {
                                 to.y(k) + PLATFORM_HEIGHT / 2);
                     }
                 }
-                if (pass == 1) {
-                    rateText(graphics, palette, producer, from.y(i) + PRODUCER_HEIGHT / 2);
-                }
             }
         }
     }
@@ -259,7 +318,7 @@ public final class RailwayMap extends CanvasControl {
             GraphicsContext graphics, Color colour, double rate, double x1, double y1, double x2, double y2) {
         boolean idle = rate <= 0;
         graphics.setStroke(colour);
-        graphics.setLineWidth(idle ? 2 : Math.clamp(1.8 + 1.35 * Math.log10(1 + rate), 1.8, 7));
+        graphics.setLineWidth(idle ? 2 : thickness(rate));
         graphics.setLineCap(idle ? StrokeLineCap.ROUND : StrokeLineCap.BUTT);
         graphics.setLineDashes(idle ? DOTS : WHOLE);
         double bend = (x2 - x1) * 0.5;
@@ -327,6 +386,9 @@ public final class RailwayMap extends CanvasControl {
                 columns.isNarrow() ? platform.node() : platform.node() + " · " + platform.copies(),
                 x + columns.platform() - 16,
                 y + 18);
+    }
+
+    private void sequences(GraphicsContext graphics, Palette palette, Platform platform, double x, double y) {
         PlatformStrip.draw(graphics, palette, platform, x + 16, y + 33, columns.platform() - 32);
         left(
                 graphics,
@@ -354,6 +416,10 @@ public final class RailwayMap extends CanvasControl {
         graphics.fillRoundRect(x, y + 14, 4, GROUP_HEIGHT - 28, 3, 3);
         left(graphics, Fonts.strong(13), palette.get("text"), group.name(), x + 16, y + 19, columns.group() - 100);
         right(graphics, Fonts.text(12), palette.get("muted"), group.members(), x + columns.group() - 12, y + 19);
+        stop(graphics, colour, palette.get("surface"), x - GROUP_STOP_GAP, y + GROUP_HEIGHT / 2 - 2);
+    }
+
+    private void lag(GraphicsContext graphics, Palette palette, Group group, double x, double y) {
         left(
                 graphics,
                 Fonts.strong(15),
@@ -363,7 +429,6 @@ public final class RailwayMap extends CanvasControl {
                 y + 40,
                 columns.group() - 28);
         left(graphics, Fonts.text(12), palette.get("muted"), group.line(), x + 16, y + 60, columns.group() - 28);
-        stop(graphics, colour, palette.get("surface"), x - GROUP_STOP_GAP, y + GROUP_HEIGHT / 2 - 2);
     }
 
     private static void box(

@@ -4,17 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.StackPane;
 
 /// Tabs as words over a hairline; the chosen one is underlined and its node fills the body.
-public final class TabStrip extends HBox {
+public final class TabStrip extends FlowPane {
     private final StackPane body;
     private final List<ToggleButton> buttons = new ArrayList<>();
     private final List<Node> nodes = new ArrayList<>();
 
     public TabStrip(StackPane body) {
         this.body = body;
+        setPrefWrapLength(240);
         getStyleClass().add("side-tabs");
     }
 

@@ -142,6 +142,8 @@ public final class Tables {
             setGraphic(null);
             if (!empty && row != null) {
                 draw.accept(this, row);
+            } else {
+                setTooltip(null);
             }
         }
     }

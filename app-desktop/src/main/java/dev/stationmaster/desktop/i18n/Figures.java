@@ -14,6 +14,8 @@ public final class Figures {
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB"};
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final DateTimeFormatter CLOCK_MILLIS = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
+    private static final DateTimeFormatter DAY_MILLIS =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT);
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 
     private Figures() {}
@@ -105,6 +107,10 @@ public final class Figures {
     /// `2026-03-02 14:02`.
     public static String day(long epochMillis) {
         return at(epochMillis, DAY);
+    }
+
+    public static String dayMillis(long epochMillis) {
+        return at(epochMillis, DAY_MILLIS);
     }
 
     private static String at(long epochMillis, DateTimeFormatter format) {

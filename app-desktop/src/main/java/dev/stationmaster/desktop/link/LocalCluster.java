@@ -51,6 +51,9 @@ public interface LocalCluster {
     /// Binds every port that the plan needs, IPv4 and IPv6 loopback, and lets go again.
     List<PortCheck> check(Plan plan);
 
+    /// Looks at the folder, its disk and the memory.
+    MachineCheck machine(Path data);
+
     /// Starts the cluster and returns when it is ready.
     Running start(Plan plan, Consumer<Step> progress) throws InterruptedException;
 

@@ -44,6 +44,11 @@ public final class SupervisedCluster implements LocalCluster {
     }
 
     @Override
+    public MachineCheck machine(Path data) {
+        return MachineCheck.of(data);
+    }
+
+    @Override
     public List<PortCheck> check(Plan plan) {
         return asked(() -> PortSurvey.of(options(plan)).stream()
                 .map(found -> new PortCheck(

@@ -72,7 +72,11 @@ public final class ShellView extends StackPane {
         frame.setBottom(new StatusBar(desk, model, this::openTasks));
         desk.notices().node().setMaxSize(420, USE_PREF_SIZE);
         StackPane.setAlignment(desk.notices().node(), Pos.BOTTOM_RIGHT);
-        getChildren().addAll(frame, desk.notices().node(), desk.dialogs().node(), palette.node());
+        getChildren()
+                .add(new Magnifier(
+                        desk.theme(),
+                        new StackPane(
+                                frame, desk.dialogs().node(), desk.notices().node(), palette.node())));
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::mouse);
         desk.navigator().openWith(this::open);

@@ -5,7 +5,9 @@ import atlantafx.base.theme.PrimerLight;
 import java.net.URL;
 import java.util.List;
 import javafx.application.Application;
+import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.ObservableList;
 import javafx.scene.Scene;
@@ -14,7 +16,12 @@ import javafx.stage.Window;
 
 /// The look of the whole console: AtlantaFX below, our tokens and styles above. Confined to the FX thread.
 public final class Theme {
+    /// The sizes of text to choose from, in percent.
+    public static final List<Integer> SIZES = List.of(80, 100, 125, 150, 200);
+
     private final ObjectProperty<Tone> tone = new SimpleObjectProperty<>(this, "tone", Tone.DARK);
+
+    private final IntegerProperty size = new SimpleIntegerProperty(this, "size", 100);
 
     public Theme(Tone first) {
         Fonts.load();
@@ -24,6 +31,16 @@ public final class Theme {
 
     public ObjectProperty<Tone> toneProperty() {
         return tone;
+    }
+
+    /// One of [#SIZES].
+    public IntegerProperty sizeProperty() {
+        return size;
+    }
+
+    /// The size as a factor.
+    public double scale() {
+        return size.get() / 100.0;
     }
 
     public Tone tone() {

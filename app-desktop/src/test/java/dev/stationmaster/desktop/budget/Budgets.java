@@ -89,7 +89,8 @@ public final class Budgets {
                         "json",
                         Screens::json,
                         new Budget("open 10 MB JSON, first view", 300, "ms"),
-                        new Budget("… longest block", 100, "ms")),
+                        new Budget("… longest block", 100, "ms"),
+                        new Budget("… in CPU time of the FX thread", 150, "ms")),
                 Row.of(
                         "heap",
                         () -> Screens.heap(Duration.ofMinutes(1)),

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.budget;
 
 import dev.stationmaster.desktop.shots.Camera;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,8 @@ final class Frames extends AnimationTimer {
     private final Runnable each;
     private final List<Double> millis = new ArrayList<>();
     private long last;
+    private long lastCpu;
+    private long longestCpu;
 
     private Frames(Runnable each) {
         this.each = each;
@@ -48,14 +51,22 @@ final class Frames extends AnimationTimer {
         });
     }
 
+    /// The most CPU time that the FX thread took between two frames; known after [#end].
+    double longestCpuMillis() {
+        return longestCpu / NANOS;
+    }
+
     @Override
     public void handle(long now) {
         // The time that is passed is when the frame was due.
         long at = System.nanoTime();
+        long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         if (last != 0) {
+            longestCpu = Math.max(longestCpu, cpu - lastCpu);
             millis.add((at - last) / NANOS);
         }
         last = at;
+        lastCpu = cpu;
         each.run();
     }
 

@@ -231,9 +231,12 @@ final class Screens {
             Button load = console.find(Button.class, "act-load-whole");
             Label note = console.find(Label.class, "payload-note");
             Frames frames = Frames.begin(() -> {});
+            Frames.untilSeen(console.scene(), () -> {}, () -> true);
             double first = Frames.untilSeen(console.scene(), load::fire, () -> !load.isVisible());
             Frames.untilSeen(console.scene(), () -> {}, () -> !note.getText().equals(Texts.t("payload.preparing")));
-            return new double[] {first, percentile(frames.end(), 100)};
+            // A frame is counted when the next one begins.
+            Frames.untilSeen(console.scene(), () -> {}, () -> true);
+            return new double[] {first, percentile(frames.end(), 100), frames.longestCpuMillis()};
         }
     }
 

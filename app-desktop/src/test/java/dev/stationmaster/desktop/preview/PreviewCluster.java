@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.preview;
 
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.LocalCluster;
+import dev.stationmaster.desktop.link.MachineCheck;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,8 @@ import java.util.function.Consumer;
 
 /// A local cluster that never starts anything.
 public class PreviewCluster implements LocalCluster {
+    public volatile MachineCheck machine =
+            new MachineCheck(MachineCheck.Folder.FINE, 84_000_000_000L, 250_000_000_000L, 16_000_000_000L);
     public boolean portTaken;
     public boolean portReserved;
     public volatile boolean isRunning;
@@ -24,6 +27,11 @@ public class PreviewCluster implements LocalCluster {
     @Override
     public int storedNodes(Path data) {
         return 0;
+    }
+
+    @Override
+    public MachineCheck machine(Path data) {
+        return machine;
     }
 
     @Override

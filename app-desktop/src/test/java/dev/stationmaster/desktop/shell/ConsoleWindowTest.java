@@ -3,7 +3,10 @@ package dev.stationmaster.desktop.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.link.MachineCheck;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -11,12 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -377,5 +382,82 @@ class ConsoleWindowTest extends WindowTest {
 
         await().atMost(Duration.ofSeconds(60)).until(() -> !strip.isVisible());
         assertThat(cluster.waitingRelease).isEmpty();
+    }
+
+    @Test
+    void aMessageThatIsRefusedIsToldInItsDialog(FxRobot robot) {
+        go(robot, new Place.Station("payments"));
+        robot.interact(() -> robot.lookup("#act-message-send").queryButton().fire());
+        link.down = true;
+        robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
+
+        Label refusal = robot.lookup("#send-refusal").query();
+        await().atMost(Duration.ofSeconds(60)).until(() -> refusal.getText().contains("does not answer"));
+    }
+
+    @Test
+    void aMessageOfAnotherDayIsShownWithThatDay(FxRobot robot) {
+        go(robot, Place.Messages.newest("orders"));
+        TableView<MessagesView.Message> table = filled(robot, "#messages-table");
+        seen(robot, Figures.dayMillis(table.getItems().getFirst().storedMillis()));
+    }
+
+    @Test
+    void littleMemoryAndABadFolderAreToldBeforeTheStart(FxRobot robot) {
+        cluster.machine = new MachineCheck(MachineCheck.Folder.NOT_WRITABLE, 0, 0, 512_000_000);
+        go(robot, new Place.FirstRun());
+        seen(robot, "this folder cannot be written");
+        seen(robot, "only 512 MB of memory; under load this needs about 1 GB");
+    }
+
+    @Test
+    void fiveNodesAndAMessageFitTheSmallestWindow(FxRobot robot) {
+        seen(robot, "#node-3");
+        link.nodes = 5;
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> robot.interact(rooms.shell()::tick)
+                        .lookup("#node-5")
+                        .tryQuery()
+                        .isPresent());
+        awaitInWindow(robot, "#node-5");
+        awaitInWindow(robot, ".services");
+        assertThat(place(robot, "#node-5").intersects(place(robot, ".services")))
+                .isFalse();
+
+        go(robot, Place.Messages.newest("orders"));
+        TableView<?> table = filled(robot, "#messages-table");
+        robot.interact(() -> table.getSelectionModel().select(0));
+        awaitInWindow(robot, "#payload-copy");
+        awaitInWindow(robot, "#act-tone");
+    }
+
+    @Test
+    void largeTextIsKeptAndTheViewFollowsTheFocus(FxRobot robot) {
+        go(robot, new Place.Settings());
+        seen(robot, "#size-200");
+        double usual = place(robot, "#act-tone").getHeight();
+        robot.interact(() -> robot.lookup("#size-200").<ToggleButton>query().fire());
+        assertThat(place(robot, "#act-tone").getHeight()).isEqualTo(2 * usual);
+        assertThat(place(robot, "#act-tone").getMinX())
+                .isGreaterThan(rooms.shell().getWidth());
+        assertThat(rooms.desk().preferences().get("size", "")).isEqualTo("200");
+
+        robot.interact(() -> robot.lookup("#act-tone").query().requestFocus());
+        awaitInWindow(robot, "#act-tone");
+    }
+
+    private void awaitInWindow(FxRobot robot, String id) {
+        await(id)
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> rooms.shell().getLayoutBounds().contains(place(robot, id)));
+    }
+
+    private Bounds place(FxRobot robot, String id) {
+        robot.interact(() -> {
+            rooms.shell().applyCss();
+            rooms.shell().layout();
+        });
+        Node node = robot.lookup(id).query();
+        return node.localToScene(node.getLayoutBounds());
     }
 }

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
+import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.feature.cluster.FirstStepsModel.Step;
@@ -29,9 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Insets;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -51,6 +55,7 @@ public final class ClusterScreen implements Screen {
     private record Banner(ClusterModel.Sentence sentence, List<Integer> missing) {}
 
     private static final int ASKING_BEATS = 5;
+    private static final double SERVICES_ROOM = 240;
 
     private final Desk desk;
     private final ClusterModel model;
@@ -65,7 +70,8 @@ public final class ClusterScreen implements Screen {
     private final Beginning beginning;
     private final FirstSteps steps;
     private final NodeLine line;
-    private final VBox services = new VBox(7);
+    private final FlowPane services = new FlowPane(24, 7);
+    private final BorderPane nodesBody = new BorderPane();
     private final PartitionGrid grid;
     private final Drawing headDrawing = new Drawing();
     private final Drawing servicesDrawing = new Drawing();
@@ -125,10 +131,13 @@ public final class ClusterScreen implements Screen {
             content.getChildren().add(1, steps.node());
         }
         VBox.setVgrow(content.getChildren().getLast(), Priority.ALWAYS);
-        StatePane<ClusterView> states = new StatePane<>(life, content, model.live(), Map.of());
+        PlainScroll page = new PlainScroll(content);
+        page.setFitToHeight(true);
+        StatePane<ClusterView> states = new StatePane<>(life, page, model.live(), Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);
         root = new VBox(12, head, upgradeStrip(life), states);
         root.setId("screen-cluster");
+        life.follow(nodesBody.widthProperty(), width -> placeServices());
         life.follow(model.live().stateProperty(), state -> state.best().ifPresent(this::show));
         life.onChange(model.busy(), () -> model.live().state().best().ifPresent(this::show));
     }
@@ -190,10 +199,23 @@ public final class ClusterScreen implements Screen {
     private Region nodes() {
         services.getStyleClass().add("services");
         services.setMinWidth(150);
-        HBox.setHgrow(line, Priority.ALWAYS);
-        HBox row = new HBox(24, line, services);
-        row.getStyleClass().add("nodes-body");
-        return new Card(row);
+        line.setPrefWidth(0);
+        nodesBody.setCenter(line);
+        nodesBody.setMinWidth(0);
+        nodesBody.getStyleClass().add("nodes-body");
+        return new Card(nodesBody);
+    }
+
+    /// Beside the nodes where there is room, else below them.
+    private void placeServices() {
+        boolean isBeside = nodesBody.getWidth() >= line.leastWidth() + SERVICES_ROOM;
+        if ((isBeside ? nodesBody.getRight() : nodesBody.getBottom()) == null) {
+            nodesBody.getChildren().remove(services);
+            (isBeside ? nodesBody.rightProperty() : nodesBody.bottomProperty()).set(services);
+            BorderPane.setMargin(services, isBeside ? new Insets(0, 0, 0, 24) : new Insets(12, 0, 0, 0));
+            services.setPrefWrapLength(isBeside ? 150 : 600);
+            services.setHgap(isBeside ? 150 : 24);
+        }
     }
 
     private Region lower() {
@@ -206,6 +228,7 @@ public final class ClusterScreen implements Screen {
                 cell.setGraphic(new Icon(Glyph.CROSS, 11, "tone-bad"));
             }
         }));
+        events.getColumns().getFirst().setMinWidth(84);
         events.getColumns().getFirst().setMaxWidth(84);
         events.getStyleClass().add("headless");
         events.setPlaceholder(Labels.text(t("cluster.no.events"), "faint"));
@@ -215,7 +238,9 @@ public final class ClusterScreen implements Screen {
         HBox.setHgrow(grid.card(), Priority.ALWAYS);
         grid.card().setPrefWidth(594);
         eventCard.setPrefWidth(440);
-        eventCard.setMinWidth(280);
+        eventCard.setMinWidth(240);
+        grid.card().setMinWidth(450);
+        row.setMinHeight(160);
         return row;
     }
 
@@ -234,6 +259,7 @@ public final class ClusterScreen implements Screen {
         banner(view);
         steps.show(all);
         line.show(view.nodes(), model.busy(), clock.millis());
+        placeServices();
         List<String> doors = view.nodes().stream()
                 .filter(NodeCard::serves)
                 .map(node -> node.websocket() + " " + node.monitor())

@@ -17,6 +17,7 @@ import java.util.function.BiConsumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -35,6 +36,7 @@ final class NodeCard extends VBox {
     private final HBox state = Labels.row(5);
     private final Drawing stateDrawing = new Drawing();
     private final Label leads = Labels.text("", "key-value");
+    private final FlowPane second = new FlowPane(10, 2, state, leads);
     private final Meter[] meters = {new Meter(), new Meter(), new Meter()};
     private final Label[] values = {value(), value(), value()};
     private final HBox actions = Labels.row(10);
@@ -57,7 +59,8 @@ final class NodeCard extends VBox {
         name.setMinWidth(Region.USE_PREF_SIZE);
         star.setAccessibleText(t("cluster.meta"));
         leads.setMinWidth(Region.USE_PREF_SIZE);
-        HBox second = new HBox(state, Labels.spring(), leads);
+        second.setMinWidth(0);
+        leads.managedProperty().bind(leads.textProperty().isNotEmpty());
         getChildren().addAll(head, second);
         String[] keys = {"cluster.cpu", "cluster.memory", "cluster.disk"};
         for (int i = 0; i < keys.length; i++) {
@@ -72,7 +75,7 @@ final class NodeCard extends VBox {
         actions.getStyleClass().add("node-actions");
     }
 
-    /// A narrow card leaves out the tracks and says the same in fewer words.
+    /// A narrow card leaves out the tracks, and the word beside the star.
     void narrow(boolean on) {
         if (narrow == on) {
             return;
@@ -80,6 +83,7 @@ final class NodeCard extends VBox {
         narrow = on;
         for (Meter meter : meters) {
             meter.setVisible(!on);
+            meter.setManaged(!on);
         }
         star.setText(on ? "" : t("cluster.meta"));
         getStyleClass().remove("node-narrow");
@@ -98,15 +102,11 @@ final class NodeCard extends VBox {
         stateDrawing.of(List.of(tone, words), () -> {
             getStyleClass().removeAll("node-ok", "node-warn", "node-bad", "node-faint");
             getStyleClass().add("node-" + tone);
-            state.getChildren()
-                    .setAll(
-                            new Icon(glyph(tone), 11, "tone-" + tone),
-                            Labels.text(words, "node-state", "tone-text-" + tone));
+            Label said = Labels.paragraph(words, "node-state", "tone-text-" + tone);
+            said.maxWidthProperty().bind(widthProperty().subtract(44));
+            state.getChildren().setAll(new Icon(glyph(tone), 11, "tone-" + tone), said);
         });
-        leads.setText(
-                serves && node.holds() > 0
-                        ? t(narrow ? "cluster.leads.short" : "cluster.leads", node.leads(), node.holds())
-                        : "");
+        leads.setText(serves && node.holds() > 0 ? t("cluster.leads", node.leads(), node.holds()) : "");
         meter(0, node.cpuPercent() == null ? null : node.cpuPercent() / 100, cpu(node.cpuPercent()));
         meter(1, node.memoryBytes() == null ? null : node.memoryBytes() / MEMORY, Figures.bytes(node.memoryBytes()));
         meter(2, disk(node), Figures.bytes(node.diskBytes()));

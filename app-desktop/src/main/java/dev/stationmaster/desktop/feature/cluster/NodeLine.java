@@ -13,7 +13,9 @@ import javafx.scene.shape.StrokeLineCap;
 /// The nodes side by side as stops on one line; the line between two that both serve is whole, else dotted.
 final class NodeLine extends Pane {
     private static final double WIDEST = 246;
-    private static final double NARROWEST = 148;
+    private static final double NARROWEST = 124;
+    private static final double ROOMY = 220;
+    private static final double GAP = 12;
     private static final double HEIGHT = 172;
     private static final double LINK_Y = 50;
 
@@ -25,7 +27,7 @@ final class NodeLine extends Pane {
     NodeLine(BiConsumer<Integer, NodeAction> act, boolean mayAct) {
         this.mayAct = mayAct;
         this.act = act;
-        setMinHeight(HEIGHT);
+        setMinHeight(USE_PREF_SIZE);
         setPrefHeight(HEIGHT);
     }
 
@@ -35,7 +37,7 @@ final class NodeLine extends Pane {
         }
         for (int i = 0; i < nodes.size(); i++) {
             Node node = nodes.get(i);
-            cards.get(i).narrow(nodes.size() > 3);
+
             cards.get(i).show(node, busy.contains(node.id()), nowMillis);
             if (i > 0) {
                 boolean whole = NodeCard.serves(node) && NodeCard.serves(nodes.get(i - 1));
@@ -44,6 +46,11 @@ final class NodeLine extends Pane {
                 links.get(i - 1).setStrokeLineCap(whole ? StrokeLineCap.BUTT : StrokeLineCap.ROUND);
             }
         }
+    }
+
+    /// Below this the cards would not fit.
+    double leastWidth() {
+        return cards.size() * (NARROWEST + GAP) - GAP;
     }
 
     private void rebuild(List<Node> nodes) {
@@ -67,14 +74,17 @@ final class NodeLine extends Pane {
         if (count == 0) {
             return;
         }
-        double gap = count > 3 ? 18 : 56;
+        double gap = GAP;
         double width = Math.clamp((getWidth() - gap * (count - 1)) / count, NARROWEST, WIDEST);
         if (count > 1) {
-            gap = Math.clamp((getWidth() - width * count) / (count - 1), 12, 62);
+            gap = Math.clamp((getWidth() - width * count) / (count - 1), GAP, 62);
         }
+        // A narrow card tells its state in two lines.
+        setPrefHeight(width < ROOMY ? HEIGHT + 18 : HEIGHT);
         for (int i = 0; i < count; i++) {
             double x = Math.floor(i * (width + gap));
-            cards.get(i).resizeRelocate(x, 0, Math.floor(width), HEIGHT);
+            cards.get(i).narrow(width < ROOMY);
+            cards.get(i).resizeRelocate(x, 0, Math.floor(width), getPrefHeight());
             if (i > 0) {
                 Line link = links.get(i - 1);
                 link.setStartX(x - gap + 2);

@@ -64,7 +64,7 @@ public final class ConnectScreen implements Screen {
         reveal.getStyleClass().add("quiet-toggle");
         Card where = Card.titled(t("connect.where"));
         where.getChildren().add(addresses);
-        where.setMinWidth(356);
+        where.setMinWidth(Region.USE_PREF_SIZE);
         HBox.setHgrow(snippets, Priority.ALWAYS);
         HBox both = new HBox(12, where, snippets);
         StatePane<ConnectView> states = new StatePane<>(life, both, model, Map.of());

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.link.LocalCluster.Plan;
 import dev.stationmaster.desktop.link.LocalCluster.PortCheck;
 import dev.stationmaster.desktop.link.LocalCluster.Running;
 import dev.stationmaster.desktop.link.LocalCluster.Step;
+import dev.stationmaster.desktop.link.MachineCheck;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.desktop.task.TaskRunner;
@@ -59,6 +60,7 @@ public final class FirstRunModel {
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.CHOOSING);
     private final ReadOnlyObjectWrapper<Ports> ports = new ReadOnlyObjectWrapper<>(Ports.CHECKING);
     private final ReadOnlyObjectWrapper<Optional<Problem>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<MachineCheck>> machine = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ObservableList<PortCheck> checks = FXCollections.observableArrayList();
     private final ObservableList<Step> steps = FXCollections.observableArrayList();
     private @Nullable BackgroundTask<Running> starting;
@@ -74,10 +76,12 @@ public final class FirstRunModel {
         this.clock = clock;
         this.onReady = onReady;
         this.data = new SimpleObjectProperty<>(this, "data", local.defaultData());
-        int stored = local.storedNodes(data.get());
-        if (stored > 0) {
-            nodes.set(stored);
-        }
+        data.subscribe(folder -> {
+            int stored = local.storedNodes(folder);
+            if (stored > 0) {
+                nodes.set(stored);
+            }
+        });
     }
 
     public IntegerProperty nodesProperty() {
@@ -105,6 +109,10 @@ public final class FirstRunModel {
         return problem.getReadOnlyProperty();
     }
 
+    public ReadOnlyObjectProperty<Optional<MachineCheck>> machineProperty() {
+        return machine.getReadOnlyProperty();
+    }
+
     public ObservableList<PortCheck> checks() {
         return checks;
     }
@@ -123,11 +131,17 @@ public final class FirstRunModel {
         return local.storedNodes(data.get());
     }
 
-    /// Binds every port the plan needs; an answer to an older question is dropped.
+    /// Looks at the machine and binds every port the plan needs; an answer to an older question is dropped.
     public void check() {
         int question = ++asked;
         Plan plan = plan();
         ports.set(Ports.CHECKING);
+        runner.run(BackgroundTask.quiet("check the machine", progress -> local.machine(plan.data()))
+                .onSuccess(found -> {
+                    if (question == asked) {
+                        machine.set(Optional.of(found));
+                    }
+                }));
         runner.run(BackgroundTask.quiet("check ports", progress -> local.check(plan))
                 .onSuccess(found -> {
                     if (question == asked) {

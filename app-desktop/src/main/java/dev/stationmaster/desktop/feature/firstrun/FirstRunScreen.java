@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.control.StopLine;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.LocalCluster.PortCheck;
 import dev.stationmaster.desktop.link.LocalCluster.Step;
+import dev.stationmaster.desktop.link.MachineCheck;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
@@ -35,6 +36,9 @@ import javafx.stage.DirectoryChooser;
 
 /// One screen from nothing to the first message: choose, start, send.
 public final class FirstRunScreen implements Screen {
+    /// What a node under load takes, and the database with the gateway once more.
+    private static final long NODE_BYTES = 500_000_000;
+
     private final Desk desk;
     private final Lifetime life;
     private final FirstRunModel model;
@@ -42,6 +46,8 @@ public final class FirstRunScreen implements Screen {
     private final VBox card = new VBox(18);
     private final VBox steps = new VBox(2);
     private final FlowPane ports = new FlowPane(8, 8);
+    private final Label memory = Labels.text("", "key-value");
+    private final Label disk = Labels.text("", "key-value");
     private final StackPane root = new StackPane();
 
     /// @param onSent shows the first message where it is stored
@@ -57,8 +63,18 @@ public final class FirstRunScreen implements Screen {
         life.onChange(model.checks(), this::showPorts);
         life.onChange(model.steps(), this::showSteps);
         life.follow(model.phaseProperty(), this::show);
-        life.follow(model.nodesProperty(), count -> model.check());
-        life.follow(model.dataProperty(), path -> model.check());
+        memory.setId("first-memory");
+        disk.setId("first-disk");
+        life.follow(model.machineProperty(), machine -> machine.ifPresent(this::showMachine));
+        life.follow(model.nodesProperty(), count -> {
+            model.machineProperty().get().ifPresent(this::showMachine);
+            model.check();
+        });
+        life.follow(model.dataProperty(), path -> {
+            // Another folder allows other counts.
+            show(model.phaseProperty().get());
+            model.check();
+        });
         life.follow(model.freePortsProperty(), free -> model.check());
     }
 
@@ -101,16 +117,42 @@ public final class FirstRunScreen implements Screen {
         card.getChildren()
                 .addAll(
                         Labels.paragraph(t("first.sentence"), "muted"),
-                        section(t("first.nodes"), choices()),
-                        section(t("first.data"), folder()),
+                        section(t("first.nodes"), choices(), memory),
+                        section(t("first.data"), folder(), disk),
                         section(t("first.ports"), portBox()),
                         why,
                         Labels.row(14, start, Labels.text(t("first.hint"), "key-value")));
         Platform.runLater(start::requestFocus);
     }
 
-    private static Node section(String title, Node content) {
-        return new VBox(8, Labels.text(title, "strong"), content);
+    private static Node section(String title, Node content, Node... findings) {
+        HBox head = Labels.row(10, Labels.text(title, "strong"), Labels.spring());
+        head.getChildren().addAll(findings);
+        return new VBox(8, head, content);
+    }
+
+    private void showMachine(MachineCheck machine) {
+        long wanted = (model.nodesProperty().get() + 1) * NODE_BYTES;
+        boolean isEnough = machine.memoryBytes() >= wanted;
+        finding(
+                memory,
+                isEnough,
+                t(
+                        isEnough ? "first.memory" : "first.memory.little",
+                        Figures.bytes(machine.memoryBytes()),
+                        Figures.bytes(wanted)));
+        finding(
+                disk,
+                machine.folder() == MachineCheck.Folder.FINE,
+                t(
+                        "first.folder." + machine.folder(),
+                        Figures.bytes(machine.diskFreeBytes()),
+                        Figures.bytes(machine.diskBytes())));
+    }
+
+    private static void finding(Label line, boolean isFine, String text) {
+        line.setText(text);
+        line.setGraphic(new Icon(isFine ? Glyph.CHECK : Glyph.TRIANGLE, 11, isFine ? "tone-ok" : "tone-warn"));
     }
 
     private Node choices() {
@@ -140,7 +182,7 @@ public final class FirstRunScreen implements Screen {
             HBox.setHgrow(choice, Priority.ALWAYS);
             box.getChildren().add(choice);
         }
-        return box;
+        return stored == 0 ? box : new VBox(6, box, Labels.text(t("first.count.stored", stored), "key-value"));
     }
 
     private Node folder() {

@@ -114,7 +114,7 @@ public final class JourneyScreen implements Screen {
         known.setText(since);
         chart.show(
                 view.message().producer(),
-                Figures.timeMillis(view.message().storedMillis()),
+                Figures.dayMillis(view.message().storedMillis()),
                 t("messages.stored"),
                 JourneyModel.lines(view));
         Tables.update(steps, JourneyModel.rows(view), row -> row);

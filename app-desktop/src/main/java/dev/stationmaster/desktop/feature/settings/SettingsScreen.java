@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
+import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class SettingsScreen implements Screen {
         PageHead head = new PageHead(t("nav.settings"), List.of(new PageHead.Crumb(t("nav.settings"), () -> {})));
         Card look = Card.titled(t("settings.look"));
         look.getChildren().add(line(t("settings.theme"), t("settings.theme.detail"), tones()));
+        look.getChildren().add(line(t("settings.size"), t("settings.size.detail"), sizes()));
         Card kept = Card.titled(t("settings.kept"));
         kept.getChildren()
                 .addAll(
@@ -72,6 +74,22 @@ public final class SettingsScreen implements Screen {
                 button.setSelected(true);
                 desk.preferences().put("tone", choice);
                 desk.theme().toneProperty().set(choice.isEmpty() ? system() : Tone.valueOf(choice));
+            });
+            segments.getButtons().add(button);
+        }
+        return segments;
+    }
+
+    private Node sizes() {
+        SegmentedButton segments = new SegmentedButton();
+        for (int size : Theme.SIZES) {
+            ToggleButton button = new ToggleButton(t("settings.size.percent", size));
+            button.setId("size-" + size);
+            button.setSelected(size == desk.theme().sizeProperty().get());
+            button.setOnAction(event -> {
+                button.setSelected(true);
+                desk.preferences().put("size", String.valueOf(size));
+                desk.theme().sizeProperty().set(size);
             });
             segments.getButtons().add(button);
         }

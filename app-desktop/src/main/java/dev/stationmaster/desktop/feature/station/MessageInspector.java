@@ -111,6 +111,7 @@ final class MessageInspector {
         canSend = sendAgain.isPresent();
         head = Labels.row(10, title, Labels.spring(), whole, again, journey);
         head.getStyleClass().add("card-head");
+        head.setMinWidth(330);
         tabs = new TabStrip(body);
         tabs.add("inspect-value", t("messages.value"), payload);
         tabs.add("inspect-headers", t("messages.headers"), new PlainScroll(headers));
@@ -246,7 +247,7 @@ final class MessageInspector {
                         Glyph.RING,
                         "accent",
                         t("messages.stored"),
-                        Figures.timeMillis(message.storedMillis()) + " · " + message.producer() + message.subject()
+                        Figures.dayMillis(message.storedMillis()) + " · " + message.producer() + message.subject()
                                 + " · "
                                 + Figures.bytes(message.size())));
         for (Delivery group : message.delivery()) {

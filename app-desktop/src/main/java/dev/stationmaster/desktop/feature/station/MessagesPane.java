@@ -25,6 +25,7 @@ import dev.stationmaster.gateway.contract.MessagesView.Message;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.StationView;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.ScrollEvent;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -73,6 +75,8 @@ final class MessagesPane {
     private final MessageDeeds deeds;
     private final VBox root;
     private List<String> fields = List.of();
+    /// A time without a day is one of today.
+    private boolean showsDays;
     private List<StationView.Partition> partitions = List.of();
 
     /// @param sendAgain offers a message to be changed and sent; empty where messages are not sent from here
@@ -106,8 +110,8 @@ final class MessagesPane {
         order.setTooltip(new Tooltip(t("messages.order.why")));
         order.setGraphic(new Icon(Glyph.RIGHT, 11, "tone-faint"));
         more.setMinWidth(Region.USE_PREF_SIZE);
-        HBox foot = Labels.row(12, follow.node(), deeds.take(), deeds.delete(), Labels.spring(), order, more);
-        foot.getStyleClass().add("table-foot");
+        FlowPane foot = new FlowPane(12, 4, follow.node(), deeds.take(), deeds.delete(), more, order);
+        foot.getStyleClass().add("flowing-foot");
         VBox.setVgrow(table, Priority.ALWAYS);
         Card rows = new Card(table, foot);
         Inspected split = new Inspected(rows, inspector.node(), 0.63);
@@ -204,7 +208,11 @@ final class MessagesPane {
         List<String> wanted = model.queryProperty().get().isSearch()
                 ? search.filter().map(MessageFilter::bodyFields).orElse(List.of())
                 : List.of();
-        if (!wanted.equals(fields)) {
+        ZoneId zone = ZoneId.systemDefault();
+        long todayMillis = LocalDate.now(zone).atStartOfDay(zone).toInstant().toEpochMilli();
+        boolean hasOlder = view.messages().stream().anyMatch(message -> message.storedMillis() < todayMillis);
+        if (!wanted.equals(fields) || hasOlder != showsDays) {
+            showsDays = hasOlder;
             fields = wanted;
             columns();
         }
@@ -337,7 +345,7 @@ final class MessagesPane {
         List<TableColumn<Message, Message>> columns = new ArrayList<>(List.of(
                 Tables.text(t("messages.part"), 46, row -> String.valueOf(row.partition()), "figure"),
                 Tables.text(t("messages.sequence"), 70, row -> Figures.count(row.sequence()), "figure", "mono"),
-                Tables.text(t("messages.stored"), 112, row -> Figures.timeMillis(row.storedMillis()), "mono", "muted"),
+                Tables.text(t("messages.stored"), showsDays ? 190 : 112, this::stored, "mono", "muted"),
                 isStream
                         ? Tables.text(t("messages.subject"), 100, Message::subject, "mono")
                         : Tables.text(t("messages.producer"), 78, Message::producer),
@@ -350,6 +358,10 @@ final class MessagesPane {
         columns.addFirst(deeds.column());
         columns.forEach(column -> column.setMinWidth(column.getPrefWidth()));
         table.getColumns().setAll(columns);
+    }
+
+    private String stored(Message message) {
+        return showsDays ? Figures.dayMillis(message.storedMillis()) : Figures.timeMillis(message.storedMillis());
     }
 
     private static TableColumn<Message, Message> field(String name) {
@@ -384,7 +396,12 @@ final class MessagesPane {
         String head = message.payload().substring(0, Math.min(message.payload().length(), PREVIEW / 3 * 4 + 4) / 4 * 4);
         String text = new String(PayloadFields.readable(head, message.fields()), StandardCharsets.UTF_8);
         StringBuilder line = new StringBuilder();
-        text.chars().limit(PREVIEW).forEach(sign -> line.append(Character.isISOControl(sign) ? '·' : (char) sign));
+        text.chars()
+                .limit(PREVIEW)
+                .forEach(sign -> line.append(
+                        Character.isISOControl(sign) || Character.getType(sign) == Character.FORMAT
+                                ? '·'
+                                : (char) sign));
         return line.toString();
     }
 }

@@ -6,10 +6,12 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Payload;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.desktop.traffic.Sending;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.geometry.Side;
 import javafx.scene.Node;
@@ -36,11 +38,12 @@ final class SendDialog {
     private final TextField times = number("send-times", "1", t("station.send.times"));
     private final TextField perSecond = number("send-rate", "10", t("station.send.rate"));
     private final Label problem = Labels.paragraph("", "tone-text-warn", "small");
+    private final Label refusal = Labels.paragraph("", "tone-text-bad");
     private final Button act;
 
     /// @param headers of the message that is sent again; none for a new one
     /// @param typed hears what would be sent now, as often as that changes
-    /// @param send what the user wants to be sent
+    /// @param send what the user wants to be sent, and who hears that it failed
     SendDialog(
             Desk desk,
             Lifetime life,
@@ -48,7 +51,7 @@ final class SendDialog {
             String text,
             Map<String, String> headers,
             Consumer<Sending> typed,
-            Consumer<Sending> send) {
+            BiConsumer<Sending, Consumer<Throwable>> send) {
         this.desk = desk;
         this.saved = saved;
         this.headers = headers;
@@ -60,7 +63,9 @@ final class SendDialog {
         body.setAccessibleText(t("station.send.body"));
         template.setId("send-template");
         problem.setId("send-problem");
-        act = Labels.button("dialog-act", t("station.send.act"), () -> send.accept(sending()), "main");
+        refusal.setId("send-refusal");
+        refusal.managedProperty().bind(refusal.textProperty().isNotEmpty());
+        act = Labels.button("dialog-act", t("station.send.act"), () -> send.accept(sending(), this::failed), "main");
         life.follow(body.textProperty(), now -> check());
         life.follow(template.selectedProperty(), now -> check());
         life.follow(times.textProperty(), now -> check());
@@ -81,9 +86,18 @@ final class SendDialog {
                 Labels.row(
                         8, times, Labels.text(t("station.send.times")), perSecond, Labels.text(t("station.send.rate"))),
                 problem,
+                refusal,
                 note);
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
         desk.dialogs().show(title, form, body, cancel, act);
+    }
+
+    private void failed(Throwable failure) {
+        if (refusal.getScene() == null) {
+            desk.notices().failed(failure);
+        } else {
+            refusal.setText(Problem.of(failure).message());
+        }
     }
 
     private Sending sending() {
@@ -97,6 +111,7 @@ final class SendDialog {
 
     /// A wrong number has to be set right first; text that is no JSON may be sent.
     private void check() {
+        refusal.setText("");
         String wrong = wrong(times, "station.send.times", Sending.TIMES_MAX);
         if (wrong.isEmpty()) {
             wrong = wrong(perSecond, "station.send.rate", Sending.PER_SECOND_MAX);

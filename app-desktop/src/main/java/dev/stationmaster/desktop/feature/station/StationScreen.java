@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -222,9 +223,15 @@ public final class StationScreen implements Screen {
                         ? Labels.pill(t("station.stream"), "accent")
                         : Labels.pill(t("station.shape", settings.partitions(), settings.replicas()), "accent"),
                 Labels.text(
-                        t("sync." + settings.sync()) + " · " + settings.retention()
+                        t("sync." + settings.sync()) + " · " + retention(settings)
                                 + (settings.schema().isEmpty() ? "" : " · " + t("station.schema", settings.schema())),
                         "key-value"));
+    }
+
+    private String retention(StationView.Settings settings) {
+        return !isStream && settings.retentionType().equals("ack_based")
+                ? t("station.held", settings.retention())
+                : settings.retention();
     }
 
     private void askSend() {
@@ -268,14 +275,14 @@ public final class StationScreen implements Screen {
                 .orElse("");
     }
 
-    private void sendNew(Sending sending) {
+    private void sendNew(Sending sending, Consumer<Throwable> failed) {
         saved.sent(sending.text());
-        send(sending);
+        send(sending, failed);
     }
 
-    private void send(Sending sending) {
+    private void send(Sending sending, Consumer<Throwable> failed) {
         if (sending.times() == 1) {
-            model.send(sending, this::sent, desk.notices()::failed);
+            model.send(sending, this::sent, failed);
             return;
         }
         desk.dialogs().close();

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.gateway.contract.StationRequest;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -19,6 +20,8 @@ import javafx.scene.layout.VBox;
 /// The dialog that creates a station: a name is enough; everything else has a default and says what it costs.
 final class CreateStation {
     private static final List<String> RETENTION = List.of("message_age_sec", "messages", "bytes", "ack_based");
+    private static final Pattern NAME = Pattern.compile("(?i)[a-z0-9]([a-z0-9_.-]{0,126}[a-z0-9])?");
+    private static final Pattern NAME_BEGUN = Pattern.compile("(?i)([a-z0-9][a-z0-9_.-]{0,127})?");
     private static final long AN_HOUR = 3600;
     private static final long WINDOW_MILLIS = 120_000;
 
@@ -37,6 +40,7 @@ final class CreateStation {
         this.desk = desk;
         this.model = model;
         this.created = created;
+        copies.getItems().removeIf(count -> count > Math.max(1, nodes));
         copies.setValue(Math.min(nodes, 3) == 3 ? 3 : 1);
         poison.setSelected(true);
         problem.setId("create-problem");
@@ -63,10 +67,18 @@ final class CreateStation {
             more.setVisible(false);
             more.setManaged(false);
         });
-        VBox body = new VBox(12, line("create.name", name), more, advanced, problem);
+        Label wrong = Labels.paragraph(t("create.name.wrong"), "tone-text-bad", "key-value");
+        wrong.setId("create-name-problem");
+        wrong.visibleProperty()
+                .bind(name.textProperty()
+                        .map(text -> !NAME_BEGUN.matcher(text.strip()).matches()));
+        wrong.managedProperty().bind(wrong.visibleProperty());
+        VBox body = new VBox(12, line("create.name", name), wrong, more, advanced, problem);
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
         Button create = Labels.button("dialog-act", t("create.act"), this::create, "main");
-        create.disableProperty().bind(name.textProperty().map(String::isBlank));
+        create.disableProperty()
+                .bind(name.textProperty()
+                        .map(text -> !NAME.matcher(text.strip()).matches()));
         create.setDefaultButton(true);
         desk.dialogs().show(t("create.title"), body, name, cancel, create);
     }

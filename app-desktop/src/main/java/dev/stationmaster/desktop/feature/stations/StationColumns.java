@@ -17,9 +17,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
 /// The columns of the stations table and how each of them sorts.
@@ -28,7 +30,7 @@ final class StationColumns {
 
     static List<TableColumn<Row, Row>> all() {
         return List.of(
-                sorted(Tables.column("stations.name", 150, StationColumns::name, "strong"), comparing(Row::name)),
+                sorted(Tables.column("stations.name", 200, StationColumns::name, "strong"), comparing(Row::name)),
                 figure(
                         "stations.partitions",
                         80,
@@ -78,7 +80,9 @@ final class StationColumns {
 
     private static TableColumn<Row, Row> figure(
             String key, double width, Comparator<Row> order, java.util.function.Function<Row, String> text) {
-        return sorted(Tables.text(key, width, text, "figure"), order);
+        TableColumn<Row, Row> column = Tables.text(key, width, text, "figure");
+        column.setMinWidth(width);
+        return sorted(column, order);
     }
 
     private static TableColumn<Row, Row> sorted(TableColumn<Row, Row> column, Comparator<Row> order) {
@@ -95,6 +99,12 @@ final class StationColumns {
         cell.setText(StationName.of(row.name()));
         cell.setGraphic(StationName.isStream(row.name()) ? Labels.pill(t("stations.stream"), "plain") : icon);
         cell.setGraphicTextGap(8);
+        // Long names mostly differ at their end.
+        cell.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+        if (cell.getTooltip() == null) {
+            cell.setTooltip(new Tooltip());
+        }
+        cell.getTooltip().setText(cell.getText());
     }
 
     private static void lag(TableCell<Row, Row> cell, Row row) {

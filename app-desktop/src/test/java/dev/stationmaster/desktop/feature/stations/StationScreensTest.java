@@ -131,4 +131,22 @@ class StationScreensTest extends WindowTest {
         assertThat(text(robot, "#stations-filter-problem")).contains("takes a number");
         assertThat(table.getItems()).hasSize(all);
     }
+
+    @Test
+    void aWrongNameIsToldInRedAtOnceAndNoMoreCopiesThanNodesAreOffered(FxRobot robot) {
+        seen(robot, "#node-3");
+        go(robot, new Place.Stations());
+        fire(robot, "#act-station-create");
+        robot.interact(() -> {
+            robot.lookup("#create-name").<TextField>query().setText("my orders");
+            rooms.shell().applyCss();
+        });
+
+        Label wrong = robot.lookup("#create-name-problem").query();
+        assertThat(wrong.isVisible()).isTrue();
+        assertThat(wrong.getTextFill()).isEqualTo(rooms.desk().theme().palette().get("bad"));
+        assertThat(robot.lookup("#dialog-act").queryButton().isDisabled()).isTrue();
+        assertThat(robot.lookup("#create-copies").<ComboBox<Integer>>query().getItems())
+                .containsExactly(1, 3);
+    }
 }

@@ -1,0 +1,28 @@
+package dev.stationmaster.desktop.control;
+
+import javafx.scene.canvas.Canvas;
+import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.transform.Scale;
+
+/// A canvas that has as many pixels as it covers once the window has magnified it.
+final class Sheet extends Canvas {
+    private final Scale back = new Scale();
+
+    Sheet() {
+        setManaged(false);
+        getTransforms().add(back);
+    }
+
+    /// Makes it empty and so large.
+    GraphicsContext begin(double width, double height, double scale) {
+        setWidth(width * scale);
+        setHeight(height * scale);
+        back.setX(1 / scale);
+        back.setY(1 / scale);
+        GraphicsContext graphics = getGraphicsContext2D();
+        graphics.setTransform(1, 0, 0, 1, 0, 0);
+        graphics.clearRect(0, 0, getWidth(), getHeight());
+        graphics.scale(scale, scale);
+        return graphics;
+    }
+}
