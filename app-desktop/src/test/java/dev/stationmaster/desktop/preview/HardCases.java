@@ -240,7 +240,7 @@ public final class HardCases {
                 link.cluster().nodes().getFirst().client()));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         clients.add(process);
         if (process.inputReader().readLine() == null) {
