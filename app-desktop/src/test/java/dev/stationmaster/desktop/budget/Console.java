@@ -67,6 +67,8 @@ final class Console implements AutoCloseable {
 
     @Override
     public void close() throws Exception {
+        // Without a display a closed window may stay in memory, with all that it shows.
+        open(new Place.Settings());
         runner.close();
         camera.close();
         Files.delete(preferences);

@@ -14,6 +14,9 @@ final class LargeMessage extends PreviewLink {
     private static final int BYTES = 10_000_000;
     private static final int HEAD_BYTES = 4 * 1024;
 
+    /// One for all rounds, which share a heap.
+    static final LargeMessage CLUSTER = new LargeMessage();
+
     private final byte[] json = json();
     private final MessagesView.Message head = message(Arrays.copyOf(json, HEAD_BYTES));
     private final MessagesView.Message whole = message(json);

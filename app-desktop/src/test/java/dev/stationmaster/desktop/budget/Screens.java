@@ -224,7 +224,7 @@ final class Screens {
 
     /// From the press of a button to the whole message, whose beginning is shown first.
     static double[] json() throws Exception {
-        try (Console console = new Console(new LargeMessage())) {
+        try (Console console = new Console(LargeMessage.CLUSTER)) {
             console.open(Place.Messages.newest("orders"));
             TableView<?> table = console.find(TableView.class, "messages-table");
             Frames.untilSeen(console.scene(), () -> table.getSelectionModel().select(0), () -> true);
