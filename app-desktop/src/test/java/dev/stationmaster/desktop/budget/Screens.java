@@ -224,16 +224,19 @@ final class Screens {
 
     /// From the press of a button to the whole message, whose beginning is shown first.
     static double[] json() throws Exception {
-        try (Console console = new Console(new LargeMessage())) {
+        try (Console console = new Console(LargeMessage.CLUSTER)) {
             console.open(Place.Messages.newest("orders"));
             TableView<?> table = console.find(TableView.class, "messages-table");
             Frames.untilSeen(console.scene(), () -> table.getSelectionModel().select(0), () -> true);
             Button load = console.find(Button.class, "act-load-whole");
             Label note = console.find(Label.class, "payload-note");
             Frames frames = Frames.begin(() -> {});
+            Frames.untilSeen(console.scene(), () -> {}, () -> true);
             double first = Frames.untilSeen(console.scene(), load::fire, () -> !load.isVisible());
             Frames.untilSeen(console.scene(), () -> {}, () -> !note.getText().equals(Texts.t("payload.preparing")));
-            return new double[] {first, percentile(frames.end(), 100)};
+            // A frame is counted when the next one begins.
+            Frames.untilSeen(console.scene(), () -> {}, () -> true);
+            return new double[] {first, percentile(frames.end(), 100), frames.longestCpuMillis()};
         }
     }
 
