@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -30,7 +31,11 @@ public final class DetachedSupervisor {
     /// @throws ClusterException as the supervisor told it
     public static StartedCluster start(ClusterOptions options) throws InterruptedException {
         options.data().create();
-        boolean isFirst = options.data().isNew() && !Files.exists(options.data().clusterFile());
+        boolean isFirst = options.data().isNew()
+                && !Files.exists(options.data().clusterFile())
+                && IntStream.rangeClosed(1, options.nodes().orElse(1))
+                        .mapToObj(options.data()::node)
+                        .noneMatch(Files::exists);
         List<String> command =
                 JavaCommand.supervisor(Installation.ofThisProcess().classPath(), LAUNCHER);
         command.addAll(words(options));
