@@ -143,6 +143,21 @@ class ProtobufSchemaTest {
         }
     }
 
+    @Test
+    void takesNothingThatProtobufRefusesWhateverByteIsChanged() throws Exception {
+        byte[] whole = hex("2501020304" + "0a03616263" + "12050a01621005" + "1a070a016b12021001");
+        MessageSchema schema = Schemas.read(SchemaText.of(SchemaKind.PROTOBUF, ORDER));
+        Descriptor message = descriptor(schema);
+        assertThat(schema.judge(whole)).isEmpty();
+        for (int change = 0; change < 256 * whole.length; change++) {
+            byte[] changed = whole.clone();
+            changed[change / 256] = (byte) change;
+            assertThat(schema.judge(changed).isPresent() || isParsed(message, changed))
+                    .as(HexFormat.of().formatHex(changed))
+                    .isTrue();
+        }
+    }
+
     private static Descriptor descriptor(MessageSchema schema) throws Exception {
         FileDescriptorProto file = FileDescriptorSet.parseFrom(
                         schema.forClients("orders", 3).descriptor())

@@ -122,7 +122,7 @@ final class Glance {
             if (count > 0 && sign(at++) != ',') {
                 return DOUBT;
             }
-            at = value(outline.items, blank(at), depth);
+            at = item(outline.items, at, depth);
             if (at == DOUBT) {
                 return DOUBT;
             }
@@ -132,6 +132,17 @@ final class Glance {
         Shape.Lists lists = outline.shape.lists;
         boolean fits = lists == null || (count >= lists.min() && count <= lists.max());
         return fits ? at + 1 : DOUBT;
+    }
+
+    /// The items of a list are mostly objects whose properties are all there, and [Usual].
+    private int item(Outline outline, int from, int depth) {
+        if (outline.usual.length > 0 && outline.choices == null && allows(outline, Shape.OBJECT)) {
+            long passed = Usual.pass(outline.usual, 0, in, from);
+            if (passed >>> 32 == outline.usual.length && sign((int) passed) == '}') {
+                return (int) passed + 1;
+            }
+        }
+        return value(outline, blank(from), depth);
     }
 
     private int text(Outline outline, int from) {

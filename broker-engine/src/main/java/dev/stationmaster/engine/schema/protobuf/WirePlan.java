@@ -47,6 +47,9 @@ final class WirePlan {
     }
 
     final String[] required;
+    /// Fields that may be absent, by their tag where that is one byte.
+    final @Nullable Field[] byTag = new @Nullable Field[256];
+
     private final @Nullable Field[] direct = new @Nullable Field[DIRECT];
     private final Map<Integer, Field> others = new HashMap<>();
 
@@ -74,6 +77,9 @@ final class WirePlan {
             boolean composed = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
             Field planned = new Field(
                     field, required.indexOf(field.getName()), composed ? of(field.getMessageType(), known) : null);
+            if (field.getNumber() < 16 && !field.isRequired()) {
+                plan.byTag[(field.getNumber() << 3) | planned.wireType] = planned;
+            }
             if (field.getNumber() < DIRECT) {
                 plan.direct[field.getNumber()] = planned;
             } else {

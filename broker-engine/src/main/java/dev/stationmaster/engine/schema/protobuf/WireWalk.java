@@ -42,7 +42,7 @@ final class WireWalk {
             throw new Misfit("depth", "", "is nested more than " + DEPTH_MAX + " deep", at);
         }
         boolean[] seen = plan == null || plan.required.length == 0 ? NONE : new boolean[plan.required.length];
-        while (at < end) {
+        while (hasUnusual(plan, end, depth)) {
             int tagAt = at;
             long tag = varint(end);
             int number = (int) (tag >>> 3);
@@ -75,6 +75,44 @@ final class WireWalk {
             throw new Misfit("wire", "", "is cut off: the group " + group + " has no end", at);
         }
         checkRequired(plan, seen, at);
+    }
+
+    /// Goes over what surely fits, the short way; tells whether anything is left.
+    private boolean hasUnusual(@Nullable WirePlan plan, int end, int depth) {
+        if (plan != null && depth < DEPTH_MAX) {
+            at = usualEnd(plan, at, end, true);
+        }
+        return at < end;
+    }
+
+    /// Where the first field begins that is no small or fixed number, short text, or short message of those.
+    private int usualEnd(WirePlan plan, int from, int end, boolean entersMessages) {
+        int next = from;
+        while (next + 1 < end) {
+            Field field = plan.byTag[in[next] & 0xFF];
+            int to = field == null ? Integer.MAX_VALUE : valueEnd(field.wireType, next + 1);
+            if (field == null || to > end || (field.utf8 && !isAscii(next + 2, to))) {
+                break;
+            }
+            WirePlan inner = field.inner;
+            if (inner != null
+                    && (!entersMessages || inner.required.length > 0 || usualEnd(inner, next + 2, to, false) < to)) {
+                break;
+            }
+            next = to;
+        }
+        return next;
+    }
+
+    /// Beyond all ends where its first byte does not tell.
+    private int valueEnd(int wireType, int from) {
+        return switch (wireType) {
+            case WIRETYPE_LENGTH_DELIMITED -> in[from] < 0 ? Integer.MAX_VALUE : from + 1 + in[from];
+            case WIRETYPE_VARINT -> in[from] < 0 ? Integer.MAX_VALUE : from + 1;
+            case WIRETYPE_FIXED64 -> from + 8;
+            case WIRETYPE_FIXED32 -> from + 4;
+            default -> Integer.MAX_VALUE;
+        };
     }
 
     private static void checkRequired(@Nullable WirePlan plan, boolean[] seen, int position) throws Misfit {

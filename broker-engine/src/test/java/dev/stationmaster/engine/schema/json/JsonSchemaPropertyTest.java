@@ -232,13 +232,15 @@ class JsonSchemaPropertyTest {
             "{'format': 'date'}"
         };
         for (String rule : rules) {
-            String schema = json("{'required': ['a', 'second_one'], 'properties': {'a': %s, 'b': {}, 'second_one': %s}}"
-                    .formatted(rule, rule));
+            String schema = json(
+                    "{'items': {'required': ['a', 'second_one'], 'properties': {'a': %s, 'b': {}, 'second_one': %s}}}"
+                            .formatted(rule, rule));
             JsonMessageSchema own = (JsonMessageSchema) JsonSchemas.read(text(schema));
             for (String value :
                     "1 10 100 9.5 99.5 1234567 123456.75 12345678 'a' 'ab' 'abcd' '2026-02-28'".split(" ")) {
-                String message =
-                        "{'a':%s,'b':1,'second_one':%s}".formatted(value, value).replace('\'', '"');
+                String message = "[{'a':%s,'b':1,'second_one':%s},0]"
+                        .formatted(value, value)
+                        .replace('\'', '"');
                 byte[] whole = message.getBytes(StandardCharsets.UTF_8);
                 assertThat(Glance.surelyFits(own.outline(), whole))
                         .as("%s by %s", message, schema)
