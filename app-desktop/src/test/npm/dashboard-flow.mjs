@@ -1,14 +1,14 @@
 // Somebody who has only a browser: signs in, makes a station, sees what an unmodified client does with it, sends a dead
 // letter again, and sees a node and the gateway go and come back.
 //
-// node dashboard-flow.mjs '{"api":…,"port":…,"node":3,"nodePid":…,"gatewayPid":…,"size":"-phone"}'; prints what it saw.
+// node dashboard-flow.mjs '{"api":…,"port":…,"node":3,"gatewayPid":…,"size":"-phone"}'; prints what it saw.
 import { createRequire } from 'node:module';
 import { launch, open, signIn } from './browser.mjs';
 
 const out = text => process.stdout.write(`${text}\n`);
 console.log = console.warn = console.info = console.error;
 const { memphis } = createRequire(import.meta.url)('memphis-dev');
-const { api, port, node, nodePid, gatewayPid, size } = JSON.parse(process.argv[2]);
+const { api, port, node, gatewayPid, size } = JSON.parse(process.argv[2]);
 const station = `parcels${size}`;
 const sdk = () => memphis.connect({ host: '127.0.0.1', port, username: 'root', password: 'memphis' });
 
@@ -22,6 +22,18 @@ async function reader(settles, deliveries) {
   consumer.on('message', message => settles(message.getData().toString()) && message.ack());
   consumer.on('error', () => {});
   return connection;
+}
+
+async function tellNode(action) {
+  const post = async (path, headers, body) => {
+    const answer = await fetch(`${api}/api/${path}`, { method: 'POST', headers, body });
+    if (!answer.ok) {
+      throw new Error(`${path}: ${answer.status} ${await answer.text()}`);
+    }
+    return answer.json();
+  };
+  const { jwt } = await post('usermgmt/login', { 'content-type': 'application/json' }, '{"username":"root","password":"memphis"}');
+  await post(`console/nodes/${node}/${action}`, { authorization: `Bearer ${jwt}` });
 }
 
 const browser = await launch();
@@ -90,11 +102,13 @@ out('sent a dead letter again');
 
 await page.goto(`${api}/`);
 await says('All 3 nodes run, nothing is lost.');
-process.kill(nodePid, 'SIGKILL');
+// So it stays away: one that is killed by a signal may be back before the gateway has looked.
+await tellNode('kill');
 const killed = Date.now();
 await says(new RegExp(`Away: node ${node}\\.|node ${node} `));
 await says('2 of 3 nodes run.');
 out(`saw node ${node} gone after ${Date.now() - killed} ms`);
+await tellNode('start');
 
 process.kill(gatewayPid, 'SIGKILL');
 await says('The gateway does not answer.');

@@ -71,7 +71,6 @@ class DashboardTest {
                         "api", cluster.ready().get("api"),
                         "port", cluster.clientPort(1),
                         "node", node,
-                        "nodePid", status.get("nodes").get(node - 1).get("pid"),
                         "gatewayPid", status.get("gateway").get("pid"),
                         "size", size)));
     }
