@@ -38,6 +38,8 @@ public final class OrderJudge {
         long highestDelivered;
         String highestMember = "";
         long highestSettled;
+        /// Redeliveries do not tell how far the group was when the record began.
+        boolean hasFirstDelivery;
     }
 
     /// A message that is out.
@@ -73,7 +75,7 @@ public final class OrderJudge {
                     atMillis,
                     member,
                     lane.highestMember);
-        } else if (isFirst && lane.highestDelivered > 0 && sequence > lane.highestDelivered + 1) {
+        } else if (isFirst && lane.hasFirstDelivery && sequence > lane.highestDelivered + 1) {
             long first = lane.highestDelivered + 1;
             boolean isExplained = explanation.explains(partition, first, sequence - 1);
             find(
@@ -85,6 +87,7 @@ public final class OrderJudge {
                     member,
                     "");
         }
+        lane.hasFirstDelivery |= isFirst;
         Held before = lane.held.put(sequence, new Held(member, isFirst, key));
         if (key != null && partitionOfKey.size() < KEYS_MAX) {
             if (before != null) {

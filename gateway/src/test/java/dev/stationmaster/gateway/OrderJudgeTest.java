@@ -164,6 +164,15 @@ class OrderJudgeTest {
         assertThat(judge.findings()).isEmpty();
     }
 
+    @Test
+    void aRecordThatBeginsWithARedeliveryHasNoGapBehindIt() {
+        OrderJudge judge = new OrderJudge((partition, first, last) -> false);
+        judge.delivered(1, 5, 2, "a", null, 1);
+        judge.delivered(1, 90, 1, "a", null, 2);
+        judge.delivered(1, 92, 1, "a", null, 3);
+        assertThat(judge.findings()).extracting(OrderFinding::sequence).containsExactly(91L);
+    }
+
     /// Criterion 11 of the console.
     @Test
     void theGuaranteeRestsOnWhatWasSeen() {

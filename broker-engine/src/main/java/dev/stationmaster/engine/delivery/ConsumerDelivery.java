@@ -198,6 +198,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             }
             cursor.onDelivered(next);
             state.skipTo(next);
+            // Else the record would have a gap that nothing explains.
+            note(Kind.MOVED, null, 0, 0);
         }
     }
 

@@ -171,6 +171,22 @@ class ConsumerAdminTest {
         assertThat(anew.record()).isNotEqualTo(page.record());
     }
 
+    @Test
+    void whatAnEarlierLeaderDeliveredLeavesNoSilentGapInTheRecord() {
+        pull(10).forEach(message -> world.ack(message, "+ACK"));
+        world.group.advance(1_000);
+        world.store("S", "s.a", 3);
+        List<Message> messages = pull(2);
+        world.group.abdicate();
+        world.takeOver();
+        world.ack(messages.get(1), "+ACK");
+        events(0);
+        pull(2);
+        assertThat(events(0).events())
+                .map(event -> event.kind() + " " + event.sequence())
+                .containsExactly("DELIVERED 11", "MOVED 0", "DELIVERED 13");
+    }
+
     private DeliveryEvents.Page events(long after) {
         return ask(DeliveryEvents.SUBJECTS, new DeliveryEvents(after, 100, 10_000), DeliveryEvents.Page.class);
     }
