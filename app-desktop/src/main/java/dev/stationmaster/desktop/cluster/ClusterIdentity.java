@@ -40,7 +40,8 @@ public record ClusterIdentity(int version, String name, int nodes, String sync, 
             throw ClusterException.failed(
                     "SM-NODE-COUNT",
                     "the cluster in " + data + " has " + stored.nodes + (stored.nodes == 1 ? " node" : " nodes")
-                            + ", not " + asked + "; `stationmaster scale` is not implemented yet, so leave --nodes out"
+                            + ", not " + asked + "; `stationmaster scale --nodes " + asked
+                            + "` is not implemented yet, so leave --nodes out"
                             + " or name another folder with --data");
         }
         String sync = options.sync().orElse(stored.sync);
