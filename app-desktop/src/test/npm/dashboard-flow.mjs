@@ -105,7 +105,8 @@ await says('All 3 nodes run, nothing is lost.');
 // So it stays away: one that is killed by a signal may be back before the gateway has looked.
 await tellNode('kill');
 const killed = Date.now();
-await says(new RegExp(`Away: node ${node}\\.|node ${node} `));
+// Which of the two it says hangs on whether a station has its only copy there.
+await says(new RegExp(`(Away:|Start) node ${node}\\b`));
 await says('2 of 3 nodes run.');
 out(`saw node ${node} gone after ${Date.now() - killed} ms`);
 await tellNode('start');
