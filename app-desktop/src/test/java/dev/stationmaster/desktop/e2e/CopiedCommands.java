@@ -152,7 +152,7 @@ final class CopiedCommands implements AutoCloseable {
         return switch (action) {
             case GROUP_RESET -> List.of(station, "g", "--back=2");
             case STATION_EDIT -> List.of(station, "--retention=messages=2", "--yes");
-            case GROUP_PAUSE, GROUP_RESUME, GROUP_REMOVE -> List.of(station, "g");
+            case GROUP_PAUSE, GROUP_RESUME, GROUP_STRICT, GROUP_RELAX, GROUP_REMOVE -> List.of(station, "g");
             case SCHEMA_ATTACH -> List.of(station, station);
             case SCHEMA_ACTIVATE -> List.of(station, "2");
             case MESSAGE_SEND -> List.of(station, "it's new");
@@ -183,6 +183,8 @@ final class CopiedCommands implements AutoCloseable {
                 link.resetGroups(new GroupReset(List.of(new GroupReset.Name(station, "g")), "back", 2L, null, false));
             case GROUP_PAUSE -> link.changeGroup(station, "g", new GroupChange(true, null, null));
             case GROUP_RESUME -> link.changeGroup(station, "g", new GroupChange(false, null, null));
+            case GROUP_STRICT, GROUP_RELAX ->
+                link.changeGroup(station, "g", new GroupChange(null, null, action == Action.GROUP_STRICT));
             case GROUP_REMOVE -> link.removeGroup(station, "g");
             case MESSAGE_SEND -> link.produce(station, new ProduceRequest(null, "it's new", null, null));
             case MESSAGES_EXPORT -> export(station);
@@ -272,6 +274,9 @@ final class CopiedCommands implements AutoCloseable {
         client.flush(PATIENCE);
         boolean isJob = action.id().startsWith("job-");
         ResendTest.makeLetters(stores.deadLetters(), station, "g", isJob ? 1_000 : 1);
+        if (action == Action.GROUP_RELAX) {
+            click(Action.GROUP_STRICT, station);
+        }
         if (action == Action.GROUP_RESUME) {
             link.changeGroup(station, "g", new GroupChange(true, null, null));
         }
@@ -332,7 +337,8 @@ final class CopiedCommands implements AutoCloseable {
         }
         String group = link.groups().groups().stream()
                 .filter(one -> one.station().equals(station))
-                .map(CopiedCommands::state)
+                .map(one -> state(one) + ", strict "
+                        + link.group(station, "g").settings().isStrict())
                 .findFirst()
                 .orElse("no group");
         String newest = link.messages(station, new MessageQuery(0, "newest", 1)).messages().stream()

@@ -620,7 +620,9 @@ public class PreviewLink implements ConsoleLink {
 
     @Override
     public GroupReset.Done resetGroups(GroupReset reset) {
-        answer((reset.dryRun() ? "preview " : "reset ") + reset.to() + " " + reset.at());
+        String with =
+                reset.groups().size() > 1 ? " with " + reset.groups().getLast().group() : "";
+        answer((reset.dryRun() ? "preview " : "reset ") + reset.to() + " " + reset.at() + with);
         List<GroupReset.Partition> partitions = List.of(
                 new GroupReset.Partition("orders", "billing", 1, 12_400, 12_000, 400, 0),
                 new GroupReset.Partition("orders", "billing", 2, 12_386, 11_986, 400, 0),
@@ -630,7 +632,7 @@ public class PreviewLink implements ConsoleLink {
 
     @Override
     public void changeGroup(String station, String group, GroupChange change) {
-        answer("change " + group + " " + change.paused());
+        answer("change " + group + (change.strict() == null ? " " + change.paused() : " strict " + change.strict()));
     }
 
     @Override

@@ -38,6 +38,16 @@ final class GroupDeeds {
                 t(isPaused ? "group.resumed" : "group.paused", row.group()));
     }
 
+    /// Makes its order strict, or ends that.
+    Deed order(GroupsView.Row row, boolean isStrict) {
+        GroupChange change = new GroupChange(null, null, !isStrict);
+        return deed(
+                isStrict ? Action.GROUP_RELAX : Action.GROUP_STRICT,
+                row,
+                link -> link.changeGroup(row.station(), row.group(), change),
+                t(isStrict ? "group.relaxed" : "group.strict", row.group()));
+    }
+
     /// @param then what to do when it is gone
     Deed remove(GroupsView.Row row, Runnable then) {
         return deed(

@@ -10,11 +10,13 @@ import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.StationHistoryView;
+import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -44,7 +46,8 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
     ///
     /// @param number as the target needs it: a sequence, messages back, or minutes ago; -1 for what is no number
     /// @param partition 0 for all
-    public record Wish(Target target, long number, int partition) {}
+    /// @param others groups of the station that go there too
+    public record Wish(Target target, long number, int partition, List<String> others) {}
 
     /// What the cluster says a wish would do.
     public sealed interface Preview {
@@ -99,6 +102,19 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
         return preview.getReadOnlyProperty();
     }
 
+    /// Asks which other groups read the station.
+    void others(Consumer<List<String>> told, Consumer<Throwable> failed) {
+        ConsoleLink cluster = link.get();
+        once(
+                "other groups",
+                progress -> cluster.station(station).groups().stream()
+                        .map(StationView.Group::name)
+                        .filter(name -> !name.equals(group))
+                        .toList(),
+                told,
+                failed);
+    }
+
     /// Asks what the wish of now would do; an answer to an older one is passed over.
     private void look() {
         preview.set(new Preview.None());
@@ -129,7 +145,10 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
             case TIME -> clock().millis() - asked.number() * 60_000;
         };
         Integer only = asked.partition() == 0 ? null : asked.partition();
-        return new GroupReset(List.of(new GroupReset.Name(station, group)), to, at, only, dryRun);
+        List<GroupReset.Name> names = Stream.concat(Stream.of(group), asked.others().stream())
+                .map(name -> new GroupReset.Name(station, name))
+                .toList();
+        return new GroupReset(names, to, at, only, dryRun);
     }
 
     /// Puts the group where the user wishes; it stays where it is when he wishes nothing.

@@ -70,7 +70,9 @@ public final class GroupScreen implements Screen {
     private final VBox root;
     private final ObjectProperty<Deed> pausing = new SimpleObjectProperty<>();
     private final ObjectProperty<Deed> removing = new SimpleObjectProperty<>();
+    private final ObjectProperty<Deed> ordering = new SimpleObjectProperty<>();
     private final Button pause;
+    private final Button strict;
 
     public GroupScreen(Desk desk, Lifetime life, GroupModel model, Clock clock) {
         this.desk = desk;
@@ -87,11 +89,13 @@ public final class GroupScreen implements Screen {
                         new PageHead.Crumb(model.group(), () -> {})));
         // Made once: one of them may have the focus.
         pause = desk.actions().button(life, Action.GROUP_PAUSE, pausing);
+        strict = desk.actions().button(life, Action.GROUP_STRICT, ordering);
         head.actions(
                 Labels.button(
                         "act-order",
                         t("order.title"),
                         () -> desk.navigator().go(new Place.Order(model.station(), model.group()))),
+                strict,
                 pause,
                 desk.actions().button(life, Action.GROUP_REMOVE, removing, "danger"),
                 desk.actions()
@@ -146,7 +150,9 @@ public final class GroupScreen implements Screen {
 
     @Override
     public List<Deed> deeds() {
-        return Stream.of(pausing.get(), removing.get()).filter(Objects::nonNull).toList();
+        return Stream.of(pausing.get(), ordering.get(), removing.get())
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Override
@@ -266,6 +272,8 @@ public final class GroupScreen implements Screen {
                         "key-value"));
         pausing.set(doing.pause(row));
         pause.setText(pausing.get().action().text(".button"));
+        ordering.set(doing.order(row, view.settings().isStrict()));
+        strict.setText(ordering.get().action().text(".button"));
         removing.set(doing.remove(row, () -> desk.navigator().go(new Place.Groups())));
         Tables.update(partitions, view.partitions(), GroupView.Partition::partition);
         Tables.update(members, view.members(), GroupView.Member::names);

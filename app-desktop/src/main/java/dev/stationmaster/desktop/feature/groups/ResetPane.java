@@ -15,6 +15,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupReset.Partition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,8 +23,11 @@ import java.util.stream.IntStream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -43,6 +47,7 @@ final class ResetPane {
     private final TextField number = new TextField(USUAL_NUMBER);
     private final Label unit = Labels.text("");
     private final ComboBox<Integer> partition = new ComboBox<>();
+    private final MenuButton others = new MenuButton();
     private final TableView<Partition> table = Tables.table("reset-table");
     private final Label headline = Labels.paragraph("", "strong");
     private final Label detail = Labels.paragraph("", "muted");
@@ -66,6 +71,8 @@ final class ResetPane {
         number.setId("reset-number");
         number.setPrefWidth(90);
         number.setAccessibleText(t("reset.number"));
+        others.setId("reset-others");
+        others.setMnemonicParsing(false);
         partition.setId("reset-partition");
         partition.setButtonCell(new PartitionCell());
         partition.setCellFactory(list -> new PartitionCell());
@@ -73,7 +80,7 @@ final class ResetPane {
         partition.getSelectionModel().selectFirst();
         table.getColumns()
                 .setAll(List.of(
-                        Tables.text(t("reset.partition"), 70, row -> String.valueOf(row.partition())),
+                        Tables.text(t("reset.partition"), 70, this::place),
                         Tables.text(
                                 t("reset.next"),
                                 150,
@@ -90,6 +97,7 @@ final class ResetPane {
                 Labels.text(t("reset.to"), "muted"),
                 targets,
                 Labels.row(8, number, unit, partition),
+                Labels.row(8, Labels.text(t("reset.also"), "muted"), others),
                 table,
                 headline,
                 detail,
@@ -98,6 +106,7 @@ final class ResetPane {
         body.getStyleClass().add("card-body");
         card = Card.titled(t("reset.title"), Labels.text(t("reset.nothing.yet"), "key-value"))
                 .with(body);
+        command.setId("reset-command");
         card.setId("reset-pane");
         card.setMinWidth(340);
         card.setPrefWidth(356);
@@ -115,8 +124,33 @@ final class ResetPane {
     void open(int partitions) {
         partition.getItems().setAll(IntStream.rangeClosed(0, partitions).boxed().toList());
         partition.getSelectionModel().selectFirst();
+        offer(List.of());
+        model.others(this::offer, desk.notices()::failed);
         model.wishProperty().set(wish());
         number.requestFocus();
+    }
+
+    private void offer(List<String> groups) {
+        others.getItems().clear();
+        for (String group : groups) {
+            CheckMenuItem item = new CheckMenuItem(group);
+            item.setMnemonicParsing(false);
+            item.setOnAction(event -> changed());
+            others.getItems().add(item);
+        }
+        others.setDisable(groups.isEmpty());
+        others.setText(t("reset.alone"));
+    }
+
+    private List<String> chosenOthers() {
+        return others.getItems().stream()
+                .filter(item -> ((CheckMenuItem) item).isSelected())
+                .map(MenuItem::getText)
+                .toList();
+    }
+
+    private String place(Partition row) {
+        return row.partition() + (chosenOthers().isEmpty() ? "" : " " + row.group());
     }
 
     private static String word(Target target) {
@@ -133,10 +167,8 @@ final class ResetPane {
         boolean isNumber = number.getText().strip().matches("\\d{1,15}");
         Target target = target();
         boolean needsNumber = target != Target.START && target != Target.NEWEST;
-        return needsNumber && !isNumber
-                ? Optional.of(new Wish(target, -1, chosenPartition()))
-                : Optional.of(new Wish(
-                        target, needsNumber ? Long.parseLong(number.getText().strip()) : 0, chosenPartition()));
+        long typed = isNumber ? Long.parseLong(number.getText().strip()) : -1;
+        return Optional.of(new Wish(target, needsNumber ? typed : 0, chosenPartition(), chosenOthers()));
     }
 
     private int chosenPartition() {
@@ -149,6 +181,7 @@ final class ResetPane {
         boolean needsNumber = target != Target.START && target != Target.NEWEST;
         number.setVisible(needsNumber);
         number.setManaged(needsNumber);
+        others.setText(chosenOthers().isEmpty() ? t("reset.alone") : String.join(", ", chosenOthers()));
         unit.setText(t("reset.unit." + word(target)));
         if (model.wishProperty().get().isPresent()) {
             model.wishProperty().set(wish());
@@ -158,7 +191,7 @@ final class ResetPane {
     private void show(Preview preview) {
         GroupReset.Done would =
                 preview instanceof Preview.Known known ? known.would() : new GroupReset.Done(List.of(), 0, 0, null);
-        Tables.update(table, would.partitions(), Partition::partition);
+        Tables.update(table, would.partitions(), this::place);
         switch (preview) {
             case Preview.None() -> {
                 headline.setText(t("reset.asking"));
@@ -170,13 +203,13 @@ final class ResetPane {
             }
             case Preview.Known(var _, var known) -> {
                 headline.setText(t("reset.would", Figures.count(known.again()), Figures.count(known.skipped())));
-                detail.setText(t(known.again() > 0 ? "reset.again.detail" : "reset.skip.detail", model.group()));
+                detail.setText(
+                        chosenOthers().isEmpty()
+                                ? t(known.again() > 0 ? "reset.again.detail" : "reset.skip.detail", model.group())
+                                : t("reset.several.detail", model.group() + ", " + others.getText()));
             }
         }
-        Deed deed = Deed.of(
-                        Action.GROUP_RESET,
-                        List.of(model.station(), model.group(), words()),
-                        () -> model.reset(doing::wasReset, desk.notices()::failed))
+        Deed deed = Deed.of(Action.GROUP_RESET, words(), () -> model.reset(doing::wasReset, desk.notices()::failed))
                 .unless(preview instanceof Preview.Known ? "" : headline.getText());
         resetting.set(deed);
         act.setText(
@@ -186,8 +219,18 @@ final class ResetPane {
         command.setText(desk.actions().command(deed).orElse(""));
     }
 
-    /// The wish as one word of the command line.
-    private String words() {
+    /// The wish in the words of the command line.
+    private List<String> words() {
+        List<String> words = new ArrayList<>(List.of(model.station(), model.group()));
+        words.addAll(chosenOthers());
+        words.add(targetWord());
+        if (chosenPartition() != 0) {
+            words.add("--partition=" + chosenPartition());
+        }
+        return words;
+    }
+
+    private String targetWord() {
         return model.wishProperty()
                 .get()
                 .map(wish -> switch (wish.target()) {

@@ -7,6 +7,8 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.WindowTest;
 import dev.stationmaster.gateway.contract.GroupsView;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -82,5 +84,37 @@ class GroupScreensTest extends WindowTest {
         filled(robot, "#group-partitions");
         robot.clickOn("#act-group-pause");
         await().until(() -> link.calls.contains("change billing true"));
+    }
+
+    @Test
+    void soIsStrictOrder(FxRobot robot) {
+        go(robot, new Place.Group("orders", "billing"));
+        filled(robot, "#group-partitions");
+        robot.clickOn("#act-group-strict");
+        await().until(() -> link.calls.contains("change billing strict true"));
+    }
+
+    @Test
+    void severalGroupsAreResetAtOnceAndTheCommandSaysAllThatWasChosen(FxRobot robot) {
+        go(robot, new Place.Group("orders", "billing"));
+        filled(robot, "#group-partitions");
+        robot.clickOn("#act-reset-open");
+        seen(robot, "#reset-pane");
+        MenuButton others = robot.lookup("#reset-others").query();
+        await().until(() -> !others.isDisabled());
+        CheckMenuItem other = (CheckMenuItem) others.getItems().getFirst();
+        robot.interact(() -> {
+            robot.lookup("#reset-partition").<Integer>queryComboBox().setValue(2);
+            other.setSelected(true);
+            other.fire();
+        });
+        Button act = robot.lookup("#act-group-reset").queryButton();
+        await().until(() -> !act.isDisabled());
+        robot.interact(() -> {
+            assertThat(robot.lookup("#reset-command").queryLabeled().getText())
+                    .contains("group reset billing " + other.getText() + " --back=100 --partition=2 --station orders");
+            act.fire();
+        });
+        await().until(() -> link.calls.contains("reset back 100 with " + other.getText()));
     }
 }
