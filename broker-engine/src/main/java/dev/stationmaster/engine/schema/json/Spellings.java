@@ -74,13 +74,15 @@ final class Spellings {
     }
 
     /// Where the first quote, backslash, control sign or byte beyond ASCII is, or the message ends. Looks at eight
-    /// bytes at once: a subtraction sets the highest bit of the first one that is below what is taken from it.
+    /// bytes at once: a subtraction sets the highest bit of the first one that is below what is taken from it, and
+    /// no byte beyond ASCII loses that bit in both.
     static int plainEnd(byte[] in, int from) {
         for (int at = from; ; at += 8) {
             long bytes = eight(in, at);
-            long quotes = (bytes ^ ('"' * EACH_BYTE)) - EACH_BYTE;
+            // With this bit turned, the quote comes right after the control signs.
+            long quotes = (bytes ^ (2 * EACH_BYTE)) - '!' * EACH_BYTE;
             long backslashes = (bytes ^ ('\\' * EACH_BYTE)) - EACH_BYTE;
-            long found = (bytes | quotes | backslashes | (bytes - ' ' * EACH_BYTE)) & (EACH_BYTE << 7);
+            long found = (quotes | backslashes) & (EACH_BYTE << 7);
             if (found != 0) {
                 return at + (Long.numberOfTrailingZeros(found) >>> 3);
             }

@@ -3,12 +3,14 @@ package dev.stationmaster.engine.schema.json;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// A property as programs mostly write it: behind the one before it in the schema, without blanks, and a text or a
-/// number of which the length alone tells that it fits. Immutable.
+/// number of which the length mostly tells that it fits. Immutable.
 ///
 /// @param leadBytes of what stands before the value, like `,"name":`; `head` and `tail` are those bytes
 /// @param lettersMax of a text that surely fits; -1 where none does
+/// @param run what the signs of such a text are, null for any
 /// @param digits a bit for each count of digits before the point with which every positive number fits
 record Usual(
         int leadBytes,
@@ -18,6 +20,7 @@ record Usual(
         long tailMask,
         int lettersMin,
         int lettersMax,
+        @Nullable Run run,
         int digits,
         boolean takesFraction) {
     private static final int NONE = -1;
@@ -28,7 +31,7 @@ record Usual(
     static Usual of(String name, boolean isFirst, Outline value) {
         if (!name.matches("[\\w$@.-]{0,12}")) {
             // No bytes are 1 under an empty mask: such a name is always looked up.
-            return new Usual(0, 1, 0, 0, 0, 0, NONE, 0, false);
+            return new Usual(0, 1, 0, 0, 0, 0, NONE, null, 0, false);
         }
         byte[] lead = ((isFirst ? "{\"" : ",\"") + name + "\":").getBytes(StandardCharsets.US_ASCII);
         byte[] mask = new byte[lead.length];
@@ -36,7 +39,9 @@ record Usual(
         Shape shape = value.shape;
         int types = value.isPlain && shape.choices == null ? shape.types : 0;
         Shape.Texts texts = shape.texts == null ? new Shape.Texts(0, Long.MAX_VALUE, null, null) : shape.texts;
-        boolean takesText = (types & Shape.TEXT) != 0 && texts.pattern() == null && texts.format() == null;
+        Expression pattern = texts.pattern();
+        Run run = pattern == null ? null : Run.of(pattern);
+        boolean takesText = (types & Shape.TEXT) != 0 && (pattern == null || run != null) && texts.format() == null;
         return new Usual(
                 lead.length,
                 Spellings.eight(lead, 0),
@@ -45,6 +50,7 @@ record Usual(
                 Spellings.eight(mask, 8),
                 Math.clamp(texts.min(), 0, Integer.MAX_VALUE),
                 takesText ? Math.clamp(texts.max(), NONE, Integer.MAX_VALUE) : NONE,
+                run,
                 (types & Shape.WHOLE) == 0 ? 0 : digits(shape),
                 (types & Shape.FRACTION) != 0);
     }
@@ -92,8 +98,15 @@ record Usual(
     }
 
     private int textEnd(byte[] in, int from) {
+        if (lettersMax == NONE) {
+            return NONE;
+        }
         int quote = Spellings.plainEnd(in, from);
-        return quote < in.length && in[quote] == '"' && quote - from >= lettersMin && quote - from <= lettersMax
+        return quote < in.length
+                        && in[quote] == '"'
+                        && quote - from >= lettersMin
+                        && quote - from <= lettersMax
+                        && (run == null || run.fits(in, from, quote))
                 ? quote + 1
                 : NONE;
     }
@@ -101,9 +114,7 @@ record Usual(
     /// Of a number of less than eight bytes; those that are no digits get their highest bit set.
     private int numberEnd(byte[] in, int from) {
         long bytes = Spellings.eight(in, from);
-        long above = bytes + (0x7F - '9') * EACH_BYTE;
-        long below = ~((bytes | HIGH_BITS) - '0' * EACH_BYTE);
-        long others = (above | below | bytes) & HIGH_BITS;
+        long others = (((bytes ^ ('0' * EACH_BYTE)) + (0x80 - 10) * EACH_BYTE) | bytes) & HIGH_BITS;
         int count = Long.numberOfTrailingZeros(others) >>> 3;
         if (((digits >>> count) & 1) == 0 || (byte) bytes == '0') {
             return NONE;

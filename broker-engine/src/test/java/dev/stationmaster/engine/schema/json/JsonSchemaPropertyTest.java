@@ -229,6 +229,10 @@ class JsonSchemaPropertyTest {
             "{'not': {'const': 10}}",
             "{'type': 'string', 'minLength': 2, 'maxLength': 3}",
             "{'pattern': '^a'}",
+            "{'pattern': '^[a-c]{2}$'}",
+            "{'pattern': '^[a-d]{2,3}$'}",
+            "{'pattern': '^[0-9a-]+$'}",
+            "{'pattern': '^[a-z]*$', 'maxLength': 3}",
             "{'format': 'date'}"
         };
         for (String rule : rules) {
@@ -303,6 +307,18 @@ class JsonSchemaPropertyTest {
                             .as("%s for %s", sent, name)
                             .isEqualTo(sent.equals(name));
                 }
+            }
+        }
+    }
+
+    @Test
+    void aPlainTextEndsAtTheSameBytesInEachPlace() {
+        for (int sign = 0; sign < 256; sign++) {
+            boolean ends = sign < ' ' || sign == '"' || sign == '\\' || sign > 127;
+            for (int at = 0; at < 12; at++) {
+                byte[] text = " !#[]~ !#[]~".getBytes(StandardCharsets.US_ASCII);
+                text[at] = (byte) sign;
+                assertThat(Spellings.plainEnd(text, 0)).as("byte %d", sign).isEqualTo(ends ? at : text.length);
             }
         }
     }
