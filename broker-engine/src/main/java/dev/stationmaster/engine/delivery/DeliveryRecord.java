@@ -54,6 +54,7 @@ public final class DeliveryRecord {
         return nowTicks > untilTicks;
     }
 
+    @SuppressWarnings("EnumOrdinal") // it never leaves this ring
     void add(Kind kind, String consumer, @Nullable Reader reader, long sequence, int deliveries, long ticks) {
         long number = ++last;
         if (number > capacity() && capacity() < EVENTS_MAX) {
@@ -62,7 +63,7 @@ public final class DeliveryRecord {
         int at = at(number);
         words[at] = sequence;
         words[at + 1] = ticks;
-        words[at + 2] = (long) KINDS.indexOf(kind) << 60 | who(consumer, reader) | deliveries;
+        words[at + 2] = (long) kind.ordinal() << 60 | who(consumer, reader) | deliveries;
     }
 
     /// Consumer and reader as they stand in an event. Mostly they are those of the event before.
@@ -93,12 +94,13 @@ public final class DeliveryRecord {
         return names.size() - 1;
     }
 
+    /// A power of two.
     private int capacity() {
         return words.length / WORDS;
     }
 
     private int at(long number) {
-        return (int) ((number - 1) % capacity()) * WORDS;
+        return (int) ((number - 1) & (capacity() - 1)) * WORDS;
     }
 
     private long first() {
