@@ -257,7 +257,9 @@ final class Proposer {
         lock.lock();
         try {
             underWay--;
-            work.signal();
+            if (mayGo()) {
+                work.signal();
+            }
             if (proposed != Proposed.APPLIED) {
                 for (Batch batch : batches) {
                     Pending one = pending.remove(Key.of(batch));

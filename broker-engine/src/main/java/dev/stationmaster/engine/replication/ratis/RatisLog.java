@@ -257,7 +257,7 @@ final class RatisLog implements ReplicatedLog {
         return RaftClientRequest.newBuilder()
                 .setClientId(client)
                 .setServerId(server.getId())
-                .setGroupId(names.groupId(group))
+                .setGroupId(division.getMemberId().getGroupId())
                 .setCallId(calls.incrementAndGet())
                 .setType(type);
     }
