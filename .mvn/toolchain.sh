@@ -98,7 +98,7 @@ rehearse() {
   parts=${5:-rehearse_all}
   # An archive gets no machine code: that would be for this processor, and a package runs on others.
   set -- "$1/bin/java" -XX:+UseSerialGC "--enable-native-access=$4" --sun-misc-unsafe-memory-access=allow \
-    -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -Xlog:disable -cp "$3"
+    -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -Dio.netty.jfr.enabled=false -Xlog:disable -cp "$3"
   "$@" dev.stationmaster.desktop.boot.Launcher \
     up --nodes 3 --ports auto --data "$stage/data" --json >"$stage/cluster" 2>"$stage/cluster.log" </dev/null &
   cluster=$!
@@ -116,6 +116,8 @@ rehearse() {
 }
 
 rehearse_all() {
+  # To copy these takes a new cluster a moment, to unpack them seconds.
+  rm -rf "$archives/postgres-unpacked" && cp -RP "$stage/data/postgres-bin" "$archives/postgres-unpacked"
   rehearse_node "$@" && rehearse_gateway "$@" && rehearse_console "$@"
 }
 
@@ -130,17 +132,18 @@ await_ready() {
 }
 
 # The first node is stopped and runs once more by itself, under load: its JVM writes the archive when it ends, which takes
-# longer than the cluster waits for a node. It ends when nobody holds its standard input. What was compiled is not kept: a
-# node would compile all of it again at once, while it starts.
+# longer than the cluster waits for a node. It ends when nobody holds its standard input. It goes without the second
+# compiler: a node would do all of that work again at once, while it starts.
 rehearse_node() {
   "$@" dev.stationmaster.desktop.boot.Launcher node stop 1 --data "$stage/data" >"$stage/load" 2>&1 || return 1
   : >"$stage/hold"
-  hold | "$@" -XX:-AOTRecordTraining -XX:AOTCacheOutput="$stage/node.aot" \
+  hold | "$@" -XX:TieredStopAtLevel=3 -XX:AOTCacheOutput="$stage/node.aot" \
     dev.stationmaster.engine.boot.NodeMain --config "$stage/data/run/node-1.json" \
     >"$stage/node" 2>"$stage/node.log" &
   node=$!
   if await_ready "$stage/node" $node; then
-    for load in "both --replicas 3 --messages 10000" "both --messages 10000" "streams --streams 50"; do
+    for load in "both --replicas 3 --messages 600 --window 1" "both --replicas 3 --messages 10000" \
+      "both --messages 10000" "streams --streams 50"; do
       # shellcheck disable=SC2086 # the load is words
       "$@" dev.stationmaster.desktop.boot.Launcher bench $load --size 256 --data "$stage/data" >>"$stage/load" 2>&1 || true
     done
@@ -159,7 +162,7 @@ hold() {
 rehearse_gateway() {
   sed -e 's/"rest" *: *[0-9]*/"rest": 0/' -e 's/"api" *: *[0-9]*/"api": 0/' -e 's/"exporter" *: *[0-9]*/"exporter": 0/' \
     "$stage/data/run/gateway.json" >"$stage/gateway.json"
-  "$@" -XX:TieredStopAtLevel=1 -XX:AOTCacheOutput="$stage/gateway.aot" dev.stationmaster.gateway.boot.GatewayMain \
+  "$@" -XX:-AOTRecordTraining -XX:AOTCacheOutput="$stage/gateway.aot" dev.stationmaster.gateway.boot.GatewayMain \
     --config "$stage/gateway.json" </dev/null >"$stage/gateway.log" 2>&1
   [ -s "$stage/gateway.aot" ]
 }

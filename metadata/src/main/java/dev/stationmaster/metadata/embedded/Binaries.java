@@ -25,9 +25,19 @@ final class Binaries {
     private static final String LIST = "unpacked";
 
     private final Path directory;
+    private final Path prepared;
 
     Binaries(Path directory) {
+        this(
+                directory,
+                Path.of(System.getProperty("java.class.path").split(File.pathSeparator, 2)[0])
+                        .resolveSibling("postgres-unpacked"));
+    }
+
+    /// @param prepared where the build of a checkout may have left them unpacked, to be copied
+    Binaries(Path directory, Path prepared) {
         this.directory = directory;
+        this.prepared = prepared;
     }
 
     /// Unpacks aside and renames, so that a directory is whole or absent. It is unpacked anew where files are
@@ -50,9 +60,15 @@ final class Binaries {
             }
             Path aside = directory.resolveSibling(directory.getFileName() + ".unpacking");
             delete(aside);
-            List<String> list = new ArrayList<>(List.of(content));
-            list.addAll(unpack(in, aside));
-            Files.write(aside.resolve(LIST), list, StandardCharsets.ISO_8859_1);
+            Binaries original = new Binaries(prepared);
+            if (original.isUnpacked(content)) {
+                Files.createDirectories(aside.toAbsolutePath().getParent());
+                original.copyTo(aside);
+            } else {
+                List<String> list = new ArrayList<>(List.of(content));
+                list.addAll(unpack(in, aside));
+                Files.write(aside.resolve(LIST), list, StandardCharsets.ISO_8859_1);
+            }
             delete(directory);
             FileReplacement.replace(aside, directory);
         } catch (IOException cause) {

@@ -194,6 +194,22 @@ class EmbeddedPostgresTest {
     }
 
     @Test
+    void preparedProgramsAreCopiedWhileTheyAreWhole() throws Exception {
+        Path prepared = directory.resolve("prepared");
+        new Binaries(prepared).unpack();
+        Files.createFile(prepared.resolve("mark"));
+        Binaries copied = new Binaries(directory.resolve("copied"), prepared);
+        copied.unpack();
+        assertThat(directory.resolve("copied/mark")).exists();
+        assertThat(copied.program("postgres")).isExecutable();
+
+        Files.delete(new Binaries(prepared).program("postgres"));
+        Binaries unpacked = new Binaries(directory.resolve("unpacked"), prepared);
+        unpacked.unpack();
+        assertThat(unpacked.program("postgres")).isExecutable();
+    }
+
+    @Test
     void takenPortIsToldWithTheServersOwnWords() throws Exception {
         try (ServerSocket taken = new ServerSocket()) {
             taken.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), config.port()));
