@@ -20,17 +20,12 @@ final class JavaCommand {
                 classPath,
                 mainClass,
                 "node.aot",
-                // The first compiler comes soon and does little; the second, which took most of a start, is for
-                // what runs for each message.
+                // The first compiler comes soon and does little.
                 "-XX:Tier3InvocationThreshold=100",
                 "-XX:Tier0InvokeNotifyFreqLog=6",
                 "-XX:Tier3LoadFeedback=50",
                 "-XX:C1MaxInlineSize=6",
                 "-XX:C1MaxInlineLevel=2",
-                "-XX:Tier4InvocationThreshold=60000",
-                "-XX:Tier4MinInvocationThreshold=8000",
-                "-XX:Tier4CompileThreshold=200000",
-                "-XX:Tier4BackEdgeThreshold=400000",
                 // Room for messages under way to end young: the old generation is only emptied when it is full.
                 "-Xmn80m",
                 "-XX:SurvivorRatio=1",
@@ -54,6 +49,11 @@ final class JavaCommand {
                 // Room for bodies of 1 MiB to end young: the old generation is only emptied when it is full.
                 "-Xmn8m",
                 "-XX:SurvivorRatio=2",
+                // A full collection gives back all that is free.
+                "-XX:MinHeapFreeRatio=0",
+                "-XX:MaxHeapFreeRatio=5",
+                "-XX:-ShrinkHeapInSteps",
+                "-XX:MarkSweepDeadRatio=0",
                 // What the compiler used is given back, or it stays a quarter of the process.
                 "-XX:TrimNativeHeapInterval=5000");
     }
@@ -71,12 +71,19 @@ final class JavaCommand {
                 "-Xlog:all=warning,aot*=off,trimnative=off:stderr",
                 "-XX:+UseSerialGC",
                 "-XX:+ExitOnOutOfMemoryError",
+                // The second compiler, which took most of a start, is for what runs for each message.
+                "-XX:Tier4InvocationThreshold=60000",
+                "-XX:Tier4MinInvocationThreshold=8000",
+                "-XX:Tier4CompileThreshold=200000",
+                "-XX:Tier4BackEdgeThreshold=400000",
                 // The archive of classes stays as it is in its file: 18 MB that each process would have for itself.
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:ArchiveRelocationMode=0",
                 "--enable-native-access=" + nativeAccess(),
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Djava.awt.headless=true",
+                // Else the first buffer starts the flight recorder's machinery.
+                "-Dio.netty.jfr.enabled=false",
                 // Their output is read by us, whatever the code page of the system.
                 "-Dstdout.encoding=UTF-8",
                 "-Dstderr.encoding=UTF-8",

@@ -6,6 +6,7 @@ public final class UnauthorizedException extends RuntimeException {
 
     /// @param reason for the log only
     public UnauthorizedException(String reason) {
-        super(reason);
+        // Strangers cause them by the thousand, and nobody reads their stacks.
+        super(reason, null, false, false);
     }
 }

@@ -16,6 +16,7 @@ public final class GatewayMain {
         // Only the ready line may stand on stdout, whatever a library prints.
         System.setOut(System.err);
         ProcessLog.tellMore();
+        SmallHeap.keep();
         System.exit(GatewayProcess.run(args, System.getenv(), System.in, out));
     }
 }
