@@ -26,30 +26,43 @@ public record MachineCheck(Folder folder, long diskFreeBytes, long diskBytes, lo
         NEARLY_FULL
     }
 
+    /// Finds the volume of a folder; in a chroot there may be none.
+    interface Mounts {
+        FileStore of(Path folder) throws IOException;
+    }
+
     /// Makes nothing: of a folder that is not there yet, the nearest one above it counts.
     static MachineCheck of(Path data) {
+        return of(data, Files::getFileStore);
+    }
+
+    static MachineCheck of(Path data, Mounts mounts) {
         long memory =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
         Path nearest = data.toAbsolutePath();
         for (Path above = nearest.getParent(); above != null && !Files.exists(nearest); above = above.getParent()) {
             nearest = above;
         }
-        try {
-            FileStore disk = Files.getFileStore(nearest);
-            return new MachineCheck(folder(nearest, disk), disk.getUsableSpace(), disk.getTotalSpace(), memory);
-        } catch (IOException unreachable) {
-            return new MachineCheck(Folder.NOT_WRITABLE, 0, 0, memory);
-        }
+        long free = nearest.toFile().getUsableSpace();
+        return new MachineCheck(
+                folder(nearest, free, mounts), free, nearest.toFile().getTotalSpace(), memory);
     }
 
-    private static Folder folder(Path folder, FileStore disk) throws IOException {
+    private static Folder folder(Path folder, long freeBytes, Mounts mounts) {
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
             return Folder.NOT_WRITABLE;
         }
-        if (NETWORK.matcher(disk.type()).matches()
-                || SYNCED.matcher(folder.toString()).find()) {
+        if (isOnNetwork(folder, mounts) || SYNCED.matcher(folder.toString()).find()) {
             return Folder.SHARED;
         }
-        return disk.getUsableSpace() < DISK_FREE_BYTES_MIN ? Folder.NEARLY_FULL : Folder.FINE;
+        return freeBytes < DISK_FREE_BYTES_MIN ? Folder.NEARLY_FULL : Folder.FINE;
+    }
+
+    private static boolean isOnNetwork(Path folder, Mounts mounts) {
+        try {
+            return NETWORK.matcher(mounts.of(folder).type()).matches();
+        } catch (IOException _) {
+            return false;
+        }
     }
 }

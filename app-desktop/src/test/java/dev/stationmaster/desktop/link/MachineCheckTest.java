@@ -22,4 +22,14 @@ class MachineCheckTest {
         assertThat(MachineCheck.of(synced.resolve("data")).folder()).isEqualTo(MachineCheck.Folder.SHARED);
         assertThat(MachineCheck.of(file.resolve("data")).folder()).isEqualTo(MachineCheck.Folder.NOT_WRITABLE);
     }
+
+    @Test
+    void aFolderWhoseMountIsUnknownCanStillBeWritten() {
+        MachineCheck check = MachineCheck.of(folder, _ -> {
+            throw new IOException("Mount point not found");
+        });
+
+        assertThat(check.folder()).isNotEqualTo(MachineCheck.Folder.NOT_WRITABLE);
+        assertThat(check.diskBytes()).isPositive();
+    }
 }
