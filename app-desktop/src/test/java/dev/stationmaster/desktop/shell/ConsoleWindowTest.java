@@ -432,6 +432,16 @@ class ConsoleWindowTest extends WindowTest {
     }
 
     @Test
+    void soDoesAGroupWithAllItsButtons(FxRobot robot) {
+        go(robot, new Place.Group("orders", "billing"));
+        filled(robot, "#group-partitions");
+        awaitInWindow(robot, "#act-group-strict");
+        assertThat(place(robot, "#screen-group").getMaxX())
+                .isLessThanOrEqualTo(rooms.shell().getScene().getWidth());
+        awaitInWindow(robot, "#act-reset-open");
+    }
+
+    @Test
     void largeTextIsKeptAndTheViewFollowsTheFocus(FxRobot robot) {
         go(robot, new Place.Settings());
         seen(robot, "#size-200");

@@ -34,6 +34,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
@@ -89,13 +91,12 @@ public final class GroupScreen implements Screen {
                         new PageHead.Crumb(model.group(), () -> {})));
         // Made once: one of them may have the focus.
         pause = desk.actions().button(life, Action.GROUP_PAUSE, pausing);
-        strict = desk.actions().button(life, Action.GROUP_STRICT, ordering);
+        strict = desk.actions().button(life, Action.GROUP_STRICT, ordering, "link");
         head.actions(
                 Labels.button(
                         "act-order",
                         t("order.title"),
                         () -> desk.navigator().go(new Place.Order(model.station(), model.group()))),
-                strict,
                 pause,
                 desk.actions().button(life, Action.GROUP_REMOVE, removing, "danger"),
                 desk.actions()
@@ -118,7 +119,9 @@ public final class GroupScreen implements Screen {
         tabs.add("tab-members", t("group.members"), members);
         tabs.add("tab-in-hand", t("group.in.hand"), inHand);
         tabs.select(0);
-        Card readers = new Card(tabs).with(body);
+        StackPane.setAlignment(strict, Pos.CENTER_RIGHT);
+        StackPane.setMargin(strict, new Insets(0, 12, 0, 0));
+        Card readers = new Card(new StackPane(tabs, strict)).with(body);
         Card places = new Card().with(partitions);
         VBox left = new VBox(12, chart, places, readers);
         VBox.setVgrow(chart, Priority.ALWAYS);
