@@ -10,6 +10,7 @@ import nats from "nats";
 // A rate stays below what is offered, and 5,000 are to be shown.
 const PER_SECOND = 5500;
 const UNANSWERED_MAX = 5000;
+const AGAIN_AFTER_SECONDS = 5;
 const PATIENCE_MS = 300_000;
 const STREAM = "NUMBERED";
 
@@ -46,29 +47,48 @@ async function send() {
   }
   const began = Date.now();
   const seconds = () => (Date.now() - began) / 1000;
+  const inbox = nats.createInbox();
+  // By number, in the order in which they were last sent.
+  const unanswered = new Map();
   let sent = 0;
-  let acknowledged = 0;
   let longestWait = 0;
-  async function sendWhile(goesOn) {
-    while (goesOn()) {
-      while (sent < Math.min(seconds() * PER_SECOND, acknowledged + UNANSWERED_MAX)) {
-        const number = String(before + sent++);
-        const sentAt = seconds();
-        insist(() => js.publish(STREAM, number.padEnd(128), { msgID: number })).then(() => {
-          acknowledged++;
-          longestWait = Math.max(longestWait, seconds() - sentAt);
-        });
+  // A promise and a timer for each message, as `js.publish` makes them, would cost more than the brokers' work.
+  function publish(number, firstAt) {
+    const headers = nats.headers();
+    headers.set("Nats-Msg-Id", number);
+    unanswered.delete(number);
+    unanswered.set(number, { firstAt, lastAt: seconds() });
+    connection.publish(STREAM, number.padEnd(128), { headers, reply: `${inbox}.${number}` });
+  }
+  connection.subscribe(`${inbox}.*`, {
+    callback(_, answer) {
+      const number = answer.subject.slice(inbox.length + 1);
+      if (unanswered.has(number) && answer.data.length > 0 && !answer.json().error) {
+        longestWait = Math.max(longestWait, seconds() - unanswered.get(number).firstAt);
+        unanswered.delete(number);
       }
+    },
+  });
+  async function sendWhile(goesOn, mayBegin = true) {
+    while (goesOn()) {
+      const now = seconds();
+      for (const [number, { firstAt, lastAt }] of unanswered) {
+        if (now - lastAt < AGAIN_AFTER_SECONDS) break;
+        assert.ok(now - firstAt < PATIENCE_MS / 1000, `message ${number} was never acknowledged`);
+        publish(number, firstAt);
+      }
+      while (mayBegin && sent < now * PER_SECOND && unanswered.size < UNANSWERED_MAX) publish(String(before + sent++), now);
       await sleep(10);
     }
   }
-  await sendWhile(() => acknowledged < 2 * PER_SECOND);
+  await sendWhile(() => sent - unanswered.size < 2 * PER_SECOND);
   fs.writeFileSync("sending", "");
   await sendWhile(() => fs.existsSync("sending"));
-  while (acknowledged < sent) await sleep(10);
+  await sendWhile(() => unanswered.size > 0, false);
   fs.writeFileSync("sent", String(before + sent));
   console.log(`${sent} messages acknowledged in ${seconds().toFixed(1)} s: ${Math.round(sent / seconds())} a second`);
   console.log(`the longest wait for an acknowledgement was ${longestWait.toFixed(1)} s`);
+  console.log(`sending took ${((process.cpuUsage().user + process.cpuUsage().system) / 1e6).toFixed(1)} CPU s`);
 }
 
 async function read() {
