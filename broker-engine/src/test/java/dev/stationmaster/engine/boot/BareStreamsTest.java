@@ -345,6 +345,10 @@ class BareStreamsTest {
         Message answer = connection.request("$JS.API.STREAM.INFO.nobody", new byte[0], PATIENCE);
         assertThat(new String(answer.getData(), StandardCharsets.UTF_8)).contains("10059");
         Message event = audit.nextMessage(PATIENCE);
+        // A call is told after its answer: that of the test before may still come.
+        while (!new String(event.getData(), StandardCharsets.UTF_8).contains("INFO.nobody")) {
+            event = audit.nextMessage(PATIENCE);
+        }
         assertThat(new String(event.getData(), StandardCharsets.UTF_8))
                 .contains(
                         "\"type\":\"io.nats.jetstream.advisory.v1.api_audit\"",

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /// Two nodes with a proxy before each.
 class SilentNodeTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration BEAT = Duration.ofMillis(400);
+    private static final Duration BEAT = Duration.ofSeconds(1);
 
     private HoldingProxy beforeOne;
     private HoldingProxy beforeTwo;
@@ -100,7 +100,7 @@ class SilentNodeTest {
     @Test
     void aSlowNodeThatAnswersLateIsNotSilent() {
         int requests = 200;
-        two.host.onRequest = () -> LockSupport.parkNanos(20_000_000);
+        two.host.onRequest = () -> LockSupport.parkNanos(BEAT.toNanos() / 20);
         for (int at = 0; at < requests; at++) {
             assertThat(one.links.sendRequest(2, GroupId.META, request(1_000_000)))
                     .isTrue();
