@@ -73,7 +73,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         this.pausedUntilNanos = config.pausedUntilNanos();
         this.state.onMaxDeliveries((sequence, deliveries) -> {
             stream.advisories().maxDeliveries(streamName(), name(), sequence, deliveries);
-            note(Kind.EXHAUSTED, null, sequence, deliveries);
+            note(Kind.EXHAUSTED, null, sequence, deliveries, context.ticker());
         });
     }
 
@@ -199,7 +199,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             cursor.onDelivered(next);
             state.skipTo(next);
             // Else the record would have a gap that nothing explains.
-            note(Kind.MOVED, null, 0, 0);
+            note(Kind.MOVED, null, 0, 0, context.ticker());
         }
     }
 
@@ -273,7 +273,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         if (reader != null) {
             reader.delivered();
         }
-        note(Kind.DELIVERED, reader, sequence, deliveries);
+        note(Kind.DELIVERED, reader, sequence, deliveries, nowTicks);
         deliveredCount++;
         lastDeliveredTicks = nowTicks;
         lastActiveTicks = nowTicks;
@@ -289,8 +289,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     /// Puts it on record, if anybody looks.
-    private void note(Kind kind, @Nullable Reader reader, long sequence, int deliveries) {
-        stream.note(kind, name(), reader, sequence, deliveries);
+    private void note(Kind kind, @Nullable Reader reader, long sequence, int deliveries, long ticks) {
+        stream.note(kind, name(), reader, sequence, deliveries, ticks);
     }
 
     /// A client's word about a delivery.
@@ -308,14 +308,14 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
                     long taken = lastActiveTicks - entry.sentTicks;
                     reader.acked(lastActiveTicks, taken);
                     sample(subject, message.subject(), taken);
-                    note(Kind.ACKED, reader, sequence, entry.deliveries);
+                    note(Kind.ACKED, reader, sequence, entry.deliveries, lastActiveTicks);
                 }
                 known = settle(subject, message.subject());
             }
             case AckReply.Nak(long delay) -> {
                 if (entry != null) {
                     stream.advisories().naked(subject, message.subject());
-                    note(Kind.NAKED, reader, sequence, entry.deliveries);
+                    note(Kind.NAKED, reader, sequence, entry.deliveries, lastActiveTicks);
                 }
                 state.nak(sequence, lastActiveTicks, delay, context.leaderTimeNanos() + delay);
                 mayFreeDelivery = true;
@@ -324,7 +324,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             case AckReply.Terminate(String reason) -> {
                 if (entry != null) {
                     stream.advisories().terminated(subject, message.subject(), reason);
-                    note(Kind.GIVEN_UP, reader, sequence, entry.deliveries);
+                    note(Kind.GIVEN_UP, reader, sequence, entry.deliveries, lastActiveTicks);
                 }
                 known = giveUp(subject, message, reason);
                 mayFreeDelivery = true;

@@ -13,8 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /// What happened to the deliveries of one stream since somebody looks: a ring of numbered events, the newest of
-/// them.
-/// Costs a few words of memory for each event and no objects. Confined to the group loop.
+/// them. Costs a few words of memory for each event and no objects. Confined to the group loop.
 ///
 /// ```
 ///   words:  | sequence | ticks | kind:4 consumer:14 reader:14 deliveries:32 |  × capacity
@@ -36,6 +35,7 @@ public final class DeliveryRecord {
     private final List<String> readers = new ArrayList<>();
     private long[] words = new long[1024 * WORDS];
     private long last;
+    private long lastTicks = Long.MIN_VALUE;
     private long untilTicks;
     private String lastConsumer = "";
     private @Nullable Reader lastReader;
@@ -62,7 +62,9 @@ public final class DeliveryRecord {
         }
         int at = at(number);
         words[at] = sequence;
-        words[at + 1] = ticks;
+        // Deliveries of one turn share the time of its beginning, which an event between them may have passed.
+        lastTicks = Math.max(lastTicks, ticks);
+        words[at + 1] = lastTicks;
         words[at + 2] = (long) kind.ordinal() << 60 | who(consumer, reader) | deliveries;
     }
 

@@ -128,23 +128,28 @@ public final class StreamDelivery {
     /// The consumer stands elsewhere now, or was to: who waits for its messages asks again.
     public void reopen(String name) {
         close(name, CloseReason.LEADERSHIP_LOST);
-        note(DeliveryEvents.Kind.MOVED, name, null, 0, 0);
+        note(DeliveryEvents.Kind.MOVED, name, null, 0, 0, context().ticker());
         ConsumerView view = partition.consumer(name);
         if (view != null) {
             openReplicated(view);
         }
     }
 
-    /// Puts it on record while somebody looks. Most messages pass here twice.
-    void note(DeliveryEvents.Kind kind, String consumer, @Nullable Reader reader, long sequence, int deliveries) {
+    /// Puts it on record while somebody looks. Most messages pass here twice, so the clock is not read again.
+    void note(
+            DeliveryEvents.Kind kind,
+            String consumer,
+            @Nullable Reader reader,
+            long sequence,
+            int deliveries,
+            long ticks) {
         if (record == null) {
             return;
         }
-        long now = context().ticker();
-        if (record.isOver(now)) {
+        if (record.isOver(ticks)) {
             record = null;
         } else {
-            record.add(kind, consumer, reader, sequence, deliveries, now);
+            record.add(kind, consumer, reader, sequence, deliveries, ticks);
         }
     }
 
