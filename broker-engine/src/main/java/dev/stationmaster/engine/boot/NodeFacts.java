@@ -17,6 +17,7 @@ record NodeFacts(String name, Supplier<NodeGroups> groups, Directory directory, 
         Status status = groups.get().logStatus(group);
         return status.followers().stream()
                 .map(follower -> new Replica(
+                        follower.node(),
                         names.apply(follower.node()),
                         follower.reachable() && follower.matchIndex() >= status.commitIndex(),
                         !follower.reachable(),

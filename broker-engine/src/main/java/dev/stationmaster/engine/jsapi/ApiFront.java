@@ -176,7 +176,6 @@ public final class ApiFront implements Router.ApiHandler {
             }
             case STREAM_LEADER_STEPDOWN, CONSUMER_LEADER_STEPDOWN -> {
                 requireCluster();
-                refuseUnlessEmpty(request);
                 toLeader(subject, request, from);
             }
             case META_LEADER_STEPDOWN -> {
@@ -217,12 +216,6 @@ public final class ApiFront implements Router.ApiHandler {
     private void requireCluster() {
         if (!clustered) {
             throw new ApiRefusal(JetStreamErrors.JETSTREAM_CLUSTERING_SUPPORT_REQUIRED);
-        }
-    }
-
-    private static void refuseUnlessEmpty(Message request) {
-        if (!RequestBody.isEmpty(request.payload())) {
-            throw new ApiRefusal(JetStreamErrors.BAD_REQUEST);
         }
     }
 

@@ -21,6 +21,8 @@ public enum RequestShape {
             Map.of("subject_transforms", TRANSFORM, "external", EXTERNAL)),
     REPUBLISH("src dest headers_only"),
     PLACEMENT("cluster tags", "preferred", Map.of()),
+    HEIR("preferred", "cluster tags", Map.of()),
+    STEP_DOWN("placement", "", Map.of("placement", HEIR)),
     CONSUMER_LIMITS("inactive_threshold max_ack_pending"),
     STREAM(
             "name description subjects retention max_consumers max_msgs max_bytes max_age max_msgs_per_subject"

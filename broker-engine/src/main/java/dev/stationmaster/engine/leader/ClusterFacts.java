@@ -16,7 +16,7 @@ public interface ClusterFacts {
 
     /// @param current whether it has all that is committed
     /// @param lag entries that it is behind
-    record Replica(String name, boolean current, boolean offline, long lag) {}
+    record Replica(int node, String name, boolean current, boolean offline, long lag) {}
 
     /// A node by itself.
     ClusterFacts NONE = new ClusterFacts() {

@@ -14,11 +14,13 @@ import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.ApiSubject;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.RequestBody;
+import dev.stationmaster.engine.jsapi.RequestShape;
 import dev.stationmaster.engine.leader.InfoAnswers.StreamDetails;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.storage.DamagedRecordException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,7 @@ final class LeaderApi {
     private static final long LATE_NANOS = 1_000_000_000L;
 
     private final GroupLeader leader;
+    private final ClusterFacts cluster;
     private final Answers answers;
     private final InfoAnswers infos;
     private final StreamCalls streams;
@@ -43,6 +46,7 @@ final class LeaderApi {
 
     LeaderApi(GroupLeader leader, String serverName, String domain, ClusterFacts cluster) {
         this.leader = leader;
+        this.cluster = cluster;
         this.answers = new Answers(leader.router());
         this.infos = new InfoAnswers(serverName, domain, cluster);
         this.snapshots = new SnapshotCalls(answers, infos);
@@ -116,7 +120,7 @@ final class LeaderApi {
     /// Leadership is the group's: all its streams and consumers move.
     private void handOver(ApiSubject subject, Message message) {
         String kind = subject.call().response();
-        leader.context().handOver(0, worked -> {
+        leader.context().handOver(heir(message), worked -> {
             if (worked) {
                 answers.send(message.reply(), Answers.answer(kind).put("success", true));
             } else {
@@ -126,6 +130,33 @@ final class LeaderApi {
                         JetStreamErrors.GENERIC.with("err", "no other replica took over in time"));
             }
         });
+    }
+
+    /// The node that the request prefers, as `nats stream cluster step-down --preferred` does; 0 for any.
+    private int heir(Message request) {
+        if (RequestBody.isEmpty(request.payload())) {
+            return 0;
+        }
+        RequestBody json = RequestBody.parse(request.payload());
+        RequestBody placement = json.object("placement");
+        if (placement == null) {
+            throw new ApiRefusal(JetStreamErrors.BAD_REQUEST);
+        }
+        RequestShape.STEP_DOWN.check(json);
+        String preferred = placement.string("preferred");
+        List<ClusterFacts.Replica> others = cluster.replicas(leader.context().group());
+        for (ClusterFacts.Replica other : others) {
+            if (other.name().equals(preferred)) {
+                return other.node();
+            }
+        }
+        if (preferred.isEmpty()) {
+            return 0;
+        }
+        List<String> names =
+                others.stream().map(ClusterFacts.Replica::name).sorted().toList();
+        throw new ApiRefusal(JetStreamErrors.CLUSTER_ERROR.with(
+                "err", "preferred server " + preferred + " is no follower of this stream, those are " + names));
     }
 
     private void refuseUnknownStream(ApiSubject subject, GroupRequest request) {

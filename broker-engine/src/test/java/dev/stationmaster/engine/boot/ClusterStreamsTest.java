@@ -35,7 +35,12 @@ class ClusterStreamsTest {
     static Path base;
 
     private static String call(Connection connection, String subject) throws Exception {
-        Message answer = connection.request("$JS.API." + subject, new byte[0], PATIENCE);
+        return call(connection, subject, "");
+    }
+
+    private static String call(Connection connection, String subject, String body) throws Exception {
+        byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        Message answer = connection.request("$JS.API." + subject, json, PATIENCE);
         return answer == null ? "" : new String(answer.getData(), StandardCharsets.UTF_8);
     }
 
@@ -91,6 +96,29 @@ class ClusterStreamsTest {
                     .isSorted()
                     .doesNotHaveDuplicates()
                     .hasSize((int) stored);
+        }
+    }
+
+    @Test
+    void aLeaderStepsDownForTheNodeThatIsPreferred(@TempDir Path folder) throws Exception {
+        try (ThreeBrokers cluster = ThreeBrokers.start(folder);
+                Connection connection = cluster.connect(1)) {
+            JetStreamManagement jsm = connection.jetStreamManagement();
+            jsm.addStream(StreamConfiguration.builder().name("led").replicas(3).build());
+            String stepDown = "STREAM.LEADER.STEPDOWN.led";
+            // Left to themselves, two of the three hand over to each other.
+            for (String heir : List.of("node-1", "node-2", "node-3", "node-2", "node-1")) {
+                await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+                    call(connection, stepDown, "{'placement':{'preferred':'" + heir + "'}}");
+                    assertThat(jsm.getStreamInfo("led").getClusterInfo().getLeader())
+                            .isEqualTo(heir);
+                });
+            }
+            assertThat(call(connection, stepDown, "{'placement':{'preferred':'node-9'}}"))
+                    .contains("10005", "preferred server node-9 is no follower of this stream, those are [node-");
+            assertThat(call(connection, stepDown, "{'placement':{'tags':['ssd']}}"))
+                    .contains("tags is not supported");
+            assertThat(call(connection, stepDown, "{'leader':'node-2'}")).contains("10003");
         }
     }
 
