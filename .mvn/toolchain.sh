@@ -142,11 +142,9 @@ rehearse_node() {
     >"$stage/node" 2>"$stage/node.log" &
   node=$!
   if await_ready "$stage/node" $node; then
-    for load in "both --replicas 3 --messages 600 --window 1" "both --replicas 3 --messages 10000" \
-      "both --messages 10000" "streams --streams 50"; do
-      # shellcheck disable=SC2086 # the load is words
-      "$@" dev.stationmaster.desktop.boot.Launcher bench $load --size 256 --data "$stage/data" >>"$stage/load" 2>&1 || true
-    done
+    client=$(sed -n 's/.*"id":1,[^}]*"client":"\([^"]*\)".*/\1/p' "$stage/cluster")
+    "$@" -XX:TieredStopAtLevel=1 dev.stationmaster.desktop.boot.NodeRehearsal "nats://root:memphis@$client" \
+      >>"$stage/load" 2>&1 || true
   fi
   rm "$stage/hold"
   wait $node || true

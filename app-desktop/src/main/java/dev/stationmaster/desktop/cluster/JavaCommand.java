@@ -24,8 +24,7 @@ final class JavaCommand {
                 "-XX:Tier3InvocationThreshold=100",
                 "-XX:Tier0InvokeNotifyFreqLog=6",
                 "-XX:Tier3LoadFeedback=50",
-                "-XX:C1MaxInlineSize=6",
-                "-XX:C1MaxInlineLevel=2",
+                "-XX:C1MaxInlineLevel=3",
                 // Room for messages under way to end young: the old generation is only emptied when it is full.
                 "-Xmn80m",
                 "-XX:SurvivorRatio=1",

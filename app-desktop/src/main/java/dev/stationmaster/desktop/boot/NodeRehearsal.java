@@ -1,0 +1,60 @@
+package dev.stationmaster.desktop.boot;
+
+import dev.stationmaster.desktop.cli.CommandLineMain;
+import io.nats.client.Connection;
+import io.nats.client.JetStream;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamOptions;
+import io.nats.client.Nats;
+import io.nats.client.api.StreamConfiguration;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/// The load of the node whose JVM writes down what it needs; see `rehearse_node` in `.mvn/toolchain.sh`. The node has
+/// just come back and follows; then it is made to lead. What it never did here is compiled late and slow in every
+/// start.
+public final class NodeRehearsal {
+    private static final String STREAM = "rehearsal";
+    private static final int SINGLE_MESSAGES = 600;
+    private static final Duration WAIT = Duration.ofSeconds(30);
+
+    private NodeRehearsal() {}
+
+    /// @param words the node's client address with a login, as a URL
+    public static void main(String[] words) throws IOException, InterruptedException, JetStreamApiException {
+        String node = words[0];
+        try (Connection connection = Nats.connect(node)) {
+            JetStreamOptions patient =
+                    JetStreamOptions.builder().requestTimeout(WAIT).build();
+            connection
+                    .jetStreamManagement(patient)
+                    .addStream(StreamConfiguration.builder()
+                            .name(STREAM)
+                            .subjects(STREAM)
+                            .replicas(3)
+                            .build());
+            publishOneByOne(connection.jetStream(patient));
+            String heir = "{\"placement\":{\"preferred\":\""
+                    + connection.getServerInfo().getServerName() + "\"}}";
+            connection.request("$JS.API.STREAM.LEADER.STEPDOWN." + STREAM, heir.getBytes(StandardCharsets.UTF_8), WAIT);
+            publishOneByOne(connection.jetStream(patient));
+            connection.jetStreamManagement(patient).deleteStream(STREAM);
+        }
+        bench(node, "both --replicas 3 --messages 200 --window 1");
+        bench(node, "both --replicas 3 --messages 10000");
+        bench(node, "both --messages 10000");
+        bench(node, "streams --streams 20");
+        System.exit(0);
+    }
+
+    private static void publishOneByOne(JetStream stream) throws IOException, JetStreamApiException {
+        for (int i = 0; i < SINGLE_MESSAGES; i++) {
+            stream.publish(STREAM, new byte[256]);
+        }
+    }
+
+    private static void bench(String node, String load) {
+        CommandLineMain.run(("bench " + load + " --size 256 --servers " + node).split(" "), System.out, System.err);
+    }
+}
