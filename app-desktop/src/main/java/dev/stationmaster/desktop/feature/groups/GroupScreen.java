@@ -196,33 +196,48 @@ public final class GroupScreen implements Screen {
     }
 
     private void tables() {
+        var bar = Tables.<GroupView.Partition>column(t("group.bar", BAR_MESSAGES), 170, GroupScreen::bar);
+        var redelivered = Tables.<GroupView.Partition>text(
+                t("group.redelivered"), 80, row -> Figures.count(row.redelivered()), "figure");
+        var in = Tables.<GroupView.Partition>text(t("group.in"), 60, row -> Figures.rate(row.inPerSecond()), "figure");
+        var client = Tables.<GroupView.Member>text(t("group.client"), 120, GroupView.Member::client, "muted");
+        var pulled = Tables.<GroupView.Member>text(t("group.pulled"), 84, row -> ago(row.lastPullMillis()), "figure");
+        var delivered = Tables.<GroupView.Member>text(
+                t("group.delivered"), 84, row -> Figures.count(row.delivered()), "figure");
+        var since = Tables.<GroupView.InHand>text(t("group.since"), 90, row -> ago(row.sinceMillis()), "figure");
+        var delivery = Tables.<GroupView.InHand>text(
+                t("group.delivery"), 90, row -> Figures.count(row.deliveries()), "figure");
         partitions
                 .getColumns()
                 .setAll(List.of(
                         Tables.text(t("group.partition"), 64, row -> String.valueOf(row.partition())),
                         Tables.text(t("group.settled"), 84, row -> Figures.count(row.settledTo()), "figure"),
-                        Tables.column(t("group.bar", BAR_MESSAGES), 170, GroupScreen::bar),
+                        bar,
                         Tables.text(t("group.last"), 84, row -> Figures.count(row.lastSequence()), "figure"),
                         Tables.text(t("group.hand"), 64, row -> Figures.count(row.inHand()), "figure"),
                         Tables.text(t("group.new"), 64, row -> Figures.count(row.undelivered()), "figure"),
-                        Tables.text(t("group.redelivered"), 80, row -> Figures.count(row.redelivered()), "figure"),
-                        Tables.text(t("group.in"), 60, row -> Figures.rate(row.inPerSecond()), "figure")));
+                        redelivered,
+                        in));
         members.getColumns()
                 .setAll(List.of(
                         Tables.column(t("group.member"), 150, GroupScreen::member),
-                        Tables.text(t("group.client"), 120, GroupView.Member::client, "muted"),
-                        Tables.text(t("group.pulled"), 84, row -> ago(row.lastPullMillis()), "figure"),
+                        client,
+                        pulled,
                         Tables.text(t("group.acked"), 84, row -> ago(row.lastAckMillis()), "figure"),
                         Tables.text(t("group.hand"), 64, row -> Figures.count(row.inHand()), "figure"),
                         Tables.text(t("group.takes"), 72, GroupScreen::takes, "figure"),
-                        Tables.text(t("group.delivered"), 84, row -> Figures.count(row.delivered()), "figure")));
+                        delivered));
         inHand.getColumns()
                 .setAll(List.of(
                         Tables.text(t("group.partition"), 70, row -> String.valueOf(row.partition())),
                         Tables.text(t("group.sequence"), 100, row -> Figures.count(row.sequence()), "figure"),
                         Tables.text(t("group.member"), 160, GroupScreen::holder),
-                        Tables.text(t("group.since"), 90, row -> ago(row.sinceMillis()), "figure"),
-                        Tables.text(t("group.delivery"), 90, row -> Figures.count(row.deliveries()), "figure")));
+                        since,
+                        delivery));
+        // Beside the pane of a reset, a small window has half the room.
+        Tables.makeRoom(partitions, List.of(in, redelivered, bar));
+        Tables.makeRoom(members, List.of(client, delivered, pulled));
+        Tables.makeRoom(inHand, List.of(delivery, since));
         List.of(partitions, members, inHand)
                 .forEach(table -> table.getStyleClass().add("tight"));
         members.setPlaceholder(Labels.text(t("group.no.members"), "faint"));
