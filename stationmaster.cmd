@@ -8,5 +8,5 @@ call %MAVEN% -q -B -DskipTests compile org.apache.maven.plugins:maven-dependency
 popd
 if not exist "%HOME_DIR%target" mkdir "%HOME_DIR%target"
 powershell -NoProfile -Command "$h='%HOME_DIR%'; $c=$h+'app-desktop\target\classes;'+[IO.File]::ReadAllText($h+'app-desktop\target\classpath'); [IO.File]::WriteAllText($h+'target\run.args', '-cp \"'+$c.Replace('\','\\')+'\"')" || exit /b 1
-"%JAVA_HOME%\bin\java" -XX:+UseSerialGC -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "@%HOME_DIR%target\run.args" dev.stationmaster.desktop.boot.Launcher %*
+"%JAVA_HOME%\bin\java" -XX:+UseSerialGC -Xms128m -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "@%HOME_DIR%target\run.args" dev.stationmaster.desktop.boot.Launcher %*
 exit /b %ERRORLEVEL%

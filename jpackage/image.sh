@@ -118,7 +118,7 @@ native_launchers() {
       jar_names | sed 's,^,app.classpath=$APPDIR/,'
       printf '\n[JavaOptions]\n'
       java_options | sed 's/^/java-options=/'
-      printf 'java-options=%s\n' -Xmx512m '-XX:AOTCache=$APPDIR/stationmaster.aot'
+      printf 'java-options=%s\n' -Xms128m -Xmx512m '-XX:AOTCache=$APPDIR/stationmaster.aot'
     } >"$launcher"
   done
 }

@@ -7,7 +7,8 @@ case ${1:-} in
   # Its own work must not be what it measures.
   bench) memory="-Xmx1g" ;;
   ?*) memory="-Xms12m -Xmx256m -XX:TieredStopAtLevel=1" ;;
-  *) memory="-Xmx512m -XX:TieredStopAtLevel=1" ;;
+  # Left to itself the heap begins with a share of the machine's memory, and all of its young part becomes resident.
+  *) memory="-Xms128m -Xmx512m -XX:TieredStopAtLevel=1" ;;
 esac
 # In a locale without letters beyond ASCII, Java would damage what it is told and could not open some folders.
 case $(locale charmap 2>/dev/null) in
