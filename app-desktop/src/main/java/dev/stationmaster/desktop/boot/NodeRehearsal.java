@@ -24,7 +24,8 @@ public final class NodeRehearsal {
     /// @param words the node's client address with a login, as a URL
     public static void main(String[] words) throws IOException, InterruptedException, JetStreamApiException {
         String node = words[0];
-        try (Connection connection = Nats.connect(node)) {
+        Connection connection = Nats.connect(node);
+        try {
             JetStreamOptions patient =
                     JetStreamOptions.builder().requestTimeout(WAIT).build();
             connection
@@ -40,6 +41,8 @@ public final class NodeRehearsal {
             connection.request("$JS.API.STREAM.LEADER.STEPDOWN." + STREAM, heir.getBytes(StandardCharsets.UTF_8), WAIT);
             publishOneByOne(connection.jetStream(patient));
             connection.jetStreamManagement(patient).deleteStream(STREAM);
+        } finally {
+            connection.close();
         }
         bench(node, "both --replicas 3 --messages 200 --window 1");
         bench(node, "both --replicas 3 --messages 10000");
