@@ -107,15 +107,16 @@ class ClusterStreamsTest {
             jsm.addStream(StreamConfiguration.builder().name("led").replicas(3).build());
             String stepDown = "STREAM.LEADER.STEPDOWN.led";
             // Left to themselves, two of the three hand over to each other.
-            for (String heir : List.of("node-1", "node-2", "node-3", "node-2", "node-1")) {
+            // Followers are listed by the names that a supervisor gives, whatever these brokers call themselves.
+            for (int heir : List.of(1, 2, 3, 2, 1)) {
                 await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
-                    call(connection, stepDown, "{'placement':{'preferred':'" + heir + "'}}");
+                    call(connection, stepDown, "{'placement':{'preferred':'memphis-" + (heir - 1) + "'}}");
                     assertThat(jsm.getStreamInfo("led").getClusterInfo().getLeader())
-                            .isEqualTo(heir);
+                            .isEqualTo("node-" + heir);
                 });
             }
             assertThat(call(connection, stepDown, "{'placement':{'preferred':'node-9'}}"))
-                    .contains("10005", "preferred server node-9 is no follower of this stream, those are [node-");
+                    .contains("10005", "preferred server node-9 is no follower of this stream, those are [memphis-");
             assertThat(call(connection, stepDown, "{'placement':{'tags':['ssd']}}"))
                     .contains("tags is not supported");
             assertThat(call(connection, stepDown, "{'leader':'node-2'}")).contains("10003");
