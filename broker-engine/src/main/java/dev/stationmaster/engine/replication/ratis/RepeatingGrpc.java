@@ -34,12 +34,8 @@ public final class RepeatingGrpc implements RpcType {
     }
 
     private static final class Sender extends GrpcLogAppender {
-        private final boolean tellsCommits;
-        private long toldCommit;
-
         Sender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             super(server, state, follower);
-            tellsCommits = server.getStateMachine() instanceof GroupStateMachine group && group.isMeta();
         }
 
         /// Called under the lock that guards what is sent next.
@@ -48,19 +44,8 @@ public final class RepeatingGrpc implements RpcType {
                 throws RaftLogIOException {
             if (!hasPendingDataRequests() && !hasAppendEntries()) {
                 repeatUnconfirmed();
-                if (!hasAppendEntries() && hasCommitToTell()) {
-                    return super.newAppendEntriesRequest(callId, true);
-                }
             }
             return super.newAppendEntriesRequest(callId, isHeartbeat);
-        }
-
-        /// A change of names is answered when every node has applied it, so it must not wait 150 ms for the next
-        /// heartbeat. Nobody waits for the followers of other groups.
-        private boolean hasCommitToTell() {
-            long before = toldCommit;
-            toldCommit = getRaftLog().getLastCommittedIndex();
-            return tellsCommits && toldCommit > before;
         }
 
         /// All has been sent and no answer is awaited. A follower refuses what it has committed, so that is not sent.
