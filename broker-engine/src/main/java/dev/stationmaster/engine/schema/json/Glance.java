@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.schema.json;
 
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.DoubleNode;
@@ -14,9 +15,9 @@ import tools.jackson.databind.node.LongNode;
 ///
 /// Each method takes the offset where a value begins and gives the one behind it, or [#DOUBT].
 final class Glance {
-    private static final int DOUBT = -1;
+    static final int DOUBT = -1;
 
-    /// These three are well within what the parser takes.
+    /// These three are well within what the parser takes. A list and the objects in it count as one level.
     private static final int DEPTH_MAX = 100;
 
     private static final int NAME_BYTES_MAX = 1_000;
@@ -29,6 +30,7 @@ final class Glance {
 
     private final byte[] in;
     private final Judge judge;
+    private int depth;
 
     private Glance(byte[] in) {
         this.in = in;
@@ -41,11 +43,13 @@ final class Glance {
             return false;
         }
         Glance glance = new Glance(payload);
-        int end = glance.value(root, glance.blank(0), 0);
+        int end = glance.value(root, 0);
         return end != DOUBT && glance.blank(end) == payload.length;
     }
 
-    private int value(Outline outline, int from, int depth) {
+    /// Passes over blanks before the value.
+    int value(Outline outline, int before) {
+        int from = blank(before);
         int first = sign(from);
         if (outline.isPlain) {
             if (first == '"') {
@@ -55,19 +59,18 @@ final class Glance {
                 return number(outline, from);
             }
         }
-        return other(outline, first, from, depth);
+        int end = ++depth > DEPTH_MAX ? DOUBT : other(outline, first, from);
+        depth--;
+        return end;
     }
 
-    private int other(Outline outline, int first, int from, int depth) {
-        if (depth > DEPTH_MAX) {
-            return DOUBT;
-        }
+    private int other(Outline outline, int first, int from) {
         if (!outline.isPlain || outline.choices != null) {
-            return judged(outline, from, value(Outline.ANY, from, depth));
+            return judged(outline, from, value(Outline.ANY, from));
         }
         return switch (first) {
-            case '{' -> allows(outline, Shape.OBJECT) ? object(outline, from, depth + 1) : DOUBT;
-            case '[' -> allows(outline, Shape.LIST) ? list(outline, from, depth + 1) : DOUBT;
+            case '{' -> allows(outline, Shape.OBJECT) ? object(outline, from) : DOUBT;
+            case '[' -> allows(outline, Shape.LIST) ? list(outline, from) : DOUBT;
             case 't' -> allows(outline, Shape.BOOLEAN) ? word("true", from) : DOUBT;
             case 'f' -> allows(outline, Shape.BOOLEAN) ? word("false", from) : DOUBT;
             default -> allows(outline, Shape.NULL) ? word("null", from) : DOUBT;
@@ -78,51 +81,50 @@ final class Glance {
         return (outline.types & type) != 0;
     }
 
-    private int object(Outline outline, int from, int depth) {
-        Usual[] usual = outline.usual;
-        long[] required = outline.requiredBefore;
-        long missing = required[usual.length];
-        int at = from;
-        int next = 0;
-        while (true) {
-            long passed = Usual.pass(usual, next, in, at);
-            int index = (int) (passed >>> 32);
-            missing &= ~(required[index] ^ required[next]);
-            at = blank((int) passed);
+    private int object(Outline outline, int from) {
+        long reached = outline.routine == null ? from : outline.routine.pass(in, from, outline.properties, this);
+        int at = (int) reached;
+        long missing = outline.required & ~(reached >>> 32);
+        return at > from && missing == 0 && sign(at) == '}' ? at + 1 : properties(outline, from, at, missing);
+    }
+
+    /// Those that the routine has left, looked up by their names.
+    ///
+    /// @param required a bit for each that is yet to come
+    private int properties(Outline outline, int from, int reached, long required) {
+        long missing = required;
+        int at = reached;
+        while (at != DOUBT) {
+            at = blank(at);
             if (at > from && sign(at) != ',') {
                 return sign(at) == '}' && missing == 0 ? at + 1 : DOUBT;
             }
-            if (index < usual.length && usual[index].isLedAt(in, at)) {
-                at += usual[index].leadBytes();
-            } else {
-                int name = blank(at + 1);
-                if (sign(name) != '"') {
-                    return at == from && sign(name) == '}' && missing == 0 ? name + 1 : DOUBT;
-                }
-                int quote = Spellings.plainEnd(in, name + 1);
-                at = blank(quote + 1);
-                if (sign(quote) != '"' || quote - name > NAME_BYTES_MAX || sign(at++) != ':') {
-                    return DOUBT;
-                }
-                index = outline.names.indexOf(in, name + 1, quote);
+            int name = blank(at + 1);
+            if (sign(name) != '"') {
+                return at == from && sign(name) == '}' && missing == 0 ? name + 1 : DOUBT;
             }
-            next = index < 0 ? usual.length : index + 1;
-            missing &= index < 0 ? -1 : ~(required[next] ^ required[index]);
-            at = value(index < 0 ? outline.rest : outline.properties[index], blank(at), depth);
-            if (at == DOUBT) {
+            int quote = Spellings.plainEnd(in, name + 1);
+            int colon = blank(quote + 1);
+            if (sign(quote) != '"' || quote - name > NAME_BYTES_MAX || sign(colon) != ':') {
                 return DOUBT;
             }
+            int index = outline.names.indexOf(in, name + 1, quote);
+            missing &= index < 0 || index >= Long.SIZE ? -1 : ~(1L << index);
+            at = value(index < 0 ? outline.rest : outline.properties[index], colon + 1);
         }
+        return DOUBT;
     }
 
-    private int list(Outline outline, int from, int depth) {
+    private int list(Outline outline, int from) {
+        Outline items = outline.items;
+        boolean hasObjects = items.routine != null && items.choices == null && allows(items, Shape.OBJECT);
         int count = 0;
         int at = blank(from + 1);
         while (sign(at) != ']') {
             if (count > 0 && sign(at++) != ',') {
                 return DOUBT;
             }
-            at = item(outline.items, at, depth);
+            at = hasObjects && sign(at) == '{' ? object(items, at) : value(items, at);
             if (at == DOUBT) {
                 return DOUBT;
             }
@@ -132,17 +134,6 @@ final class Glance {
         Shape.Lists lists = outline.shape.lists;
         boolean fits = lists == null || (count >= lists.min() && count <= lists.max());
         return fits ? at + 1 : DOUBT;
-    }
-
-    /// The items of a list are mostly objects whose properties are all there, and [Usual].
-    private int item(Outline outline, int from, int depth) {
-        if (outline.usual.length > 0 && outline.choices == null && allows(outline, Shape.OBJECT)) {
-            long passed = Usual.pass(outline.usual, 0, in, from);
-            if (passed >>> 32 == outline.usual.length && sign((int) passed) == '}') {
-                return (int) passed + 1;
-            }
-        }
-        return value(outline, blank(from), depth);
     }
 
     private int text(Outline outline, int from) {
@@ -155,12 +146,12 @@ final class Glance {
             return DOUBT;
         }
         Shape.Texts texts = outline.shape.texts;
-        return (texts == null || fits(texts, from + 1, quote - from - 1)) ? quote + 1 : DOUBT;
+        return (texts == null || fits(texts, outline.run, from + 1, quote - from - 1)) ? quote + 1 : DOUBT;
     }
 
-    private boolean fits(Shape.Texts texts, int from, int length) {
-        if (texts.pattern() == null && texts.format() == null) {
-            return length >= texts.min() && length <= texts.max();
+    private boolean fits(Shape.Texts texts, @Nullable Run run, int from, int length) {
+        if ((texts.pattern() == null || run != null) && texts.format() == null) {
+            return length >= texts.min() && length <= texts.max() && (run == null || run.fits(in, from, from + length));
         }
         return judge.text(texts, new String(in, from, length, StandardCharsets.ISO_8859_1)) == null;
     }

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class Outline {
     private static final Spellings NO_NAMES = new Spellings(List.of());
 
+    /// Of one schema: each is compiled by itself.
+    private static final int ROUTINES_MAX = 64;
+
     /// Of a value of which nothing is asked.
     static final Outline ANY = new Outline(Shape.of(true));
 
@@ -23,15 +26,19 @@ final class Outline {
     /// Whether all that it asks can be seen while the bytes go by once.
     final boolean isPlain;
 
-    /// Of properties, in the order of the schema.
+    /// Of properties, the first ones in the order of the schema.
     Spellings names = NO_NAMES;
 
     /// In the order of the names.
     Outline[] properties = {};
 
-    Usual[] usual = {};
-    /// For each place among the names, and behind the last, a bit for each required one before it.
-    long[] requiredBefore = {0};
+    /// A bit for each required one among the names.
+    long required;
+
+    /// Null where it has no properties, or the schema has many objects before it.
+    @Nullable
+    Routine routine;
+
     /// Of properties without a name here.
     Outline rest = this;
 
@@ -40,6 +47,10 @@ final class Outline {
     /// The texts among its choices, null where it has no choices.
     @Nullable
     Spellings choices;
+
+    /// What its pattern asks, if that can be told from the bytes.
+    @Nullable
+    Run run;
 
     /// Numbers between these two fit; of others it takes a closer look to tell.
     double above = Double.NEGATIVE_INFINITY;
@@ -64,8 +75,14 @@ final class Outline {
                 && objects.needs().isEmpty()
                 && objects.shapes().isEmpty()
                 && objects.unevaluated() == null
-                && objects.required().size() < Long.SIZE
+                && withBits(objects).count() <= Long.SIZE
                 && objects.properties().size() <= Spellings.COUNT_MAX;
+    }
+
+    /// Names that need a bit: those that a routine looks for, in their order, and the other required ones.
+    private static Stream<String> withBits(Shape.Objects objects) {
+        Stream<String> first = objects.properties().keySet().stream().limit(RoutineWriter.PROPERTIES_MAX);
+        return Stream.concat(first, objects.required().stream()).distinct();
     }
 
     private static boolean isPlain(Shape.Lists lists) {
@@ -80,11 +97,13 @@ final class Outline {
             return empty.getLast();
         });
         Outline outline = outlines.apply(root);
+        int routines = 0;
         while (!empty.isEmpty()) {
             Outline next = empty.removeFirst();
             if (next.isPlain) {
-                next.fillInside(outlines);
+                next.fillInside(outlines, routines < ROUTINES_MAX);
                 next.fillOwn();
+                routines += next.routine == null ? 0 : 1;
             }
         }
         return outline;
@@ -102,25 +121,23 @@ final class Outline {
         return asksNothing && shape.target != null ? shape.target : shape;
     }
 
-    private void fillInside(Function<Shape, Outline> outlines) {
+    private void fillInside(Function<Shape, Outline> outlines, boolean mayHaveRoutine) {
         Shape.Objects objects = shape.objects == null ? Shape.Objects.EMPTY : shape.objects;
         items = shape.lists == null || shape.lists.rest() == null ? ANY : outlines.apply(shape.lists.rest());
         rest = objects.rest() == null ? ANY : outlines.apply(objects.rest());
-        List<String> all = Stream.concat(objects.properties().keySet().stream(), objects.required().stream())
+        List<String> all = Stream.concat(withBits(objects), objects.properties().keySet().stream())
                 .distinct()
                 .toList();
         names = new Spellings(all);
 
         properties = new Outline[all.size()];
-        usual = new Usual[all.size()];
-        requiredBefore = new long[all.size() + 1];
         for (int i = 0; i < properties.length; i++) {
-            Shape named = objects.properties().get(all.get(i));
+            String name = all.get(i);
+            Shape named = objects.properties().get(name);
             properties[i] = named == null ? rest : outlines.apply(named);
-            usual[i] = Usual.of(all.get(i), i == 0, properties[i]);
-            requiredBefore[i + 1] =
-                    objects.required().contains(all.get(i)) ? 2 * requiredBefore[i] + 1 : requiredBefore[i];
+            required |= objects.required().contains(name) ? 1L << i : 0;
         }
+        routine = mayHaveRoutine && !all.isEmpty() ? RoutineWriter.write(all, properties) : null;
     }
 
     private void fillOwn() {
@@ -130,6 +147,9 @@ final class Outline {
         }
         if (numbers != null && numbers.max() != null) {
             below = numbers.max().near();
+        }
+        if (shape.texts != null && shape.texts.pattern() != null) {
+            run = Run.of(shape.texts.pattern());
         }
         if (shape.choices != null) {
             choices = new Spellings(List.copyOf(shape.choices.texts()));

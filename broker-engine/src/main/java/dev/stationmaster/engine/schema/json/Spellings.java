@@ -60,11 +60,15 @@ final class Spellings {
 
     /// Eight bytes, the first one lowest; zeros for those behind the end.
     static long eight(byte[] in, int from) {
-        return from <= in.length - 8 ? inside(in, from) : last(in, from);
+        return from < in.length - 7 ? inside(in, from) : last(in, from);
     }
 
-    /// The same where all eight are there.
-    static long inside(byte[] in, int from) {
+    /// Whether eight bytes are there, and those under the mask are the wanted ones.
+    static boolean has(byte[] in, int from, long mask, long wanted) {
+        return from < in.length - 7 && (inside(in, from) & mask) == wanted;
+    }
+
+    private static long inside(byte[] in, int from) {
         return (long) LONGS.get(in, from);
     }
 

@@ -15,6 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -214,7 +216,8 @@ class JsonSchemaPropertyTest {
         assertThat(taken).as("messages taken at a glance").isGreaterThan(6_000);
     }
 
-    /// Whatever byte of a message without blanks is changed or left out, and wherever it ends.
+    /// Whatever byte of a message without blanks, or with those of Python, is changed or left out, and wherever it
+    /// ends.
     @Test
     void whatIsWrittenAsUsualIsJudgedAsAllElse() throws Exception {
         String[] rules = {
@@ -242,8 +245,8 @@ class JsonSchemaPropertyTest {
             JsonMessageSchema own = (JsonMessageSchema) JsonSchemas.read(text(schema));
             for (String value :
                     "1 10 100 9.5 99.5 1234567 123456.75 12345678 'a' 'ab' 'abcd' '2026-02-28'".split(" ")) {
-                String message = "[{'a':%s,'b':1,'second_one':%s},0]"
-                        .formatted(value, value)
+                String message = "[{'a':%1$s,'b':1,'second_one':%1$s},{'a': %1$s, 'second_one': %1$s},0]"
+                        .formatted(value)
                         .replace('\'', '"');
                 byte[] whole = message.getBytes(StandardCharsets.UTF_8);
                 assertThat(Glance.surelyFits(own.outline(), whole))
@@ -295,7 +298,7 @@ class JsonSchemaPropertyTest {
 
     @Test
     void namesOfAnyLengthAreToldApartInAnyOrder() throws Exception {
-        for (int length = 1; length < 20; length++) {
+        for (int length = 1; length < 44; length++) {
             String name = "n".repeat(length);
             JsonMessageSchema own =
                     (JsonMessageSchema) JsonSchemas.read(text(json("{'required': ['" + name + "', 'z']}")));
@@ -309,6 +312,48 @@ class JsonSchemaPropertyTest {
                 }
             }
         }
+    }
+
+    @Test
+    void eachRequiredPropertyIsMissedHoweverManyThereAre() throws Exception {
+        for (int count : new int[] {15, 16, 17, 33, 64, 65, 90}) {
+            List<String> names =
+                    IntStream.range(0, count).mapToObj(i -> "'p" + i + "'").toList();
+            for (List<String> required : List.of(names, names.subList(count - 3, count))) {
+                JsonMessageSchema own = (JsonMessageSchema) JsonSchemas.read(
+                        text(json("{'required': %s, 'properties': %s}".formatted(required, object(names, "{}")))));
+                assertThat(own.judge(bytes(object(names, "1")))).isEmpty();
+                for (String absent : names) {
+                    String message = object(
+                            names.stream().filter(name -> !name.equals(absent)).toList(), "1");
+                    assertThat(own.judge(bytes(message)).isPresent())
+                            .as("%s of %d", absent, count)
+                            .isEqualTo(required.contains(absent));
+                }
+            }
+        }
+    }
+
+    @Test
+    void objectsBeyondThoseWithARoutineAreLookedAtAsWell() throws Exception {
+        List<String> names =
+                IntStream.range(0, 100).mapToObj(i -> "'p" + i + "'").toList();
+        JsonMessageSchema own = (JsonMessageSchema) JsonSchemas.read(
+                text(json("{'properties': %s}".formatted(object(names, "{'properties': {'a': {'maximum': 9}}}")))));
+        for (String name : names) {
+            assertThat(Glance.surelyFits(own.outline(), bytes("{" + name + ":{'a':9}}")))
+                    .isTrue();
+            assertThat(Glance.surelyFits(own.outline(), bytes("{" + name + ":{'a':10}}")))
+                    .isFalse();
+        }
+    }
+
+    private static String object(List<String> names, String value) {
+        return names.stream().map(name -> name + ":" + value).collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private static byte[] bytes(String message) {
+        return message.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
     }
 
     @Test
