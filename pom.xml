@@ -40,12 +40,14 @@
     <hikaricp.version>7.1.0</hikaricp.version>
     <ikonli.version>12.4.0</ikonli.version>
     <jackson.version>3.2.4</jackson.version>
+    <jackson2.version>2.22.3</jackson2.version>
     <javafx.version>26.0.2</javafx.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <java-jwt.version>4.6.2</java-jwt.version>
     <jdbi.version>3.54.0</jdbi.version>
     <jmh.version>1.37</jmh.version>
     <jnats.version>2.26.2</jnats.version>
+    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <jspecify.version>1.0.1</jspecify.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jsonschema-generator.version>5.0.0</jsonschema-generator.version>
@@ -84,9 +86,13 @@
       <dependency><groupId>at.favre.lib</groupId><artifactId>bcrypt</artifactId><version>${bcrypt.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>com.auth0</groupId><artifactId>java-jwt</artifactId><version>${java-jwt.version}</version></dependency>
+      <!-- Avro's, in a newer patch release than it asks for. -->
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson2.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson2.version}</version></dependency>
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-generator</artifactId><version>${jsonschema-generator.version}</version></dependency>
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jackson</artifactId><version>${jsonschema-generator.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus-jose-jwt.version}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
       <dependency><groupId>com.graphql-java</groupId><artifactId>graphql-java</artifactId><version>${graphql-java.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>

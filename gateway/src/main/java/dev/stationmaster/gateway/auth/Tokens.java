@@ -1,11 +1,5 @@
 package dev.stationmaster.gateway.auth;
 
-import com.auth0.jwt.JWT;
-import com.auth0.jwt.JWTCreator;
-import com.auth0.jwt.algorithms.Algorithm;
-import com.auth0.jwt.exceptions.JWTVerificationException;
-import com.auth0.jwt.interfaces.Claim;
-import com.auth0.jwt.interfaces.DecodedJWT;
 import dev.stationmaster.gateway.broker.Credentials;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -17,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Issues and checks the two tokens of a REST login. Thread-safe.
 ///
@@ -89,24 +84,24 @@ public final class Tokens {
         Instant now = clock.instant();
         Instant expires = now.plus(lifetime);
         long loginSeconds = Math.max(lifetime.toSeconds(), refreshLifetime.toSeconds());
-        String access = claims(credentials, expires, seal)
-                .withClaim(LOGIN, loginId)
-                .withClaim(LOGIN_SECONDS, loginSeconds)
-                .sign(Algorithm.HMAC256(secret));
-        String refresh = claims(credentials, now.plus(refreshLifetime), refreshSeal)
-                .withClaim(LOGIN, loginId)
-                .withClaim(LOGIN_SECONDS, loginSeconds)
-                .withClaim("token_exp", expires.getEpochSecond())
-                .sign(Algorithm.HMAC256(refreshSecret));
-        return new TokenPair(access, lifetime.toMillis(), refresh, refreshLifetime.toMillis());
+        ObjectNode access =
+                claims(credentials, expires, seal).put(LOGIN, loginId).put(LOGIN_SECONDS, loginSeconds);
+        ObjectNode refresh = claims(credentials, now.plus(refreshLifetime), refreshSeal)
+                .put(LOGIN, loginId)
+                .put(LOGIN_SECONDS, loginSeconds)
+                .put("token_exp", expires.getEpochSecond());
+        return new TokenPair(
+                Jwt.sign(access, secret),
+                lifetime.toMillis(),
+                Jwt.sign(refresh, refreshSecret),
+                refreshLifetime.toMillis());
     }
 
-    private static JWTCreator.Builder claims(Credentials credentials, Instant expires, CredentialSeal seal) {
-        return JWT.create()
-                .withClaim("username", credentials.username())
-                .withClaim("account_id", credentials.accountId())
-                .withClaim("cred", seal.seal(credentials))
-                .withExpiresAt(expires);
+    private static ObjectNode claims(Credentials credentials, Instant expires, CredentialSeal seal) {
+        return Jwt.expiringAt(expires)
+                .put("username", credentials.username())
+                .put("account_id", credentials.accountId())
+                .put("cred", seal.seal(credentials));
     }
 
     /// @throws UnauthorizedException when it is no access token of ours, or expired
@@ -121,8 +116,8 @@ public final class Tokens {
     }
 
     private Checked checkUnknownAccess(String token) {
-        DecodedJWT jwt = verify(token, secret);
-        if (!jwt.getClaim("token_exp").isMissing()) {
+        Jwt jwt = Jwt.verify(token, secret, clock.instant());
+        if (jwt.claims().has("token_exp")) {
             throw new UnauthorizedException("a refresh token is no access token");
         }
         return checked(jwt, seal);
@@ -130,60 +125,34 @@ public final class Tokens {
 
     /// @throws UnauthorizedException when it is no refresh token of ours, or expired
     public Checked checkRefresh(String token) {
-        return checked(verify(token, refreshSecret), refreshSeal);
+        return checked(Jwt.verify(token, refreshSecret, clock.instant()), refreshSeal);
     }
 
-    private DecodedJWT verify(String token, byte[] key) {
-        try {
-            Algorithm algorithm = switch (JWT.decode(token).getAlgorithm()) {
-                case "HS256" -> Algorithm.HMAC256(key);
-                case "HS384" -> Algorithm.HMAC384(key);
-                case "HS512" -> Algorithm.HMAC512(key);
-                case null, default -> throw new UnauthorizedException("algorithm is none of HS256/384/512");
-            };
-            var verification = (com.auth0.jwt.JWTVerifier.BaseVerification) JWT.require(algorithm);
-            DecodedJWT jwt = verification.build(clock).verify(token);
-            if (jwt.getExpiresAtAsInstant() == null) {
-                throw new UnauthorizedException("token without exp");
-            }
-            return jwt;
-        } catch (JWTVerificationException e) {
-            throw new UnauthorizedException(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private Checked checked(DecodedJWT jwt, CredentialSeal seal) {
+    private Checked checked(Jwt jwt, CredentialSeal seal) {
         // Older gateways left it as it was typed.
-        String username = text(jwt.getClaim("username")).toLowerCase(Locale.ROOT);
+        String username = jwt.text("username").toLowerCase(Locale.ROOT);
         if (username.isEmpty()) {
             return nameless(jwt);
         }
-        Long account = jwt.getClaim("account_id").asLong();
-        long accountId = account == null || account == 0 ? 1 : account;
-        String sealed = text(jwt.getClaim("cred"));
+        long account = jwt.number("account_id");
+        long accountId = account == 0 ? 1 : account;
+        String sealed = jwt.text("cred");
         Credentials credentials = sealed.isEmpty()
-                ? new Credentials(
-                        username, text(jwt.getClaim("password")), text(jwt.getClaim("connection_token")), accountId)
+                ? new Credentials(username, jwt.text("password"), jwt.text("connection_token"), accountId)
                 : seal.open(sealed, username, accountId);
-        Instant expires = jwt.getExpiresAtAsInstant();
-        String loginId = text(jwt.getClaim(LOGIN));
+        Instant expires = jwt.expiresAt();
+        String loginId = jwt.text(LOGIN);
         if (loginId.isEmpty()) {
             // Of an older gateway: it stands for itself.
-            return new Checked(credentials, expires, jwt.getSignature(), Duration.between(clock.instant(), expires));
+            return new Checked(credentials, expires, jwt.signature(), Duration.between(clock.instant(), expires));
         }
-        Long seconds = jwt.getClaim(LOGIN_SECONDS).asLong();
-        return new Checked(credentials, expires, loginId, Duration.ofSeconds(seconds == null ? 0 : seconds));
+        return new Checked(credentials, expires, loginId, Duration.ofSeconds(jwt.number(LOGIN_SECONDS)));
     }
 
-    private Checked nameless(DecodedJWT jwt) {
+    private Checked nameless(Jwt jwt) {
         Credentials credentials = nameless.orElseThrow(() -> new UnauthorizedException("token without username"));
-        Instant expires = jwt.getExpiresAtAsInstant();
+        Instant expires = jwt.expiresAt();
         Duration rest = Duration.between(clock.instant(), expires);
-        return new Checked(credentials, expires, NAMELESS + jwt.getSignature(), rest);
-    }
-
-    private static String text(Claim claim) {
-        String text = claim.asString();
-        return text == null ? "" : text;
+        return new Checked(credentials, expires, NAMELESS + jwt.signature(), rest);
     }
 }
