@@ -46,7 +46,7 @@ public final class NatsBrokers implements Brokers {
         this.tls = tls;
         this.servers = List.copyOf(servers);
         timer.setRemoveOnCancelPolicy(true);
-        this.internal = new NatsLink(internalUser, UUID.randomUUID().toString(), _ -> {});
+        this.internal = new NatsLink(internalUser, UUID.randomUUID().toString(), timer, _ -> {});
         this.connector = Thread.ofVirtual()
                 .name("broker-connect")
                 .unstarted(() -> connectInternal(internalUser, internalPassword));
@@ -98,7 +98,7 @@ public final class NatsBrokers implements Brokers {
         }
         String connectionId = UUID.randomUUID().toString();
         CompletableFuture<Connection> opened = new CompletableFuture<>();
-        NatsLink link = new NatsLink(credentials.username(), connectionId, connecting -> {
+        NatsLink link = new NatsLink(credentials.username(), connectionId, timer, connecting -> {
             opened.completeExceptionally(refused("Authorization Violation"));
             threads.execute(() -> close(connecting));
         });

@@ -25,8 +25,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,18 +53,28 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     /// `code` of a publish of which nobody knows whether it was stored.
     private static final int OUTCOME_UNKNOWN_STATUS = 504;
 
-    private record Waiting(String subject, CompletableFuture<Message> reply) {}
+    /// A timeout comes so much too late at most.
+    private static final long SWEEP_MILLIS = 50;
+
+    private record Waiting(String subject, CompletableFuture<Message> reply, long endTicks) {}
 
     private final String user;
     private final String connectionId;
     private final java.util.function.Consumer<Connection> onRefused;
     private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
+    private final ScheduledExecutorService timer;
+    private final AtomicBoolean isSweepDue = new AtomicBoolean();
     private volatile @Nullable Connection connection;
     private volatile boolean closed;
 
     /// @param onRefused called when a broker does not let the user in, or no longer; the client would go on and ask
     ///     every other one
-    NatsLink(String user, String connectionId, java.util.function.Consumer<Connection> onRefused) {
+    NatsLink(
+            String user,
+            String connectionId,
+            ScheduledExecutorService timer,
+            java.util.function.Consumer<Connection> onRefused) {
+        this.timer = timer;
         this.user = user;
         this.connectionId = connectionId;
         this.onRefused = onRefused;
@@ -141,13 +154,40 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
         } catch (IllegalStateException | IllegalArgumentException e) {
             return CompletableFuture.failedFuture(asBrokerException(subject, e));
         }
-        Waiting entry = new Waiting(subject, reply);
+        Waiting entry = new Waiting(subject, reply, System.nanoTime() + timeout.toNanos());
         waiting.add(entry);
         if (c.getStatus() != Connection.Status.CONNECTED) {
             // It was lost meanwhile, perhaps before `entry` could be seen by the listener.
             reply.completeExceptionally(lost());
         }
-        return reply.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).whenComplete((_, _) -> waiting.remove(entry));
+        sweepSoon();
+        return reply.whenComplete((_, _) -> waiting.remove(entry));
+    }
+
+    /// One timer for all who wait: one for each would wake its thread for every message.
+    private void sweepSoon() {
+        if (!isSweepDue.getAndSet(true)) {
+            try {
+                var _ = timer.schedule(this::sweep, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException _) {
+                // The gateway ends.
+                isSweepDue.set(false);
+                waiting.forEach(entry -> entry.reply.completeExceptionally(lost()));
+            }
+        }
+    }
+
+    private void sweep() {
+        isSweepDue.set(false);
+        long nowTicks = System.nanoTime();
+        for (Waiting entry : waiting) {
+            if (nowTicks - entry.endTicks >= 0) {
+                entry.reply.completeExceptionally(new TimeoutException());
+            }
+        }
+        if (!waiting.isEmpty()) {
+            sweepSoon();
+        }
     }
 
     private static PubAck pubAck(byte[] json) {

@@ -11,10 +11,15 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.AsciiString;
 import java.util.Date;
 
 /// Turns a [Response] into what the codec writes.
 final class AnswerHead {
+    private record Stamp(long second, AsciiString text) {}
+
+    private static volatile Stamp latest = new Stamp(0, AsciiString.EMPTY_STRING);
+
     private AnswerHead() {}
 
     /// An answer with all of its body.
@@ -47,13 +52,23 @@ final class AnswerHead {
         return answer;
     }
 
-    @SuppressWarnings("JavaUtilDate") // Netty's formatter takes no other; it costs a fraction of the JDK's.
     private static void addHeaders(HttpHeaders headers, Response response, boolean staysOpen) {
         response.headers().forEach(header -> headers.add(header.getKey(), header.getValue()));
         if (!response.contentType().isEmpty()) {
             headers.set(HttpHeaderNames.CONTENT_TYPE, response.contentType());
         }
-        headers.set(HttpHeaderNames.DATE, DateFormatter.format(new Date()));
+        headers.set(HttpHeaderNames.DATE, date());
         headers.set(HttpHeaderNames.CONNECTION, staysOpen ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);
+    }
+
+    @SuppressWarnings("JavaUtilDate") // Netty's formatter takes no other.
+    private static AsciiString date() {
+        long millis = System.currentTimeMillis();
+        Stamp stamp = latest;
+        if (stamp.second != millis / 1000) {
+            stamp = new Stamp(millis / 1000, new AsciiString(DateFormatter.format(new Date(millis))));
+            latest = stamp;
+        }
+        return stamp.text;
     }
 }
