@@ -48,7 +48,8 @@ public final class Refusal extends RuntimeException {
     }
 
     private Refusal(Kind kind, String code, String message, long retrySeconds) {
-        super(message);
+        // Strangers are refused by the thousand, and nobody reads those stacks.
+        super(message, null, true, kind != Kind.UNAUTHORIZED && kind != Kind.TOO_OFTEN);
         this.kind = kind;
         this.code = code;
         this.retrySeconds = retrySeconds;

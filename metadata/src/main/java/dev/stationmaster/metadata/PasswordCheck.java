@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// bcrypt is slow on purpose. A caller's first tries run on half of the processors at most; his further ones, until one
 /// is right, in a lane of their own with one thread. In each lane callers get their [Turns], and wrong passwords
-/// without
-/// end slow it down ([GuessPace]): a right password is never behind somebody else's wrong ones.
+/// without end slow it down ([GuessPace]): a right password is never behind somebody else's wrong ones.
 ///
 /// Each verdict is remembered: a storm of reconnects, or a client that goes on with an old password, costs one hash.
 /// Remembered is a keyed hash of name, stored text and password together, with a key that dies with the process; a new
@@ -55,7 +54,7 @@ public final class PasswordCheck implements AutoCloseable {
     /// @param turns guarded by the check
     /// @param hashing its queue holds no more than the turns do
     private record Lane(Turns<Question> turns, GuessPace pace, ThreadPoolExecutor hashing) {
-        static Lane of(int threads) {
+        static Lane of(int threads, GuessPace pace) {
             ThreadPoolExecutor hashing = new ThreadPoolExecutor(
                     threads,
                     threads,
@@ -64,13 +63,14 @@ public final class PasswordCheck implements AutoCloseable {
                     new LinkedBlockingQueue<>(),
                     Thread.ofPlatform().name("auth").daemon().factory());
             hashing.allowCoreThreadTimeOut(true);
-            return new Lane(new Turns<>(), new GuessPace(), hashing);
+            return new Lane(new Turns<>(), pace, hashing);
         }
     }
 
     private final SecretKeySpec key;
-    private final Lane firstTries = Lane.of(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
-    private final Lane furtherTries = Lane.of(1);
+    private final Lane firstTries =
+            Lane.of(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), new GuessPace(10));
+    private final Lane furtherTries = Lane.of(1, new GuessPace(30));
     /// Guarded by `this`, as are the next three. Wrong ones have a memory of their own, else guesses would push the
     /// right ones out.
     private final Map<String, Boolean> right;

@@ -9,7 +9,7 @@ class GuessPaceTest {
     private static final long HASH = Duration.ofMillis(50).toNanos();
     private static final long HOUR = Duration.ofHours(1).toNanos();
 
-    private final GuessPace pace = new GuessPace();
+    private final GuessPace pace = new GuessPace(10);
     /// Near the end of its range, as [System#nanoTime] may be.
     private long now = Long.MAX_VALUE - HOUR / 2;
 

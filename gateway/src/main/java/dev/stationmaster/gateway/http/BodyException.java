@@ -13,6 +13,12 @@ public final class BodyException extends IOException {
         this.status = status;
     }
 
+    /// Strangers cause them by the thousand, and nobody reads their stacks.
+    @Override
+    public synchronized Throwable fillInStackTrace() {
+        return this;
+    }
+
     public int status() {
         return status;
     }
