@@ -1,4 +1,5 @@
 // What the gateway holds while somebody looks at a station of 1 MiB messages, with the calls that the console makes.
+import { readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -17,17 +18,19 @@ export async function memory(cluster, { seconds = 20 }) {
     if (!answer.ok) throw new Error(`${path}: ${answer.status} ${await answer.text()}`);
     return answer.arrayBuffer();
   };
-  const seen = [resident()];
+  const before = resident();
+  // From here on the kernel keeps the highest mark anew.
+  writeFileSync(`/proc/${cluster.pids[0]}/clear_refs`, "5");
   get("events").catch(() => {});
   for (let second = 0; second < seconds; second++) {
     const messages = `stations/${station}/messages`;
     for (const path of ["overview", "cluster", `stations/${station}`, messages, `${messages}/1/${1 + (second % MESSAGES)}`]) await get(path);
-    seen.push(resident());
     await sleep(1000);
   }
   end.abort();
-  table([["", "before", "at most", "after"], ["resident MB", seen[0], Math.max(...seen), resident()]]);
-  return [[`the gateway stays under ${MEGABYTES_MAX} MB`, Math.max(...seen) < MEGABYTES_MAX]];
+  const most = Math.round(Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${cluster.pids[0]}/status`, "utf8"))[1]) / 1024);
+  table([["", "before", "at most", "after"], ["resident MB", before, most, resident()]]);
+  return [[`the gateway stays under ${MEGABYTES_MAX} MB`, most < MEGABYTES_MAX]];
 }
 
 /// Straight at the broker, as an SDK does.

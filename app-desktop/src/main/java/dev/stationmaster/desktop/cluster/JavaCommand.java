@@ -45,16 +45,20 @@ final class JavaCommand {
                 "-Xms16m",
                 "-Xmx128m",
                 "-XX:MaxDirectMemorySize=64m",
+                // What a console calls once a second is not worth 10 MB of machine code and profiles.
+                "-XX:Tier3InvocationThreshold=3000",
+                "-XX:Tier3MinInvocationThreshold=1500",
+                "-XX:Tier3CompileThreshold=30000",
                 // Room for bodies of 1 MiB to end young: the old generation is only emptied when it is full.
-                "-Xmn8m",
-                "-XX:SurvivorRatio=2",
+                "-Xmn7m",
+                "-XX:SurvivorRatio=3",
                 // A full collection gives back all that is free.
                 "-XX:MinHeapFreeRatio=0",
                 "-XX:MaxHeapFreeRatio=5",
                 "-XX:-ShrinkHeapInSteps",
                 "-XX:MarkSweepDeadRatio=0",
                 // What the compiler used is given back, or it stays a quarter of the process.
-                "-XX:TrimNativeHeapInterval=5000");
+                "-XX:TrimNativeHeapInterval=1000");
     }
 
     static List<String> supervisor(List<Path> classPath, String mainClass) {

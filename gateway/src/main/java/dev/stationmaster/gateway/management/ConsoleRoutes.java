@@ -288,7 +288,10 @@ public final class ConsoleRoutes {
     }
 
     private Response message(Request request) throws InterruptedException {
-        return json(messages.whole(request.pathValue("name"), PARTITION.countOf(request), SEQUENCE.of(request)));
+        MessagesView.Message whole =
+                messages.whole(request.pathValue("name"), PARTITION.countOf(request), SEQUENCE.of(request));
+        // To make all of the answer first would take two more copies of the payload.
+        return Response.stream(200, Response.JSON, out -> Json.mapper().writeValue(out, whole));
     }
 
     private Response produce(Request request) {
