@@ -55,11 +55,16 @@ record Jwt(JsonNode claims, Instant expiresAt, String signature) {
             throw new UnauthorizedException("bad token: " + e.getMessage());
         }
         long second = now.getEpochSecond();
-        long expires = Math.min(claims.path("exp").longValue(0), Instant.MAX.getEpochSecond());
-        if (second >= expires || second < claims.path("nbf").longValue(0)) {
+        long expires = Math.min(seconds(claims.path("exp")), Instant.MAX.getEpochSecond());
+        if (second >= expires || second < seconds(claims.path("nbf"))) {
             throw new UnauthorizedException("token without exp, expired or not yet valid");
         }
         return new Jwt(claims, Instant.ofEpochSecond(expires), signature);
+    }
+
+    /// A time may have a fraction (RFC 7519); 0 for what is none.
+    private static long seconds(JsonNode time) {
+        return time.isNumber() ? time.numberValue().longValue() : 0;
     }
 
     /// The library refuses short secrets, which older gateways had. HMAC fills them with zeros itself (RFC 2104).

@@ -46,6 +46,16 @@ class JwtTest {
     }
 
     @Test
+    void timesMayHaveFractions() {
+        String token = JWT.create()
+                .withClaim("nbf", NOW.getEpochSecond() + 0.25)
+                .withClaim("exp", LATER.getEpochSecond() + 0.25)
+                .sign(Algorithm.HMAC256(SECRET));
+        assertThat(Jwt.verify(token, SECRET, NOW).expiresAt()).isEqualTo(LATER);
+        assertRefused(token, NOW.minusSeconds(1));
+    }
+
+    @Test
     void noOtherSpellingOfATokenIsTaken() {
         String token = Jwt.sign(Jwt.expiringAt(LATER), SECRET);
         for (int at = 0; at <= token.length(); at++) {
