@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,22 +52,41 @@ final class RawHttp implements AutoCloseable {
     }
 
     private Answer read(boolean isHead) throws IOException {
-        StringBuilder head = new StringBuilder();
-        while (head.indexOf("\r\n\r\n") < 0) {
-            int next = in.read();
-            if (next < 0) {
-                throw new EOFException("the server closed after: " + head);
-            }
-            head.append((char) next);
-        }
+        String head = until("\r\n\r\n");
         int status = Integer.parseInt(head.substring(9, 12));
-        String lower = head.toString().toLowerCase(Locale.ROOT);
+        String lower = head.toLowerCase(Locale.ROOT);
+        if (!isHead && lower.contains("transfer-encoding: chunked") && !lower.contains("text/event-stream")) {
+            return new Answer(status, head, chunks());
+        }
         int length = lower.indexOf("content-length: ");
         int bytes = isHead || length < 0
                 ? 0
                 : Integer.parseInt(lower.substring(length + 16, lower.indexOf("\r\n", length))
                         .strip());
-        return new Answer(status, head.toString(), new String(in.readNBytes(bytes), StandardCharsets.UTF_8));
+        return new Answer(status, head, new String(in.readNBytes(bytes), StandardCharsets.UTF_8));
+    }
+
+    private String chunks() throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        int bytes;
+        do {
+            bytes = Integer.parseInt(until("\r\n").strip(), 16);
+            body.write(in.readNBytes(bytes));
+            in.skipNBytes(2);
+        } while (bytes > 0);
+        return body.toString(StandardCharsets.UTF_8);
+    }
+
+    private String until(String end) throws IOException {
+        StringBuilder text = new StringBuilder();
+        while (text.indexOf(end) < 0) {
+            int next = in.read();
+            if (next < 0) {
+                throw new EOFException("the server closed after: " + text);
+            }
+            text.append((char) next);
+        }
+        return text.toString();
     }
 
     @Override
