@@ -3,7 +3,7 @@
 //   promises.mjs [-o REGEX]                      starts a cluster of one node and one of three, prints the table
 //   promises.mjs -o REGEX --ready FILE --data DIR  tries a running cluster, prints each result as a line of JSON
 import { spawn, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
@@ -35,8 +35,7 @@ async function node(api, action, ...numbers) {
 }
 /// Halts all processes of the database, or lets them go on.
 function database(signal) {
-  const file = readdirSync(data, { recursive: true }).find((path) => path.endsWith("postmaster.pid"));
-  const first = Number(readFileSync(join(data, file), "utf8").split("\n")[0]);
+  const first = Number(readFileSync(join(data, "postgres/postmaster.pid"), "utf8").split("\n")[0]);
   const processes = spawnSync("ps", ["-A", "-o", "pid=,ppid="], { encoding: "utf8" }).stdout.trim().split("\n").map((line) => line.trim().split(/\s+/).map(Number));
   for (const [pid, parent] of processes) if (pid === first || parent === first) process.kill(pid, signal);
 }

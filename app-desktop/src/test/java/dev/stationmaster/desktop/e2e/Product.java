@@ -80,7 +80,7 @@ final class Product {
             for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);
             }
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             System.err.println("could not delete " + data + ": " + e);
         }
     }

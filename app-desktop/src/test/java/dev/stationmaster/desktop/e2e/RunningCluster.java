@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -162,13 +164,14 @@ final class RunningCluster implements AutoCloseable {
         return all;
     }
 
-    private List<Long> postmaster() {
-        try (Stream<Path> files = Files.find(data, 4, (path, attributes) -> path.endsWith("postmaster.pid"))) {
-            List<Long> pids = new ArrayList<>();
-            for (Path file : files.toList()) {
-                pids.add(Long.parseLong(Files.readAllLines(file).getFirst().strip()));
-            }
-            return pids;
+    /// Empty while the database is stopped. The folder is not searched: files come and go in that of a running cluster.
+    private Optional<Long> postmaster() {
+        try {
+            return Files.readAllLines(data.resolve("postgres/postmaster.pid")).stream()
+                    .findFirst()
+                    .map(pid -> Long.parseLong(pid.strip()));
+        } catch (NoSuchFileException stopped) {
+            return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -104,16 +104,11 @@ public final class IdleCluster {
 
     private static List<ProcessHandle> postgres(Path data) throws IOException {
         List<ProcessHandle> all = new ArrayList<>();
-        try (var files = Files.find(data, 4, (path, attributes) -> path.endsWith("postmaster.pid"))) {
-            for (Path file : files.toList()) {
-                ProcessHandle.of(Long.parseLong(
-                                Files.readAllLines(file).getFirst().strip()))
-                        .ifPresent(postmaster -> {
-                            all.add(postmaster);
-                            postmaster.descendants().forEach(all::add);
-                        });
-            }
-        }
+        String pid = Files.readAllLines(data.resolve("postgres/postmaster.pid")).getFirst();
+        ProcessHandle.of(Long.parseLong(pid.strip())).ifPresent(postmaster -> {
+            all.add(postmaster);
+            postmaster.descendants().forEach(all::add);
+        });
         return all;
     }
 
