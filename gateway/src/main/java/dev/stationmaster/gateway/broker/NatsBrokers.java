@@ -168,6 +168,9 @@ public final class NatsBrokers implements Brokers {
                 .requestCleanupInterval(Duration.ofSeconds(5))
                 .reconnectBufferSize(0)
                 .reportNoResponders()
+                // Else each request is a write of its own.
+                .dontForceFlushOnRequest()
+                .dataPortType(GatheringPort.class.getName())
                 .executor(threads)
                 .callbackExecutor(threads)
                 .connectExecutor(threads)

@@ -289,12 +289,18 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         steer();
     }
 
+    /// After the other connections have been read: requests that come together begin together, and wake threads and
+    /// brokers once.
     private void start(Exchange exchange) {
         exchange.isStarted = true;
+        onLoop(() -> handOver(exchange));
+    }
+
+    private void handOver(Exchange exchange) {
         try {
             threads.execute(() -> work(exchange));
         } catch (RejectedExecutionException _) {
-            exchange.isStarted = false;
+            exchange.body.release();
             refuse(503, "The gateway is stopping");
         }
     }
