@@ -95,6 +95,7 @@ rehearse() {
   stage=$home/target/rehearsal
   rm -rf "$stage" && mkdir -p "$stage"
   archives=$2
+  all_jars=$3
   parts=${5:-rehearse_all}
   # An archive gets no machine code: that would be for this processor, and a package runs on others.
   set -- "$1/bin/java" -XX:+UseSerialGC "--enable-native-access=$4" --sun-misc-unsafe-memory-access=allow \
@@ -157,11 +158,14 @@ hold() {
 }
 
 # A second gateway of the cluster, on ports of its own; it ends as soon as it is ready, since nobody holds its standard input.
+# It goes without the libraries of window, replication and certificates, whose indexes would take 4 MB of its heap.
 rehearse_gateway() {
+  printf '%s\n' "$all_jars" | tr : '\n' |
+    grep -Ev '/(javafx|jfx|controlsfx|atlantafx|ikonli|ratis|bcprov)-[^/]*$' >"$archives/gateway.jars"
   sed -e 's/"rest" *: *[0-9]*/"rest": 0/' -e 's/"api" *: *[0-9]*/"api": 0/' -e 's/"exporter" *: *[0-9]*/"exporter": 0/' \
     "$stage/data/run/gateway.json" >"$stage/gateway.json"
-  "$@" -XX:-AOTRecordTraining -XX:AOTCacheOutput="$stage/gateway.aot" dev.stationmaster.gateway.boot.GatewayMain \
-    --config "$stage/gateway.json" </dev/null >"$stage/gateway.log" 2>&1
+  "$@" -XX:-AOTRecordTraining -XX:AOTCacheOutput="$stage/gateway.aot" -cp "$(paste -s -d : "$archives/gateway.jars")" \
+    dev.stationmaster.gateway.boot.GatewayMain --config "$stage/gateway.json" </dev/null >"$stage/gateway.log" 2>&1
   [ -s "$stage/gateway.aot" ]
 }
 

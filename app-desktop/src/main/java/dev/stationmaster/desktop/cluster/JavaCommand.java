@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class JavaCommand {
 
     static List<String> gateway(List<Path> classPath, String mainClass) {
         return java(
-                classPath,
+                ofGateway(classPath),
                 mainClass,
                 "gateway.aot",
                 "-Xms16m",
@@ -49,6 +50,13 @@ final class JavaCommand {
                 "-XX:Tier3InvocationThreshold=3000",
                 "-XX:Tier3MinInvocationThreshold=1500",
                 "-XX:Tier3CompileThreshold=30000",
+                // The second compiler takes small pieces: it is done in half the time, and one piece took 19 MB.
+                "-XX:Tier4InvocationThreshold=30000",
+                "-XX:MaxInlineLevel=7",
+                "-XX:FreqInlineSize=150",
+                "-XX:InlineSmallCode=1000",
+                "-XX:CompileCommand=quiet",
+                "-XX:CompileCommand=MemLimit,*.*,6m",
                 // Room for bodies of 1 MiB to end young: the old generation is only emptied when it is full.
                 "-Xmn7m",
                 "-XX:SurvivorRatio=3",
@@ -57,8 +65,24 @@ final class JavaCommand {
                 "-XX:MaxHeapFreeRatio=5",
                 "-XX:-ShrinkHeapInSteps",
                 "-XX:MarkSweepDeadRatio=0",
+                "-XX:SoftRefLRUPolicyMSPerMB=0",
                 // What the compiler used is given back, or it stays a quarter of the process.
                 "-XX:TrimNativeHeapInterval=1000");
+    }
+
+    /// A JVM keeps the index of every JAR in its heap. Where the gateway has an archive of its own, the rehearsal has
+    /// written down the JARs that it was made with.
+    private static List<Path> ofGateway(List<Path> classPath) {
+        Path first = classPath.getFirst();
+        if (!Files.exists(first.resolveSibling("gateway.aot"))) {
+            return classPath;
+        }
+        try {
+            List<String> needed = Files.readAllLines(first.resolveSibling("gateway.jars"));
+            return needed.stream().map(Path::of).toList();
+        } catch (IOException _) {
+            return classPath;
+        }
     }
 
     static List<String> supervisor(List<Path> classPath, String mainClass) {
@@ -87,6 +111,8 @@ final class JavaCommand {
                 "-Djava.awt.headless=true",
                 // Else the first buffer starts the flight recorder's machinery.
                 "-Dio.netty.jfr.enabled=false",
+                // It takes a stack for every 128th buffer; the tests have it.
+                "-Dio.netty.leakDetection.level=disabled",
                 // Their output is read by us, whatever the code page of the system.
                 "-Dstdout.encoding=UTF-8",
                 "-Dstderr.encoding=UTF-8",
