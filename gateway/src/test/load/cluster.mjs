@@ -36,7 +36,10 @@ export async function start(running) {
       return answer.json();
     };
     const restToken = (await call(`${rest}/auth/authenticate`, { ...root, token_expiry_in_minutes: 600 })).jwt;
-    const apiToken = (await call(`${api}/api/usermgmt/login`, root)).jwt;
+    let apiToken;
+    /// A token of the management API lasts a quarter of an hour.
+    const login = async () => (apiToken = (await call(`${api}/api/usermgmt/login`, root)).jwt);
+    await login();
     /// A new station that keeps so many messages.
     const station = async (kept) => {
       const name = `load-${Date.now()}`;
@@ -48,7 +51,7 @@ export async function start(running) {
     /// What the console would get; with a body it is a change.
     const ask = (path, body) => call(`${api}/api/console/${path}`, body, apiToken);
     const postgresPid = () => parseInt(readFileSync(join(data, "postgres/postmaster.pid"), "utf8"));
-    return { ask, data, folder, postgresPid, user, rest, api, node: nodes[0], root, restToken, apiToken, pids, station, status, stop, usage: () => usage(pids) };
+    return { ask, data, folder, postgresPid, user, rest, api, node: nodes[0], root, restToken, get apiToken() { return apiToken; }, login, pids, station, status, stop, usage: () => usage(pids) };
   } catch (e) {
     stop();
     throw e;

@@ -22,9 +22,10 @@ export async function flood(cluster, { seconds = 60, only }) {
   const ports = { rest: port(rest), api: port(api), websocket: port(node.websocket), monitor: port(node.monitor) };
   const ofSink = { rest: idle, api: idle, websocket: idle, monitor: idle };
   const produce = `${rest}/stations/${await cluster.station(100000)}/produce/single`;
+  const management = { authorization: `Bearer ${cluster.apiToken}` };
   const known = [
     callers(16, produce, "POST", { authorization: `Bearer ${cluster.restToken}`, "content-type": "text/plain" }, "x".repeat(1024)),
-    callers(4, `${api}/api/stations/getAllStations`, "GET", { authorization: `Bearer ${cluster.apiToken}` }),
+    callers(4, `${api}/api/stations/getAllStations`, "GET", management),
   ];
   const rows = [["", "sent/s", "4444 calls/s", "beside sink", "kept", "9000 calls/s", "beside sink", "kept", "failed", "newcomers", "failed", "CPU µs each", "gateway MB", "brokers MB"]];
   const results = [];
@@ -33,6 +34,7 @@ export async function flood(cluster, { seconds = 60, only }) {
   const works = [...all.map((kind) => [kind, [kind]]), ["all together", all]].filter(([name]) => only.test(name));
   await sleep(5000);
   for (const [name, names] of works) {
+    management.authorization = `Bearer ${await cluster.login()}`;
     const calls = { sink: [0, 0], gateway: [0, 0] };
     const cpuMicros = { sink: 0, gateway: 0 };
     const failedBefore = known.map((seen) => seen.failures);

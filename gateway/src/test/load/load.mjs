@@ -2,6 +2,7 @@
 // What the HTTP gateway bears, measured by hand against a cluster of its own: see README.md.
 //   load.mjs [WORK…] [--seconds N] [--only REGEX] [--data DIR]
 import { parseArgs } from "node:util";
+import { begin } from "./begin.mjs";
 import { depth, search } from "./browse.mjs";
 import { start } from "./cluster.mjs";
 import { flood } from "./flood.mjs";
@@ -13,7 +14,7 @@ import { memory } from "./memory.mjs";
 import { produce } from "./produce.mjs";
 import { tail } from "./tail.mjs";
 
-const works = { memory, produce, tail, flood, guesses, letters, search, depth, record, map, lags, kills };
+const works = { begin, memory, produce, tail, flood, guesses, letters, search, depth, record, map, lags, kills };
 const options = { seconds: { type: "string" }, only: { type: "string", default: "" }, data: { type: "string" } };
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const wrong = positionals.find((name) => !works[name]);
@@ -33,6 +34,7 @@ let isHeld = true;
 try {
   for (const name of positionals.length ? positionals : Object.keys(works)) {
     console.log(`\n${name}`);
+    await cluster.login();
     const before = await cluster.status();
     for (const [text, holds] of await works[name](cluster, { seconds, only: new RegExp(values.only) })) {
       console.log(`${holds ? "holds" : "FAILS"}  ${text}`);
