@@ -157,15 +157,20 @@ hold() {
   while [ -e "$stage/hold" ] && kill -0 $$ 2>/dev/null; do sleep 0.2; done
 }
 
-# A second gateway of the cluster, on ports of its own; it ends as soon as it is ready, since nobody holds its standard input.
+# A second gateway of the cluster, on ports of its own; it runs until it has had a first look at brokers and database.
 # It goes without the libraries of window, replication and certificates, whose indexes would take 4 MB of its heap.
 rehearse_gateway() {
   printf '%s\n' "$all_jars" | tr : '\n' |
     grep -Ev '/(javafx|jfx|controlsfx|atlantafx|ikonli|ratis|bcprov)-[^/]*$' >"$archives/gateway.jars"
   sed -e 's/"rest" *: *[0-9]*/"rest": 0/' -e 's/"api" *: *[0-9]*/"api": 0/' -e 's/"exporter" *: *[0-9]*/"exporter": 0/' \
     "$stage/data/run/gateway.json" >"$stage/gateway.json"
-  "$@" -XX:-AOTRecordTraining -XX:AOTCacheOutput="$stage/gateway.aot" -cp "$(paste -s -d : "$archives/gateway.jars")" \
-    dev.stationmaster.gateway.boot.GatewayMain --config "$stage/gateway.json" </dev/null >"$stage/gateway.log" 2>&1
+  : >"$stage/hold"
+  hold | "$@" -XX:-AOTRecordTraining -XX:AOTCacheOutput="$stage/gateway.aot" -cp "$(paste -s -d : "$archives/gateway.jars")" \
+    dev.stationmaster.gateway.boot.GatewayMain --config "$stage/gateway.json" >"$stage/gateway" 2>"$stage/gateway.log" &
+  gateway=$!
+  await_ready "$stage/gateway" $gateway && sleep 3
+  rm "$stage/hold"
+  wait $gateway || true
   [ -s "$stage/gateway.aot" ]
 }
 

@@ -99,7 +99,7 @@ public final class Gateway implements AutoCloseable {
         this.brokers = brokers;
         this.metadata = metadata;
         this.shelf = new SchemaShelf(metadata.schemas());
-        this.watching = Watching.start(
+        this.watching = Watching.open(
                 Optional.ofNullable(config.dataDirectory()).map(Path::of),
                 brokers,
                 metadata,
@@ -108,14 +108,13 @@ public final class Gateway implements AutoCloseable {
         this.users = new KnownUsers(metadata.users(), sessions::close);
         this.passwords = new Passwords(users, config.connectionToken(), clock);
         this.jobs = new Jobs(
-                        metadata.jobs(),
-                        List.of(new ResendKind(
-                                metadata.deadLetters(),
-                                brokers.internal(),
-                                shelf::check,
-                                new StationAdmin(brokers.internal())::find,
-                                Clock.systemUTC())))
-                .start();
+                metadata.jobs(),
+                List.of(new ResendKind(
+                        metadata.deadLetters(),
+                        brokers.internal(),
+                        shelf::check,
+                        new StationAdmin(brokers.internal())::find,
+                        Clock.systemUTC())));
         this.audit = new AuditTrail(metadata.audit(), clock);
         this.http = new HttpServer();
         this.sweeper = Executors.newSingleThreadScheduledExecutor(
@@ -126,6 +125,9 @@ public final class Gateway implements AutoCloseable {
             close();
             throw e;
         }
+        // Not before: their first rounds would take the processor from the start.
+        watching.start();
+        jobs.start();
         sweeper.scheduleWithFixedDelay(sessions::sweep, 30, 30, TimeUnit.SECONDS);
         sweeper.scheduleWithFixedDelay(users::maybeLook, 0, 500, TimeUnit.MILLISECONDS);
     }

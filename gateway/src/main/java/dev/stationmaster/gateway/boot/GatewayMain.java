@@ -1,10 +1,17 @@
 package dev.stationmaster.gateway.boot;
 
+import dev.stationmaster.gateway.GatewayConfig;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.contract.EventView;
+import dev.stationmaster.gateway.export.OwnMetrics;
+import dev.stationmaster.gateway.http.HttpServer;
 import dev.stationmaster.metadata.ProcessLog;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 
 /// Entry of the gateway's process: `GatewayMain --config FILE`.
 public final class GatewayMain {
@@ -16,7 +23,17 @@ public final class GatewayMain {
         // Only the ready line may stand on stdout, whatever a library prints.
         System.setOut(System.err);
         ProcessLog.tellMore();
+        Thread.ofPlatform().daemon().name("load-ahead").start(GatewayMain::loadAhead);
         SmallHeap.keep();
         System.exit(GatewayProcess.run(args, System.getenv(), System.in, out));
+    }
+
+    /// Has the libraries load on a second processor, in the order in which the start will want them.
+    private static void loadAhead() {
+        var _ = Json.mapper().readerFor(GatewayConfig.class);
+        var _ = Json.mapper().readerFor(EventView.class);
+        var _ = new OwnMetrics();
+        HttpServer.load();
+        var _ = Json.bytes(Map.of("", List.of("")));
     }
 }

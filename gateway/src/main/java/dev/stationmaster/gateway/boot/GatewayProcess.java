@@ -48,7 +48,6 @@ final class GatewayProcess {
         } catch (GatewayConfig.InvalidConfigException e) {
             return fail(out, 2, "SM-CONFIG-INVALID", String.valueOf(e.getMessage()));
         }
-        log.info("starting with {}, {}", config, settings);
         warnings.forEach(log::warn);
         Gateway gateway;
         try {
@@ -66,6 +65,7 @@ final class GatewayProcess {
         Thread hook = new Thread(() -> stop(end, closed), "stop");
         Runtime.getRuntime().addShutdownHook(hook);
         announce(gateway, warnings, out);
+        log.info("started with {}, {}", config, settings);
         awaitEnd(in, end);
         close(gateway);
         closed.countDown();

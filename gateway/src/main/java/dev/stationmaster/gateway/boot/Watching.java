@@ -33,23 +33,30 @@ record Watching(
 
     /// @param dataDirectory of the cluster; without one, history and events end with this process
     /// @param seal for addresses that hold secrets
-    static Watching start(Optional<Path> dataDirectory, Brokers brokers, MetadataStores metadata, Seal seal)
+    static Watching open(Optional<Path> dataDirectory, Brokers brokers, MetadataStores metadata, Seal seal)
             throws IOException {
         Path folder = dataDirectory.isPresent()
                 ? Files.createDirectories(dataDirectory.get().resolve("gateway"))
                 : Files.createTempDirectory("stationmaster-gateway-");
         Events events = Events.open(folder.resolve("events"), System.currentTimeMillis());
         History history = History.open(folder.resolve("history"));
-        RowWatch rows = new RowWatch(metadata, events, folder).start();
-        Watch watch = new Watch(brokers.internal(), history, events, rows::deadLetters, folder).start();
+        RowWatch rows = new RowWatch(metadata, events, folder);
+        Watch watch = new Watch(brokers.internal(), history, events, rows::deadLetters, folder);
         return new Watching(
                 watch,
                 rows,
-                new Recordings(brokers.internal(), watch, metadata.settings()).start(),
-                new Notifier(metadata, events, watch::look, seal, folder).start(),
+                new Recordings(brokers.internal(), watch, metadata.settings()),
+                new Notifier(metadata, events, watch::look, seal, folder),
                 history,
                 events,
                 dataDirectory.isPresent() ? Optional.empty() : Optional.of(folder));
+    }
+
+    void start() {
+        rows.start();
+        watch.start();
+        recordings.start();
+        notifier.start();
     }
 
     @Override

@@ -40,6 +40,12 @@ public final class HttpServer implements AutoCloseable {
     private final List<Channel> listeners = new ArrayList<>();
     private final List<Admission> admissions = new ArrayList<>();
 
+    /// Has Netty do what it does once in a process: look at the machine and its addresses. Nothing stays open.
+    public static void load() {
+        new NioServerSocketChannel().unsafe().closeForcibly();
+        var _ = new HttpServerCodec();
+    }
+
     /// Opens a listener. Loopback means both of its addresses, the IPv6 one only where the machine has it.
     ///
     /// @param port 0 for any free one
