@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,6 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// `-Dstationmaster.requests=100000` for a long run, `-Dstationmaster.seed=…` for another.
 class ApiFuzzTest {
     private static final int REQUESTS = Integer.getInteger("stationmaster.requests", 1500);
+    private static final int ROUND = 2000;
     private static final long SEED = Long.getLong("stationmaster.seed", 20261219);
     private static final List<String> INSIDES =
             List.of("Exception", "\tat ", "java.", "dev.stationmaster", "tools.jackson", "io.netty", "Optional[");
@@ -120,11 +123,18 @@ class ApiFuzzTest {
         return found;
     }
 
-    @Test
-    void whateverIsSentIsAnsweredInGoodOrder() {
+    private static IntStream rounds() {
+        return IntStream.iterate(0, first -> first < REQUESTS, first -> first + ROUND);
+    }
+
+    /// In rounds: one test that runs for minutes is taken for a standstill.
+    @ParameterizedTest
+    @MethodSource("rounds")
+    void whateverIsSentIsAnsweredInGoodOrder(int first) {
+        int end = Math.min(REQUESTS, first + ROUND);
         String[] tokens = {"", ""};
         int done = 0;
-        for (int i = 0; i < REQUESTS; i++) {
+        for (int i = first; i < end; i++) {
             if (i % 1000 == 0) {
                 gateway.brokers.station("orders", 2);
                 tokens[0] = new Tokens(RunningGateway.SECRET, RunningGateway.REFRESH_SECRET, Clock.systemUTC())
@@ -140,7 +150,7 @@ class ApiFuzzTest {
             int status = call(operation, tokens[operation.url().equals(gateway.rest()) ? 0 : 1], random, SEED + i);
             done += status == 200 ? 1 : 0;
         }
-        assertThat(done).as("calls that did what was asked").isGreaterThan(REQUESTS / 10);
+        assertThat(done).as("calls that did what was asked").isGreaterThan((end - first) / 10);
     }
 
     private static int call(Operation operation, String token, Random random, long seed) {
