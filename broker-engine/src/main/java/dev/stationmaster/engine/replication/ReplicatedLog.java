@@ -34,6 +34,8 @@ public interface ReplicatedLog {
     boolean isLeaderReady();
 
     /// Hands leadership to the follower that is furthest, or to `node` unless 0. Returns when it is done or failed.
+    ///
+    /// @return whether another node leads now; an election may have made it a third one
     boolean transferLeadership(int node, long timeoutMillis);
 
     /// Entries up to here are in a durable checkpoint, and the log may forget them.

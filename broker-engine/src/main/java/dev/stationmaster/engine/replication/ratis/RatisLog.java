@@ -48,6 +48,7 @@ import org.slf4j.LoggerFactory;
 /// a pool and waited for. The cast to the asynchronous protocol rests on Ratis 3.3's implementation.
 final class RatisLog implements ReplicatedLog {
     private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
+    private static final Duration HAND_OVER_PAUSE = Duration.ofMillis(10);
 
     private final StuckFollowers stuck = new StuckFollowers();
     private final GroupId group;
@@ -124,27 +125,50 @@ final class RatisLog implements ReplicatedLog {
         return division.getInfo().isLeaderReady();
     }
 
+    /// What counts is who leads, and not Ratis' answer: 3.3 lets the time limit of a hand-over that is long done end
+    /// the one that is under way, which may go through all the same. It also refuses one while its leader is new.
     @Override
     public boolean transferLeadership(int node, long timeoutMillis) {
-        if (!division.getInfo().isLeader()) {
+        DivisionInfo info = division.getInfo();
+        if (!info.isLeader()) {
             return true;
         }
-        RaftPeerId target = node != 0 ? names.peer(node).getId() : furthestFollower();
-        if (target == null) {
-            return false;
-        }
-        TransferLeadershipRequest request = new TransferLeadershipRequest(
-                writer, server.getId(), names.groupId(group), calls.incrementAndGet(), target, timeoutMillis);
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         try {
-            RaftClientReply reply = server.transferLeadershipAsync(request).get(timeoutMillis, TimeUnit.MILLISECONDS);
-            return reply.isSuccess();
+            for (long left = timeoutMillis; left > 0 && !isLedByAnother(); left = millisUntil(end)) {
+                RaftPeerId heir = node != 0 ? names.peer(node).getId() : furthestFollower();
+                if (info.isLeader()) {
+                    if (heir == null) {
+                        return false;
+                    }
+                    askToLead(heir, left);
+                }
+                if (!isLedByAnother()) {
+                    Thread.sleep(HAND_OVER_PAUSE);
+                }
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return false;
         } catch (IOException | ExecutionException | TimeoutException e) {
-            LOG.info("[group {}] leadership was not handed to {}: {}", group, target, e.toString());
-            return false;
+            LOG.info("[group {}] leadership was not handed over: {}", group, e.toString());
         }
+        return isLedByAnother();
+    }
+
+    private void askToLead(RaftPeerId heir, long timeoutMillis)
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        TransferLeadershipRequest request = new TransferLeadershipRequest(
+                writer, server.getId(), names.groupId(group), calls.incrementAndGet(), heir, timeoutMillis);
+        server.transferLeadershipAsync(request).get(timeoutMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private boolean isLedByAnother() {
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        return leader != null && !leader.equals(server.getId());
+    }
+
+    private static long millisUntil(long nanoTime) {
+        return TimeUnit.NANOSECONDS.toMillis(nanoTime - System.nanoTime());
     }
 
     @Override

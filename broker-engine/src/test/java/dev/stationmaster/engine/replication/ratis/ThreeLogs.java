@@ -1,0 +1,135 @@
+package dev.stationmaster.engine.replication.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.replication.Payloads;
+import dev.stationmaster.engine.replication.ReplicatedLog;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/// The three replicas of one group in this process, each connected to each other through a [StallingProxy].
+final class ThreeLogs implements AutoCloseable {
+    static final List<Integer> NODES = List.of(1, 2, 3);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private final Map<Integer, RatisLogs> servers = new HashMap<>();
+    private final Map<Integer, ReplicatedLog> logs = new HashMap<>();
+    private final Map<Integer, CountingReplica> replicas = new HashMap<>();
+    /// By the node that connects, then by the node that it connects to.
+    private final Map<Integer, Map<Integer, StallingProxy>> ways = new HashMap<>();
+
+    @Override
+    public void close() throws IOException {
+        servers.values().forEach(RatisLogs::close);
+        for (Map<Integer, StallingProxy> from : ways.values()) {
+            for (StallingProxy way : from.values()) {
+                way.close();
+            }
+        }
+    }
+
+    StallingProxy way(int from, int to) {
+        return ways.getOrDefault(from, Map.of()).get(to);
+    }
+
+    ReplicatedLog log(int node) {
+        return logs.get(node);
+    }
+
+    CountingReplica replica(int node) {
+        return replicas.get(node);
+    }
+
+    int awaitLeader() {
+        return await().atMost(Duration.ofSeconds(60)).until(this::leader, leader -> leader != 0);
+    }
+
+    /// The leader that all agree upon, 0 without one.
+    int leader() {
+        List<Integer> known =
+                logs.values().stream().map(ReplicatedLog::leader).distinct().toList();
+        boolean ready = known.size() == 1
+                && known.getFirst() != 0
+                && log(known.getFirst()).isLeaderReady();
+        return ready ? known.getFirst() : 0;
+    }
+
+    void propose(int leader, int entries) throws Exception {
+        CompletableFuture<ReplicatedLog.Proposed> proposed = new CompletableFuture<>();
+        log(leader)
+                .propose(new ReplicatedLog.Proposal(new byte[8], Payloads.of(new byte[64]), true, proposed::complete));
+        assertThat(proposed.get(60, TimeUnit.SECONDS)).isEqualTo(ReplicatedLog.Proposed.APPLIED);
+        assertThat(replica(leader).entries).hasValue(entries);
+    }
+
+    void start(Path directory) throws Exception {
+        Map<Integer, Integer> ports = new HashMap<>();
+        List<ServerSocket> held = new ArrayList<>();
+        for (int node : NODES) {
+            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+            held.add(socket);
+            ports.put(node, socket.getLocalPort());
+        }
+        for (ServerSocket socket : held) {
+            socket.close();
+        }
+        for (int node : NODES) {
+            Map<Integer, StallingProxy> own = new HashMap<>();
+            for (int other : NODES) {
+                own.put(other, new StallingProxy(ports.getOrDefault(other, 0)));
+            }
+            ways.put(node, own);
+            RatisLogs server = new RatisLogs(config(directory, node, ports, own), PATIENCE);
+            CountingReplica replica = new CountingReplica();
+            servers.put(node, server);
+            replicas.put(node, replica);
+            server.start();
+            logs.put(node, server.open(GroupId.META, NODES, replica));
+        }
+    }
+
+    private NodeConfig config(Path directory, int node, Map<Integer, Integer> ports, Map<Integer, StallingProxy> own)
+            throws IOException {
+        List<NodeConfig.Member> members = IntStream.rangeClosed(1, 3)
+                .mapToObj(other -> new NodeConfig.Member(
+                        other,
+                        "disk" + other,
+                        "127.0.0.1",
+                        1,
+                        other == node
+                                ? ports.getOrDefault(other, 0)
+                                : own.get(other).port(),
+                        1))
+                .toList();
+        return new NodeConfig(
+                node,
+                "node-" + node,
+                "test",
+                "secret",
+                Files.createDirectories(directory.resolve("node-" + node)),
+                "127.0.0.1",
+                new NodeConfig.Ports(-1, -1, -1, ports.getOrDefault(node, 0), -1),
+                members,
+                NodeConfig.Sync.ALWAYS,
+                Duration.ofSeconds(1),
+                1 << 20,
+                new NodeConfig.Access(false, "", "", "", List.of()),
+                Optional.empty());
+    }
+}
