@@ -49,6 +49,8 @@ import org.slf4j.LoggerFactory;
 final class RatisLog implements ReplicatedLog {
     private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
     private static final Duration HAND_OVER_PAUSE = Duration.ofMillis(10);
+    /// Ratis tells the heir once, and waits out its time if that was lost.
+    private static final Duration HAND_OVER_TRY = Duration.ofSeconds(1);
 
     private final StuckFollowers stuck = new StuckFollowers();
     private final GroupId group;
@@ -158,7 +160,12 @@ final class RatisLog implements ReplicatedLog {
     private void askToLead(RaftPeerId heir, long timeoutMillis)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
-                writer, server.getId(), names.groupId(group), calls.incrementAndGet(), heir, timeoutMillis);
+                writer,
+                server.getId(),
+                names.groupId(group),
+                calls.incrementAndGet(),
+                heir,
+                Math.min(timeoutMillis, HAND_OVER_TRY.toMillis()));
         server.transferLeadershipAsync(request).get(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 

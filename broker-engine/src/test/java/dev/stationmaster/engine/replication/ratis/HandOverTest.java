@@ -24,11 +24,12 @@ class HandOverTest {
         group.close();
     }
 
-    /// Ratis lets the time limit of a hand-over that is long done end the one that is under way.
+    /// Ratis lets the time limit of a hand-over that is long done end the one that is under way, and does not
+    /// repeat a call to the heir that was lost.
     @Test
     void theTimeLimitOfAnEarlierHandOverEndsNoLaterOne() {
         int first = group.awaitLeader();
-        group.log(first).transferLeadership(first % 3 + 1, 1_500);
+        group.log(first).transferLeadership(first % 3 + 1, 900);
         group.log(group.awaitLeader()).transferLeadership(first, MINUTE);
         int leader = group.awaitLeader();
         long term = group.log(leader).term();
