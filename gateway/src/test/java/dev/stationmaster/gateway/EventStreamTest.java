@@ -151,6 +151,10 @@ class EventStreamTest {
                     answer(gateway, gateway.api() + "/api/console/cluster").path("events");
             assertThat(told.valueStream().map(event -> event.path("text").asString()))
                     .containsExactly("a job", "a node");
+
+            JsonNode brief = answer(gateway, gateway.api() + "/api/console/cluster?detail=brief");
+            assertThat(brief.path("events")).isEmpty();
+            assertThat(brief.path("services")).isNotEmpty();
         }
     }
 

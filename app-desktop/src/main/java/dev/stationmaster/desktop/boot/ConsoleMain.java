@@ -13,6 +13,8 @@ public final class ConsoleMain {
     public static void main(String[] arguments) {
         // It warns of every start from a class path.
         TOOLKIT.setFilter(record -> !record.getMessage().startsWith("Unsupported JavaFX configuration"));
+        // With the usual six, figures that change are painted together with all that lies between them.
+        System.getProperties().putIfAbsent("prism.dirtyregioncount", "15");
         Application.launch(ConsoleApp.class, arguments);
     }
 }

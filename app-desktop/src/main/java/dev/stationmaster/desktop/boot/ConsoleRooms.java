@@ -190,6 +190,7 @@ public final class ConsoleRooms {
 
     private Screen screen(Place place, Lifetime life) {
         shellModel.lettersCounted(Optional.empty());
+        shellModel.needsWhole(place instanceof Place.Cluster);
         return switch (place) {
             case Place.FirstRun() -> new FirstRunScreen(desk, life, firstRun, stationScreens::showSent);
             case Place.Cluster() -> cluster(life);

@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.desktop.theme.Theme;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Drawing happens inside layout, which JavaFX runs once a pulse and only for nodes in a showing scene.
 public abstract class CanvasControl extends Region {
     private final Sheet canvas = new Sheet();
-    private final Signs signs = new Signs();
+    private final List<Node> layers = new ArrayList<>(List.of(canvas));
     private final Theme theme;
     private final Lifetime life;
     private final BooleanProperty tabular = new SimpleBooleanProperty(this, "tabular");
@@ -67,7 +68,7 @@ public abstract class CanvasControl extends Region {
         }
         // The content of an image is not read aloud.
         setAccessibleRole(isTable ? AccessibleRole.PARENT : AccessibleRole.IMAGE_VIEW);
-        getChildren().setAll(isTable && table != null ? List.of(table.node()) : List.of(canvas, signs));
+        getChildren().setAll(isTable && table != null ? List.of(table.node()) : layers);
         redraw();
     }
 
@@ -79,10 +80,15 @@ public abstract class CanvasControl extends Region {
 
     protected abstract void draw(GraphicsContext graphics, Palette palette, double width, double height);
 
-    /// What lies over the drawing and may change without it; asked for at each layout.
-    List<Signs.Sign> signs(Palette palette, double width, double height) {
-        return List.of();
+    /// Lays something over the drawing that may change without it, at its coordinates.
+    final void overlay(Node node) {
+        node.setManaged(false);
+        layers.add(node);
+        turn(tabular.get());
     }
+
+    /// Brings that up to date; called at each layout of the drawing.
+    void layOver(Theme theme, double width, double height) {}
 
     /// What is drawn, for those who do not see it or want the figures.
     public abstract Facts facts();
@@ -114,6 +120,6 @@ public abstract class CanvasControl extends Region {
             drawnHeight = height;
             draw(canvas.begin(width, height, theme.scale()), theme.palette(), width, height);
         }
-        signs.show(signs(theme.palette(), width, height), theme);
+        layOver(theme, width, height);
     }
 }

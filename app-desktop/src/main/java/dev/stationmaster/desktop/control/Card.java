@@ -31,6 +31,18 @@ public final class Card extends VBox {
         return this;
     }
 
+    /// For a chart that changes each second. JavaFX paints the ground of each parent under what changed, but not that
+    /// of a sibling which is covered there; and a rounded one costs more than the chart.
+    public Card live() {
+        Region ground = new Region();
+        ground.getStyleClass().add("card-ground");
+        ground.setManaged(false);
+        layoutBoundsProperty().subscribe(bounds -> ground.resize(bounds.getWidth(), bounds.getHeight()));
+        getStyleClass().add("live-card");
+        getChildren().addFirst(ground);
+        return this;
+    }
+
     public HBox head() {
         return head;
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.control;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.control.Plot.Point;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.theme.Fonts;
@@ -10,18 +11,15 @@ import dev.stationmaster.desktop.theme.Theme;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
+import javafx.geometry.Rectangle2D;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
-import javafx.scene.paint.Color;
-import javafx.scene.shape.StrokeLineCap;
-import javafx.scene.shape.StrokeLineJoin;
 import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
 
 /// A live line chart: time left to right, newest at the right edge, the axis from 0, gaps left open.
-///
-/// More samples than pixels are thinned to the lowest and highest of each pixel column.
 public final class LineChart extends CanvasControl {
     /// One line.
     ///
@@ -45,14 +43,25 @@ public final class LineChart extends CanvasControl {
     private static final double BOTTOM = 14;
     private static final double FIGURE_ROOM = 50;
     private static final double TEXT_LEAST = 40;
+    private static final double THICKNESS = 1.8;
+    /// Room for the thickness of a line that runs along an axis.
+    private static final double EDGE = 2;
 
     private List<Series> series = List.of();
     private List<Event> events = List.of();
     private String unit = "";
     private Times times = new Times(0, 0);
+    private double ceiling = nice(0);
+    /// How often something was shown.
+    private long shown;
+
+    private final Drawing groundDrawing = new Drawing();
+    private final Drawing linesDrawing = new Drawing();
+    private final PlotView picture = new PlotView();
 
     public LineChart(Lifetime life, Theme theme) {
         super(life, theme);
+        overlay(picture);
         setMinHeight(60);
         setPrefHeight(100);
     }
@@ -63,11 +72,17 @@ public final class LineChart extends CanvasControl {
         events = List.copyOf(ticks);
         unit = unitText;
         times = taken;
+        shown++;
         setAccessibleText(
                 lines.isEmpty()
                         ? t("chart.nothing")
                         : lines.stream().map(this::sentence).collect(Collectors.joining(" ")));
-        redraw();
+        ceiling = nice(lines.stream().mapToDouble(LineChart::highest).max().orElse(0));
+        if (tabularProperty().get()) {
+            redraw();
+        }
+        groundDrawing.of(List.of(ceiling, unit, events, events.isEmpty() ? 0 : samples()), this::redraw);
+        requestLayout();
     }
 
     private int samples() {
@@ -87,10 +102,6 @@ public final class LineChart extends CanvasControl {
         if (first > last) {
             return t("chart.unknown", line.name());
         }
-        double highest = values.stream()
-                .mapToDouble(value -> value == null ? 0 : value)
-                .max()
-                .orElse(0);
         return t(
                 "chart.went",
                 line.name(),
@@ -98,7 +109,7 @@ public final class LineChart extends CanvasControl {
                 time(values.size() - 1 - first),
                 figure(values.get(last)),
                 time(values.size() - 1 - last),
-                figure(highest));
+                figure(highest(line)));
     }
 
     private String figure(@Nullable Double value) {
@@ -140,33 +151,37 @@ public final class LineChart extends CanvasControl {
 
     @Override
     protected void draw(GraphicsContext graphics, Palette palette, double width, double height) {
-        int samples = samples();
-        double top = series.stream()
-                .flatMap(line -> line.values().stream())
-                .mapToDouble(value -> value == null ? 0 : value)
-                .max()
-                .orElse(0);
-        double ceiling = nice(top);
-        double plot = height - TOP - BOTTOM;
-        axis(graphics, palette, width, height, ceiling);
-        if (samples < 2) {
-            return;
-        }
-        double step = width / (samples - 1);
-        ticks(graphics, palette, step, width, height);
-        for (Series line : series) {
-            line(
-                    graphics,
-                    palette.get(line.colour()),
-                    line,
-                    samples,
-                    step,
-                    value -> TOP + plot - plot * value / ceiling,
-                    height);
+        axis(graphics, palette, width, height);
+        if (samples() >= 2) {
+            ticks(graphics, palette, width / (samples() - 1), width, height);
         }
     }
 
-    private void axis(GraphicsContext graphics, Palette palette, double width, double height, double ceiling) {
+    @Override
+    void layOver(Theme theme, double width, double height) {
+        double scale = theme.scale() * PlotView.finestScreen();
+        Rectangle2D place = new Rectangle2D(0, TOP - EDGE, width, Math.max(1, height - TOP - BOTTOM + 2 * EDGE));
+        linesDrawing.of(
+                List.of(shown, place, scale, theme.tone()),
+                () -> picture.show(place, scale, plot -> plot(plot, theme.palette(), place, scale)));
+    }
+
+    private void plot(Plot plot, Palette palette, Rectangle2D place, double scale) {
+        double floor = (place.getHeight() - EDGE) * scale;
+        double rise = (floor - EDGE * scale) / ceiling;
+        int samples = samples();
+        for (Series line : samples < 2 ? List.<Series>of() : series) {
+            for (List<Point> run : runs(line, samples, place.getWidth() * scale, value -> floor - value * rise)) {
+                plot.line(run, THICKNESS * scale);
+                if (line.filled()) {
+                    plot.shade(run, floor);
+                }
+            }
+            plot.paint(palette.get(line.colour()));
+        }
+    }
+
+    private void axis(GraphicsContext graphics, Palette palette, double width, double height) {
         graphics.setStroke(palette.get("border"));
         graphics.setLineWidth(1);
         graphics.setLineDashes();
@@ -220,66 +235,33 @@ public final class LineChart extends CanvasControl {
         }
     }
 
-    private interface Scale {
-        double y(double value);
-    }
-
-    private static void line(
-            GraphicsContext graphics, Color colour, Series line, int samples, double step, Scale scale, double height) {
+    /// The stretches of a line between its gaps.
+    private static List<List<Point>> runs(Series line, int samples, double width, DoubleUnaryOperator height) {
+        double step = width / (samples - 1);
         double x = (samples - line.values().size()) * step;
-        List<double[]> run = new ArrayList<>();
-        double column = Double.NaN;
+        List<List<Point>> runs = new ArrayList<>();
+        List<Point> run = new ArrayList<>();
         for (Double value : line.values()) {
-            if (value == null) {
-                stroke(graphics, colour, run, line.filled(), height);
+            if (value != null) {
+                run.add(new Point(x, height.applyAsDouble(value)));
+            } else if (!run.isEmpty()) {
+                runs.add(run);
                 run = new ArrayList<>();
-                column = Double.NaN;
-            } else if (Math.floor(x) == column && run.size() > 1) {
-                thin(run, x, scale.y(value));
-            } else {
-                column = Math.floor(x);
-                run.add(new double[] {x, scale.y(value)});
             }
             x += step;
         }
-        stroke(graphics, colour, run, line.filled(), height);
+        runs.add(run);
+        return runs;
     }
 
-    /// Keeps of one pixel column only what reaches higher or lower than its last point.
-    private static void thin(List<double[]> run, double x, double y) {
-        double[] last = run.getLast();
-        double[] before = run.get(run.size() - 2);
-        if (Math.floor(before[0]) == Math.floor(x)) {
-            before[1] = Math.min(before[1], Math.min(last[1], y));
-            last[1] = Math.max(last[1], y);
-        } else {
-            run.add(new double[] {x, y});
+    private static double highest(Series line) {
+        double highest = 0;
+        for (Double value : line.values()) {
+            if (value != null && value > highest) {
+                highest = value;
+            }
         }
-    }
-
-    private static void stroke(
-            GraphicsContext graphics, Color colour, List<double[]> run, boolean filled, double height) {
-        if (run.size() < 2) {
-            return;
-        }
-        graphics.beginPath();
-        graphics.moveTo(run.getFirst()[0], run.getFirst()[1]);
-        for (double[] point : run.subList(1, run.size())) {
-            graphics.lineTo(point[0], point[1]);
-        }
-        graphics.setStroke(colour);
-        graphics.setLineWidth(1.8);
-        // At this width round joins look the same, and each is a curve to paint.
-        graphics.setLineJoin(StrokeLineJoin.BEVEL);
-        graphics.setLineCap(StrokeLineCap.ROUND);
-        graphics.stroke();
-        if (filled) {
-            graphics.lineTo(run.getLast()[0], height - BOTTOM);
-            graphics.lineTo(run.getFirst()[0], height - BOTTOM);
-            graphics.closePath();
-            graphics.setFill(Color.color(colour.getRed(), colour.getGreen(), colour.getBlue(), 0.18));
-            graphics.fill();
-        }
+        return highest;
     }
 
     /// The next of 1, 2, 5, 10, 20, 50 … that leaves a little air above the highest value.

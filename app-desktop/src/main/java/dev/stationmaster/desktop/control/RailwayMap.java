@@ -50,12 +50,14 @@ public final class RailwayMap extends CanvasControl {
     private Facts facts = Facts.NONE;
     private int chosen = -1;
     private final Drawing tracksDrawing = new Drawing();
+    private final Signs figures = new Signs();
     private Columns columns = Columns.of(0);
     private IntConsumer onGroup = group -> {};
 
     public RailwayMap(Lifetime life, Theme theme) {
         super(life, theme);
         setId("railway-map");
+        overlay(figures);
         setOnMouseMoved(event -> setCursor(groupAt(event.getX(), event.getY()) >= 0 ? Cursor.HAND : Cursor.DEFAULT));
         setOnMouseClicked(event -> {
             int group = groupAt(event.getX(), event.getY());
@@ -107,7 +109,11 @@ public final class RailwayMap extends CanvasControl {
     }
 
     @Override
-    List<Sign> signs(Palette palette, double width, double height) {
+    void layOver(Theme theme, double width, double height) {
+        figures.show(signs(theme.palette(), width, height), theme);
+    }
+
+    private List<Sign> signs(Palette palette, double width, double height) {
         List<Sign> signs = new ArrayList<>();
         RailwayLayout rows = producers(height);
         for (int i = 0; i < rows.shown(); i++) {
@@ -386,10 +392,11 @@ public final class RailwayMap extends CanvasControl {
                 columns.isNarrow() ? platform.node() : platform.node() + " · " + platform.copies(),
                 x + columns.platform() - 16,
                 y + 18);
+        PlatformStrip.track(graphics, palette, x + 16, y + 33, columns.platform() - 32);
     }
 
     private void sequences(GraphicsContext graphics, Palette palette, Platform platform, double x, double y) {
-        PlatformStrip.draw(graphics, palette, platform, x + 16, y + 33, columns.platform() - 32);
+        PlatformStrip.marks(graphics, palette, platform, x + 16, y + 33, columns.platform() - 32);
         left(
                 graphics,
                 Fonts.text(11),
@@ -481,10 +488,13 @@ public final class RailwayMap extends CanvasControl {
 
         private PlatformStrip() {}
 
-        static void draw(
-                GraphicsContext graphics, Palette palette, Platform platform, double x, double y, double width) {
+        static void track(GraphicsContext graphics, Palette palette, double x, double y, double width) {
             graphics.setFill(palette.get("border-strong"));
             graphics.fillRoundRect(x, y, width, TRACK, TRACK, TRACK);
+        }
+
+        static void marks(
+                GraphicsContext graphics, Palette palette, Platform platform, double x, double y, double width) {
             Long first = platform.firstSequence();
             Long last = platform.lastSequence();
             if (first == null || last == null) {
@@ -501,7 +511,7 @@ public final class RailwayMap extends CanvasControl {
                 }
                 double at = Math.min(Math.floor(delivered - 1), free - 3);
                 graphics.setFill(colour);
-                graphics.fillRoundRect(at, y + TRACK / 2 - TICK / 2, 3, TICK, 2, 2);
+                graphics.fillRect(at, y + TRACK / 2 - TICK / 2, 3, TICK);
                 free = at - 2;
             }
         }

@@ -14,10 +14,6 @@ final class Signs extends Group {
     /// @param draw draws at the chart's coordinates
     record Sign(Rectangle2D place, Object facts, Consumer<GraphicsContext> draw) {}
 
-    Signs() {
-        setManaged(false);
-    }
-
     /// Draws those that differ from the last time.
     void show(List<Sign> signs, Theme theme) {
         while (getChildren().size() > signs.size()) {

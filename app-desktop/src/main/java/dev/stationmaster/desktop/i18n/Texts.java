@@ -2,12 +2,16 @@ package dev.stationmaster.desktop.i18n;
 
 import java.text.MessageFormat;
 import java.util.Locale;
+import java.util.Map;
 import java.util.ResourceBundle;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Every text of the console, by key, from the bundle of the user's language.
 public final class Texts {
     private static final ResourceBundle BUNDLE =
             ResourceBundle.getBundle("dev.stationmaster.desktop.i18n.texts", Locale.getDefault());
+    /// By key; each is used under its own lock.
+    private static final Map<String, MessageFormat> FORMATS = new ConcurrentHashMap<>();
 
     private Texts() {}
 
@@ -15,6 +19,12 @@ public final class Texts {
     public static String t(String key, Object... arguments) {
         String pattern = BUNDLE.getString(key);
         boolean isPlain = arguments.length == 0 && pattern.indexOf('\'') < 0;
-        return isPlain ? pattern : new MessageFormat(pattern, Locale.getDefault()).format(arguments);
+        if (isPlain) {
+            return pattern;
+        }
+        MessageFormat format = FORMATS.computeIfAbsent(key, _ -> new MessageFormat(pattern, Locale.getDefault()));
+        synchronized (format) {
+            return format.format(arguments);
+        }
     }
 }

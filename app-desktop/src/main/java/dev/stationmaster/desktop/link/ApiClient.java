@@ -58,6 +58,8 @@ public final class ApiClient implements AutoCloseable {
         this.credentials = credentials;
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Patience.READ);
+        // Nothing that handles an answer waits; a pool would be woken five times for each.
+        client.executor(Runnable::run);
         credentials.context().ifPresent(client::sslContext);
         this.http = client.build();
     }

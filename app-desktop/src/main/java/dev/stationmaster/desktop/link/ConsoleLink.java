@@ -70,6 +70,9 @@ public interface ConsoleLink {
 
     ClusterView cluster();
 
+    /// The same without Raft groups, partitions and events, which grow with the cluster.
+    ClusterView briefCluster();
+
     /// Tells the newest events, the newest first: at once, and again whenever something happens. Goes on until
     /// its thread is interrupted, also while the cluster does not answer.
     void follow(Consumer<List<EventView>> told) throws InterruptedException;
@@ -79,6 +82,9 @@ public interface ConsoleLink {
     StationsView stations();
 
     StationView station(String name);
+
+    /// The same with no more history than the last second.
+    StationView stationNow(String name);
 
     void createStation(StationRequest request);
 

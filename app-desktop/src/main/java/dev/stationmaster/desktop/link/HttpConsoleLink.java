@@ -66,6 +66,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public ClusterView briefCluster() {
+        return api.get("cluster?detail=brief", ClusterView.class);
+    }
+
+    @Override
     public void follow(Consumer<List<EventView>> told) throws InterruptedException {
         new EventFeed(api, told, EventFeed.SILENCE_MAX).follow();
     }
@@ -84,6 +89,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public StationView station(String name) {
         return api.get(path(name), StationView.class);
+    }
+
+    @Override
+    public StationView stationNow(String name) {
+        return api.get(path(name) + "?history=1", StationView.class);
     }
 
     @Override

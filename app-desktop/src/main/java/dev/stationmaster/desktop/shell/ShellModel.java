@@ -20,9 +20,20 @@ public final class ShellModel extends LiveModel<ClusterView> {
     private final ObservableValue<Optional<Long>> letters =
             Bindings.createObjectBinding(this::countLetters, counted, stateProperty());
 
+    private boolean isWhole = true;
+
     public ShellModel(Session session, TaskRunner runner, Clock clock) {
         super(runner, clock);
         this.session = session;
+    }
+
+    /// Says whether the open screen shows partitions; for title and status bar the brief view is enough.
+    public void needsWhole(boolean isNeeded) {
+        boolean isNew = isNeeded && !isWhole;
+        isWhole = isNeeded;
+        if (isNew && session.connected()) {
+            askAgain();
+        }
     }
 
     /// How many dead letters there are, if that is known.
@@ -44,7 +55,7 @@ public final class ShellModel extends LiveModel<ClusterView> {
     @Override
     protected BackgroundTask.Work<ClusterView> request() {
         ConsoleLink link = session.link();
-        return progress -> link.cluster();
+        return isWhole ? progress -> link.cluster() : progress -> link.briefCluster();
     }
 
     /// A node that is known to be away is told by the cluster's own sentence.

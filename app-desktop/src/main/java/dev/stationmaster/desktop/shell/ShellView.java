@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class ShellView extends StackPane {
     /// Whether the inspector is shown, among the preferences.
     private static final String INSPECTOR = "inspector";
+    /// Rights seldom change, and the gateway refuses at once what they no longer allow.
+    private static final int BEATS_FOR_RIGHTS = 5;
 
     private final Desk desk;
     private final ShellModel model;
@@ -44,6 +46,7 @@ public final class ShellView extends StackPane {
     private final Function<Lifetime, Deed> everywhere;
     private Lifetime life = new Lifetime();
     private @Nullable Screen screen;
+    private long beats;
 
     /// @param stationNames the names that the palette offers
     /// @param everywhere what can be done at every place, for as long as its screen is seen
@@ -89,7 +92,10 @@ public final class ShellView extends StackPane {
     /// One beat of the clock: asks for what is seen, unless paused or not connected.
     public void tick() {
         if (desk.session().connected() && desk.session().liveProperty().get()) {
-            refreshAll();
+            refreshFigures();
+            if (beats++ % BEATS_FOR_RIGHTS == 0) {
+                rights.refresh();
+            }
         }
     }
 
@@ -99,11 +105,14 @@ public final class ShellView extends StackPane {
     }
 
     private void refreshAll() {
-        if (!desk.session().connected()) {
-            return;
+        if (desk.session().connected()) {
+            refreshFigures();
+            rights.refresh();
         }
+    }
+
+    private void refreshFigures() {
         model.refresh();
-        rights.refresh();
         if (screen != null) {
             screen.live().forEach(LiveModel::refresh);
         }

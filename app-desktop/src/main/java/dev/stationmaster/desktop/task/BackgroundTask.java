@@ -2,8 +2,6 @@ package dev.stationmaster.desktop.task;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -31,7 +29,6 @@ public final class BackgroundTask<T> {
     private final Work<T> work;
     private final ReadOnlyDoubleWrapper fraction = new ReadOnlyDoubleWrapper(-1);
     private final ReadOnlyStringWrapper detail = new ReadOnlyStringWrapper("");
-    private final ReadOnlyBooleanWrapper running = new ReadOnlyBooleanWrapper(false);
     private final AtomicReference<@Nullable Thread> thread = new AtomicReference<>();
     private Consumer<? super T> onSuccess = value -> {};
     private Consumer<? super Exception> onFailure = failure -> {};
@@ -87,10 +84,6 @@ public final class BackgroundTask<T> {
         return detail.getReadOnlyProperty();
     }
 
-    public ReadOnlyBooleanProperty runningProperty() {
-        return running.getReadOnlyProperty();
-    }
-
     /// Asks the work to end; a cancelled task reports neither success nor failure, only that it finished.
     public void cancel() {
         cancelled = true;
@@ -112,7 +105,6 @@ public final class BackgroundTask<T> {
             runner.later(() -> finish(() -> {}));
             return;
         }
-        runner.later(() -> running.set(true));
         try {
             T value = work.call((done, text) -> runner.later(() -> {
                 fraction.set(done);
@@ -131,7 +123,6 @@ public final class BackgroundTask<T> {
     }
 
     private void finish(Runnable outcome) {
-        running.set(false);
         try {
             if (!cancelled) {
                 outcome.run();

@@ -48,7 +48,9 @@ public final class FxTaskRunner implements TaskRunner, AutoCloseable {
                 task.execute(this);
             } finally {
                 permits.release();
-                later(() -> shown.remove(task));
+                if (task.visible()) {
+                    later(() -> shown.remove(task));
+                }
             }
         });
     }

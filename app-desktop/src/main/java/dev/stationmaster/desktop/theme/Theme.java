@@ -53,7 +53,10 @@ public final class Theme {
 
     /// Dresses a scene now and whenever the tone changes.
     public void dress(Scene scene) {
-        tone.subscribe(next -> sheets(scene.getStylesheets(), next));
+        tone.subscribe(next -> {
+            sheets(scene.getStylesheets(), next);
+            scene.setFill(palette().get("background"));
+        });
     }
 
     /// Puts the style sheets of a tone into a list, as for the pane of a dialog.

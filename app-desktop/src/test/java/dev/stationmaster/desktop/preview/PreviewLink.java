@@ -116,6 +116,11 @@ public class PreviewLink implements ConsoleLink {
     }
 
     @Override
+    public ClusterView briefCluster() {
+        return cluster().brief();
+    }
+
+    @Override
     public ClusterView cluster() {
         answer("cluster");
         List<ClusterView.Node> list = new ArrayList<>();
@@ -308,6 +313,11 @@ public class PreviewLink implements ConsoleLink {
                 "always",
                 NOW - 86_400_000L * 3,
                 List.of());
+    }
+
+    @Override
+    public StationView stationNow(String name) {
+        return station(name);
     }
 
     @Override

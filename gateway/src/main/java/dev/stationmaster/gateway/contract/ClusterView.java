@@ -134,4 +134,24 @@ public record ClusterView(
         events = List.copyOf(events);
         missing = List.copyOf(missing);
     }
+
+    /// Without what grows with the cluster: `groups`, `partitions` and `events` are empty.
+    public ClusterView brief() {
+        return new ClusterView(
+                name,
+                version,
+                sync,
+                uptimeMillis,
+                state,
+                sentence,
+                trouble,
+                nodes,
+                services,
+                List.of(),
+                List.of(),
+                totals,
+                List.of(),
+                ageMillis,
+                missing);
+    }
 }

@@ -124,4 +124,9 @@ public record StationView(
         deadLetterCauses = List.copyOf(deadLetterCauses);
         missing = List.copyOf(missing);
     }
+
+    public StationView with(History other) {
+        return new StationView(
+                settings, producers, partitions, groups, deadLetters, deadLetterCauses, other, ageMillis, missing);
+    }
 }

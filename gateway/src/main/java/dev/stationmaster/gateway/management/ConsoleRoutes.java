@@ -37,6 +37,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ConsoleRoutes {
     private static final Parameter.Whole NODE = Parameter.count("node");
     private static final Parameter.Text NODE_ACTION = Parameter.oneOf("action", "kill", "stop", "start");
+    private static final Parameter.Text DETAIL = Parameter.oneOf("detail", "whole", "brief")
+            .or("whole")
+            .means("`brief` leaves `groups`, `partitions` and `events` empty");
     private static final Parameter.Text AFTER = Parameter.text("after").means("`next` of the page before");
     private static final Parameter.Whole STATIONS =
             Parameter.count("limit").or(StationsQuery.LIMIT_MAX).means("Rows at most; there may be fewer");
@@ -112,8 +115,14 @@ public final class ConsoleRoutes {
     }
 
     public void addTo(Router router) {
-        router.add(Route.get("/api/console/cluster", _ -> json(cluster.view()))
+        router.add(Route.get(
+                                "/api/console/cluster",
+                                request -> json(
+                                        DETAIL.of(request).equals("brief")
+                                                ? cluster.view().brief()
+                                                : cluster.view()))
                         .says("The cluster as one picture")
+                        .with(DETAIL)
                         .answers(ClusterView.class))
                 .add(Route.post("/api/console/nodes/{node}/{action}", this::node)
                         .says("Has the supervisor stop, kill or start a node")

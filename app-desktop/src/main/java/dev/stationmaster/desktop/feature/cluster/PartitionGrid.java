@@ -12,12 +12,14 @@ import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Placement;
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.input.MouseButton;
 
 /// Partitions by nodes: who leads, whose copy is in step, whose is not. Virtual.
 final class PartitionGrid {
     private final TableView<Placement> table = Tables.table("partition-grid");
+    private final Label nothing = Labels.text("", "faint");
     private final Card card;
     private List<Integer> nodes = List.of();
 
@@ -29,7 +31,7 @@ final class PartitionGrid {
                         legend(Glyph.HALF, "tone-warn", "cluster.copy.CATCHING_UP"),
                         legend(Glyph.RING, "tone-bad", "cluster.copy.ABSENT"))
                 .with(table);
-        table.setPlaceholder(Labels.text(t("cluster.no.partitions"), "faint"));
+        table.setPlaceholder(nothing);
         table.setOnMouseClicked(event -> {
             Placement chosen = table.getSelectionModel().getSelectedItem();
             if (chosen != null && event.getButton() == MouseButton.PRIMARY && event.getClickCount() == 2) {
@@ -48,6 +50,8 @@ final class PartitionGrid {
             nodes = ids;
             columns();
         }
+        // A view that names no Raft group is a brief one, or no broker has answered.
+        nothing.setText(view.groups().isEmpty() ? Figures.UNKNOWN : t("cluster.no.partitions"));
         Tables.update(table, view.partitions(), placement -> placement.station() + "/" + placement.partition());
     }
 

@@ -40,6 +40,7 @@ final class OverviewPane {
     private final Label lagFigures = Labels.text("", "mono");
     private final Label deadCount = Labels.text("", "mono", "tone-text-bad");
     private final VBox causes = new VBox();
+    private final Drawing chartsDrawing = new Drawing();
     private final Drawing causesDrawing = new Drawing();
     private final Runnable openDeadLetters;
     private final ScrollPane root;
@@ -53,12 +54,14 @@ final class OverviewPane {
         rates = new LineChart(life, theme);
         lag = new LineChart(life, theme);
         Card lagCard = Card.titled(t("overview.lag"), lagFigures, lag.tableToggle("act-lag-as-table"))
-                .with(lag);
+                .with(lag)
+                .live();
         lagTitle = (Label) lagCard.head().getChildren().getFirst();
         HBox charts = new HBox(
                 12,
                 sized(Card.titled(t("overview.rates"), rateFigures, rates.tableToggle("act-rates-as-table"))
-                        .with(rates)),
+                        .with(rates)
+                        .live()),
                 sized(lagCard),
                 sized(deadLetters()));
         charts.setMinHeight(CHARTS);
@@ -83,8 +86,9 @@ final class OverviewPane {
                 view.groups().size() > 1 && model.chosenGroupProperty().get() > 0 ? chosen : -1,
                 StationMap.summary(view),
                 StationTable.facts(view, now));
-        rates(view);
-        lag(view, chosen);
+        figures(view, chosen);
+        String group = view.groups().isEmpty() ? "" : view.groups().get(chosen).name();
+        chartsDrawing.of(List.of(view.history(), group, chosen), () -> charts(view.history(), group, chosen));
         causesDrawing.of(List.of(view.deadLetterCauses(), String.valueOf(view.deadLetters())), () -> causes(view));
     }
 
@@ -94,7 +98,7 @@ final class OverviewPane {
         StackPane.setAlignment(asTable, javafx.geometry.Pos.BOTTOM_RIGHT);
         StackPane both = new StackPane(map, asTable);
         VBox.setVgrow(both, Priority.ALWAYS);
-        Card card = new Card(both);
+        Card card = new Card(both).live();
         card.maxHeightProperty().bind(map.maxHeightProperty().add(2));
         return card;
     }
@@ -112,44 +116,34 @@ final class OverviewPane {
         return card;
     }
 
-    private void rates(StationView view) {
-        StationView.History history = view.history();
+    private void figures(StationView view, int chosen) {
         rateFigures.setText(t(
                 "overview.rate.figures",
                 Figures.rate(StationMap.inbound(view)),
                 Figures.rate(StationMap.outbound(view))));
+        if (view.groups().isEmpty()) {
+            lagTitle.setText(t("overview.lag"));
+            lagFigures.setText(Figures.UNKNOWN);
+            return;
+        }
+        StationView.Group group = view.groups().get(chosen);
+        lagTitle.setText(t("overview.lag.of", group.name()));
+        lagFigures.setText(Figures.count(group.lag()) + " · " + StationMap.trend(group));
+    }
+
+    /// @param group the chosen one, `""` where there is none
+    private void charts(StationView.History history, String group, int chosen) {
+        LineChart.Times times = new LineChart.Times(history.endMillis(), history.stepMillis());
         rates.show(
                 List.of(
                         new LineChart.Series(t("overview.in"), "accent", history.in(), false),
                         new LineChart.Series(t("overview.out"), "group-3", history.out(), false)),
                 List.of(),
                 "/s",
-                times(view));
-    }
-
-    private void lag(StationView view, int chosen) {
-        if (view.groups().isEmpty()) {
-            lagTitle.setText(t("overview.lag"));
-            lagFigures.setText(Figures.UNKNOWN);
-            lag.show(List.of(), List.of(), "", times(view));
-            return;
-        }
-        StationView.Group group = view.groups().get(chosen);
-        lagTitle.setText(t("overview.lag.of", group.name()));
-        lagFigures.setText(Figures.count(group.lag()) + " · " + StationMap.trend(group));
-        lag.show(
-                List.of(new LineChart.Series(
-                        group.name(),
-                        Palette.groupToken(chosen),
-                        view.history().lag().getOrDefault(group.name(), List.of()),
-                        true)),
-                List.of(),
-                "",
-                times(view));
-    }
-
-    private static LineChart.Times times(StationView view) {
-        return new LineChart.Times(view.history().endMillis(), view.history().stepMillis());
+                times);
+        LineChart.Series behind = new LineChart.Series(
+                group, Palette.groupToken(chosen), history.lag().getOrDefault(group, List.of()), true);
+        lag.show(group.isEmpty() ? List.of() : List.of(behind), List.of(), "", times);
     }
 
     private void causes(StationView view) {
@@ -159,6 +153,7 @@ final class OverviewPane {
         if (view.deadLetterCauses().isEmpty()) {
             Label none = Labels.text(t("overview.dead.none"), "faint");
             none.getStyleClass().add("cause-row");
+            none.setMaxWidth(Double.MAX_VALUE);
             causes.getChildren().add(none);
         }
         for (StationView.Cause cause : view.deadLetterCauses().stream().limit(3).toList()) {
