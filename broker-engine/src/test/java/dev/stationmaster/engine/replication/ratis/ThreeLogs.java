@@ -86,9 +86,6 @@ final class ThreeLogs implements AutoCloseable {
             held.add(socket);
             ports.put(node, socket.getLocalPort());
         }
-        for (ServerSocket socket : held) {
-            socket.close();
-        }
         for (int node : NODES) {
             Map<Integer, StallingProxy> own = new HashMap<>();
             for (int other : NODES) {
@@ -99,6 +96,8 @@ final class ThreeLogs implements AutoCloseable {
             CountingReplica replica = new CountingReplica();
             servers.put(node, server);
             replicas.put(node, replica);
+            // Only now: a proxy could have been given the port.
+            held.get(node - 1).close();
             server.start();
             logs.put(node, server.open(GroupId.META, NODES, replica));
         }
