@@ -18,7 +18,12 @@ final class Programs {
     private static final Duration SETTLED = Duration.ofSeconds(20);
     private static final Duration IDLE = Duration.ofMinutes(1);
     /// So starts the program.
-    private static final String QUICK = "-XX:TieredStopAtLevel=1";
+    private static final List<String> QUICK = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:Tier3InvocationThreshold=15",
+            "-XX:Tier3MinInvocationThreshold=5",
+            "-XX:Tier3CompileThreshold=200",
+            "-XX:Tier0InvokeNotifyFreqLog=3");
 
     private final Path home;
 
@@ -54,7 +59,7 @@ final class Programs {
 
     double[] window() throws Exception {
         return inFolder(folder -> {
-            try (Started console = console(folder, List.of(QUICK))) {
+            try (Started console = console(folder, QUICK)) {
                 return new double[] {console.seconds()};
             }
         });
@@ -67,7 +72,8 @@ final class Programs {
         }
         return inFolder(folder -> {
             // Without the mode, an archive that does not fit would be left aside in silence.
-            List<String> flags = List.of(QUICK, "-XX:AOTCache=" + archive, "-XX:AOTMode=on");
+            List<String> flags = new ArrayList<>(QUICK);
+            flags.addAll(List.of("-XX:AOTCache=" + archive, "-XX:AOTMode=on"));
             try (Started console = console(folder, flags)) {
                 return new double[] {console.seconds()};
             }

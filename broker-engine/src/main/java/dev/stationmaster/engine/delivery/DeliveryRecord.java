@@ -22,6 +22,9 @@ public final class DeliveryRecord {
     /// Events kept; it grows up to there.
     static final int EVENTS_MAX = 1 << 15;
 
+    /// While more happens than is kept, the record is samples between holes: small ones tell as much.
+    static final int SAMPLE_EVENTS = 1_000;
+
     private static final int WORDS = 3;
     private static final int NAMES_MAX = (1 << 14) - 1;
     private static final int UNKNOWN = NAMES_MAX;
@@ -109,13 +112,14 @@ public final class DeliveryRecord {
         return Math.max(1, last - capacity() + 1);
     }
 
-    /// The events after one that the asker has, the oldest first. Whom the ring has overtaken gets the newest page:
-    /// he would lose the older ones as well while he reads them.
+    /// The events after one that the asker has, the oldest first. Whom the ring has overtaken gets a sample of the
+    /// newest: he would lose the older ones as well while he reads them.
     ///
     /// @param offsetNanos what makes ticks a time since 1970
     DeliveryEvents.Page page(int node, long after, int limit, long offsetNanos) {
         List<Event> events = new ArrayList<>();
-        long first = after > 0 && after + 1 < first() ? Math.max(first(), last - limit + 1) : first();
+        boolean isOvertaken = after > 0 && after + 1 < first();
+        long first = isOvertaken ? last - Math.min(limit, SAMPLE_EVENTS) + 1 : first();
         for (long number = Math.max(first, after + 1); number <= last && events.size() < limit; number++) {
             int at = at(number);
             long packed = words[at + 2];

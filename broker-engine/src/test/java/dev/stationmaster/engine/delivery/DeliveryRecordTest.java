@@ -49,5 +49,6 @@ class DeliveryRecordTest {
         DeliveryEvents.Page page = record.page(1, 7, 10, 0);
         assertThat(page.first()).isEqualTo(all - 9);
         assertThat(page.events().getLast().number()).isEqualTo(all);
+        assertThat(record.page(1, 7, DeliveryEvents.EVENTS_MAX, 0).events()).hasSize(DeliveryRecord.SAMPLE_EVENTS);
     }
 }

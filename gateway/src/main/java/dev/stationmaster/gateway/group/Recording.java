@@ -26,9 +26,6 @@ final class Recording {
     private static final int HOLES_MAX = 20;
     private static final long MILLI = 1_000_000;
 
-    /// While more happens than a leader keeps, the record is samples between holes: small ones tell as much.
-    private static final int SAMPLE_EVENTS = 1_000;
-
     /// Longer than the pause between two questions, however slow the machine is.
     private static final long KEEP_MILLIS = 20_000;
 
@@ -58,7 +55,6 @@ final class Recording {
         long knownUntilNanos;
         long sinceNanos;
         boolean isLeftBehind;
-        boolean wasOverrun;
     }
 
     private final Map<Integer, Lane> lanes = new TreeMap<>();
@@ -80,12 +76,10 @@ final class Recording {
 
     private boolean gather(BrokerLink link, StationsReply.Partition partition) {
         long after;
-        int limit;
         synchronized (this) {
             after = lane(partition.partition()).last;
-            limit = lane(partition.partition()).wasOverrun ? SAMPLE_EVENTS : DeliveryEvents.EVENTS_MAX;
         }
-        byte[] request = Json.bytes(new DeliveryEvents(after, limit, KEEP_MILLIS));
+        byte[] request = Json.bytes(new DeliveryEvents(after, DeliveryEvents.EVENTS_MAX, KEEP_MILLIS));
         DeliveryEvents.Page page = Json.read(
                 link.request(DeliveryEvents.SUBJECTS + partition.stream(), request, TIMEOUT),
                 DeliveryEvents.Page.class);
@@ -111,7 +105,6 @@ final class Recording {
             return true;
         }
         boolean isOverrun = !isFirst && page.first() > lane.last + 1;
-        lane.wasOverrun = isOverrun;
         if (isOverrun && page.last() - DeliveryEvents.EVENTS_MAX > page.first()) {
             // More happens than can be kept: only the newest are read, which costs the broker least.
             lane.last = page.last() - DeliveryEvents.EVENTS_MAX;
