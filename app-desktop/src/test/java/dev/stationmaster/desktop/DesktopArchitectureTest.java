@@ -3,7 +3,6 @@ package dev.stationmaster.desktop;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -76,7 +75,8 @@ class DesktopArchitectureTest {
                                 "dev.stationmaster.engine.(*)..",
                                 "dev.stationmaster.metadata.(*)..",
                                 "dev.stationmaster.gateway.http..")
-                        .and(not(resideInAPackage("dev.stationmaster.engine.contract.."))))
+                        .and(not(resideInAnyPackage(
+                                "dev.stationmaster.engine.contract..", "dev.stationmaster.engine.input"))))
                 .because("the console talks to a cluster through its API")
                 .check(CLASSES);
     }

@@ -63,6 +63,7 @@ class EngineArchitectureTest {
             "time",
             "metrics",
             "contract",
+            "input",
             "worker");
 
     private static JavaClasses engine;
@@ -229,7 +230,7 @@ class EngineArchitectureTest {
 
     @Test
     void vocabularyDependsOnNothingOfOurs() {
-        String[] words = rooms("subject", "message", "error", "time", "metrics", "contract", "worker");
+        String[] words = rooms("subject", "message", "error", "time", "metrics", "contract", "input", "worker");
         noClasses()
                 .that(resideInAnyPackage(words))
                 .should()

@@ -63,7 +63,9 @@ class GatewayArchitectureTest {
                 .should()
                 .dependOnClassesThat(resideInAPackage("dev.stationmaster.engine..")
                         .and(not(resideInAnyPackage(
-                                "dev.stationmaster.engine.contract..", "dev.stationmaster.engine.schema"))))
+                                "dev.stationmaster.engine.contract..",
+                                "dev.stationmaster.engine.input",
+                                "dev.stationmaster.engine.schema"))))
                 .because("brokers are other processes: what crosses their border is all that is known of them, and how"
                         + " schemas are read, which is pure and must be the same on both sides")
                 .check(classes);
