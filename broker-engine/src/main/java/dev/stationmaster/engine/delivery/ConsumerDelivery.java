@@ -28,7 +28,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     private static final long REASON_NANOS = 1_000_000_000L;
 
     /// Without a reason the message would stay in a stream that lets go of what is settled.
-    private static final String NO_REASON = "given up by the client without a reason";
+    private static final String NO_REASON = "terminated by the client without a reason";
 
     final StreamDelivery stream;
     final PartitionView partition;

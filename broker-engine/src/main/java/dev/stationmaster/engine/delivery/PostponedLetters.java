@@ -33,7 +33,7 @@ final class PostponedLetters {
         if (!reported) {
             reported = true;
             LOG.warn(
-                    "[group {}] dead letters wait at their consumers: too many wait to be written to the metadata",
+                    "[group {}] The dead-letter write queue is full; new dead letters stay with their consumers until PostgreSQL catches up",
                     context.group());
         }
         letters.put(letter.sequence(), letter);

@@ -54,8 +54,8 @@ final class DiskSpace {
         if (now != full) {
             LOG.warn(
                     now
-                            ? "{} bytes are left on the volume of {}, less than {}: no messages are stored here"
-                            : "{} bytes are left on the volume of {}, no less than {}: messages are stored again",
+                            ? "{} bytes are free on the volume of {}, below the reserve of {}; this node rejects new messages"
+                            : "{} bytes are free on the volume of {}, above the reserve of {}; this node accepts messages again",
                     free,
                     directory,
                     keptBytes);
@@ -63,7 +63,7 @@ final class DiskSpace {
         full = now;
         spareBytes = keptBytes == 0 ? Long.MAX_VALUE : free - keptBytes / 2;
         if (keptBytes == 0 && !silent) {
-            LOG.warn("the volume of {} does not tell its space: nothing of it is kept in reserve", directory);
+            LOG.warn("Cannot determine the free space on the volume of {}; the disk reserve is disabled", directory);
         }
         silent = keptBytes == 0;
     }

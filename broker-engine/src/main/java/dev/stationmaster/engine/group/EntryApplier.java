@@ -126,7 +126,7 @@ final class EntryApplier {
         int version = in.get() & 0xFF;
         if (kind != EntryHeader.KIND || version != EntryHeader.VERSION) {
             throw new UnknownEntryException("entry " + position.index() + " is of kind " + kind + " version " + version
-                    + "; this program knows kind " + EntryHeader.KIND + " version " + EntryHeader.VERSION);
+                    + "; this release supports kind " + EntryHeader.KIND + " version " + EntryHeader.VERSION);
         }
         in.getLong();
         int batches = in.getInt();
@@ -144,7 +144,7 @@ final class EntryApplier {
                         && !machine.understands(commandKind, commandVersion)) {
                     throw new UnknownEntryException("entry " + position.index() + " holds a command of kind "
                             + commandKind + " version " + commandVersion
-                            + ", which this program does not support");
+                            + ", which this release does not support");
                 }
                 in.position(start + length);
             }

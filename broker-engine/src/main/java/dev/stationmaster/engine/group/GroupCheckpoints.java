@@ -93,7 +93,7 @@ final class GroupCheckpoints {
             file.makeDurable();
             CheckpointFile.Content content = found.get();
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(content.image()));
-            int version = Fields.readVersion(in, IMAGE_VERSION, "its image");
+            int version = Fields.readVersion(in, IMAGE_VERSION, "the checkpoint image");
             applier.restoreGroupTime(in.readLong());
             sessions.restore(in, version > FIRST_IMAGE_VERSION);
             machine.restore(in);
@@ -214,7 +214,7 @@ final class GroupCheckpoints {
             file.write(position.term(), position.index(), image);
         } catch (IOException | RuntimeException e) {
             // The one before is still whole: a full disk may have room again at the next try.
-            LOG.error("[group {}] the checkpoint at entry {} was not written", loop.group(), position.index(), e);
+            LOG.error("[group {}] Failed to write the checkpoint at entry {}", loop.group(), position.index(), e);
             return false;
         }
         durable = position;
@@ -227,9 +227,13 @@ final class GroupCheckpoints {
             files.run();
             return true;
         } catch (IOException | RuntimeException | Error e) {
-            LOG.error("[group {}] files of the checkpoint at {} failed to flush", loop.group(), position.index(), e);
+            LOG.error(
+                    "[group {}] Failed to fsync the files of the checkpoint at entry {}",
+                    loop.group(),
+                    position.index(),
+                    e);
             // What was written may be lost, and a second flush would not tell.
-            loop.onLogFailed("a flush failed: " + e.getMessage());
+            loop.onLogFailed("fsync failed: " + e.getMessage());
             return false;
         }
     }

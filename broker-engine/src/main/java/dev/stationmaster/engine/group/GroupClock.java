@@ -53,7 +53,7 @@ final class GroupClock {
             if (!offReported) {
                 offReported = true;
                 LOG.warn(
-                        "[group {}] this node's clock is {} s away from the time of the group and is not followed",
+                        "[group {}] This node's clock differs from the Raft group's time by {} s; ignoring the local clock",
                         group,
                         off / 1_000_000_000L);
             }

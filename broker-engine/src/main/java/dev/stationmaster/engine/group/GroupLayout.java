@@ -46,7 +46,7 @@ public final class GroupLayout {
     public List<Integer> members(GroupId group) {
         List<Integer> found = members.get(group);
         if (found == null) {
-            throw new IllegalArgumentException("group " + group + " is not among " + members.keySet());
+            throw new IllegalArgumentException("group " + group + " is not one of " + members.keySet());
         }
         return found;
     }

@@ -163,7 +163,7 @@ final class GroupLoop implements LogReplica, GroupScope {
         try {
             applied = checkpoints.restore();
         } catch (RuntimeException e) {
-            stop("it cannot be restored");
+            stop("the replica cannot be restored");
             throw e;
         }
         reportHeap(machine.heapBytes());
@@ -245,7 +245,7 @@ final class GroupLoop implements LogReplica, GroupScope {
     @Override
     public void onBehindLeaderLog(long firstIndex) {
         listener.onSnapshotNeeded(
-                "it is at index " + applied.index() + ", and the leader's log starts at " + firstIndex);
+                "the replica is at index " + applied.index() + ", and the leader's log starts at " + firstIndex);
     }
 
     // What the machine and the host ask for.
@@ -465,7 +465,7 @@ final class GroupLoop implements LogReplica, GroupScope {
     Proposer proposer() {
         Proposer current = proposer;
         if (current == null) {
-            throw new IllegalStateException("group " + group + " proposes before its log is open");
+            throw new IllegalStateException("group " + group + " made a proposal before its log was open");
         }
         return current;
     }
@@ -515,7 +515,10 @@ final class GroupLoop implements LogReplica, GroupScope {
         });
         try {
             if (asked && !written.await(timeoutMillis, TimeUnit.MILLISECONDS)) {
-                LOG.warn("[group {}] the last checkpoint took more than {} ms and was left", group, timeoutMillis);
+                LOG.warn(
+                        "[group {}] The final checkpoint timed out after {} ms and was abandoned",
+                        group,
+                        timeoutMillis);
             }
             queue.putTask(() -> stop(null));
             stopped.await(timeoutMillis, TimeUnit.MILLISECONDS);
@@ -531,7 +534,7 @@ final class GroupLoop implements LogReplica, GroupScope {
             try {
                 leaderLost();
             } finally {
-                stop("it is reopened");
+                stop("the replica is being reopened");
             }
         });
         stopped.await();
@@ -546,7 +549,7 @@ final class GroupLoop implements LogReplica, GroupScope {
             running = turn(timers.nanosToNext(ticker.nanos()));
         }
         if (stopped.getCount() > 0) {
-            stop("the loop failed");
+            stop("the event loop failed");
         }
     }
 
@@ -580,10 +583,10 @@ final class GroupLoop implements LogReplica, GroupScope {
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            stopBroken("its thread was interrupted");
+            stopBroken("the group's thread was interrupted");
         } catch (Throwable e) {
-            LOG.error("[group {}] the loop failed", group, e);
-            stopBroken("the loop failed: " + e);
+            LOG.error("[group {}] The event loop failed", group, e);
+            stopBroken("the event loop failed: " + e);
         } finally {
             if (handled < items.size()) {
                 skip(items.subList(handled, items.size()));
@@ -648,7 +651,7 @@ final class GroupLoop implements LogReplica, GroupScope {
             task.run();
         } catch (RuntimeException | Error e) {
             if (failedTasks++ % REPORTED_EACH == 0) {
-                LOG.error("[group {}] a task failed, {} so far; the others go on", group, failedTasks, e);
+                LOG.error("[group {}] A task failed ({} failures so far); continuing", group, failedTasks, e);
             }
         }
     }
@@ -665,11 +668,11 @@ final class GroupLoop implements LogReplica, GroupScope {
             return;
         } catch (DamagedRecordException e) {
             health().addNeededRecord(e.streamId(), e.sequence());
-            stopBroken("entry " + entry.position().index() + " waits for a repair: " + e.getMessage());
+            stopBroken("entry " + entry.position().index() + " is waiting for a repair: " + e.getMessage());
             return;
         } catch (RuntimeException e) {
             LOG.error(
-                    "[group {}] entry {} cannot be applied",
+                    "[group {}] Failed to apply entry {}",
                     group,
                     entry.position().index(),
                     e);
@@ -697,7 +700,7 @@ final class GroupLoop implements LogReplica, GroupScope {
         if (open == null || broken || leading || held.isHolding() || !open.isLeaderReady()) {
             return;
         }
-        LOG.info("[group {}] node {} leads in term {}", group, node, term);
+        LOG.info("[group {}] Node {} is the leader in term {}", group, node, term);
         clock.start(applier.groupTimeNanos());
         leaderCommands.onLeaderReady(term);
         if (right != null) {
@@ -713,7 +716,7 @@ final class GroupLoop implements LogReplica, GroupScope {
         if (!leading) {
             return;
         }
-        LOG.info("[group {}] node {} leads no longer", group, node);
+        LOG.info("[group {}] Node {} is no longer the leader", group, node);
         leading = false;
         ownResults.clear();
         proposer().onLeaderLost();
@@ -751,7 +754,7 @@ final class GroupLoop implements LogReplica, GroupScope {
             return;
         }
         broken = true;
-        LOG.error("[group {}] this replica stops at entry {}: {}", group, applied.index(), reason);
+        LOG.error("[group {}] This replica stopped at entry {}: {}", group, applied.index(), reason);
         machine.onStopped();
         leaderLost();
         ReplicatedLog open = log;

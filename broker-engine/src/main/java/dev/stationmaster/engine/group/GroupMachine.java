@@ -88,7 +88,7 @@ public interface GroupMachine {
 
     /// Answers [GroupScope#askReplica] of another replica, whether or not this one leads. No part of apply.
     default byte[] onReplicaRequest(byte[] request) {
-        throw new UnsupportedOperationException("this group answers no requests of replicas");
+        throw new UnsupportedOperationException("this group does not support replica requests");
     }
 
     /// Whether entries must wait, because applying them now could give another result than on other replicas. Asked

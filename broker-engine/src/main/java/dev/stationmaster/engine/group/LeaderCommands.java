@@ -19,8 +19,8 @@ final class LeaderCommands {
     static final int ORIGIN = 0;
 
     private static final int BATCH_BYTES = 256 * 1024;
-    private static final Outcome LOST = new Outcome.Unknown(true, "this node does not lead any more");
-    private static final Outcome NOT_NOW = new Outcome.Unknown(false, "too much is under way");
+    private static final Outcome LOST = new Outcome.Unknown(true, "this node is no longer the leader");
+    private static final Outcome NOT_NOW = new Outcome.Unknown(false, "too many requests are in flight");
 
     private final GroupId group;
     private final GroupLoop loop;

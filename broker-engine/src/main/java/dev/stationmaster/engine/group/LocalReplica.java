@@ -136,7 +136,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
             PinnedFiles.releaseAll(directory);
             staged.discard();
         } catch (IOException e) {
-            throw new ReplicationException("the rest of a snapshot beside " + directory + " cannot be removed", e);
+            throw new ReplicationException("cannot delete the incomplete snapshot next to " + directory, e);
         }
         try {
             open();
@@ -154,7 +154,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
         broken = "";
         try {
             open();
-            LOG.info("[group {}] this replica is open again, at entry {}", id, appliedIndex());
+            LOG.info("[group {}] Reopened this replica at entry {}", id, appliedIndex());
         } catch (RuntimeException | OutOfMemoryError e) {
             broken = String.valueOf(e.getMessage());
             throw e;
@@ -166,7 +166,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
             staged.finishInstallation();
             Files.createDirectories(directory);
         } catch (IOException e) {
-            throw new ReplicationException("directory " + directory + " cannot be made", e);
+            throw new ReplicationException("cannot create directory " + directory, e);
         }
         GroupLoop opened = new GroupLoop(
                 id, config.node(), members.size() == 1, directory, factory, checkpointer, host, GroupRuntime.SYSTEM);

@@ -130,7 +130,9 @@ public final class MemoryAdmission {
         if (own.pressure() != reported) {
             LOG.warn(
                     "{}",
-                    own.pressure() == MemoryPressure.NONE ? "Memory is free: messages are accepted again" : problem());
+                    own.pressure() == MemoryPressure.NONE
+                            ? "Memory use is below the limit; accepting messages again"
+                            : problem());
         } else if (reported == MemoryPressure.NONE || now - reportedTicks < REPORT_NANOS) {
             return;
         }

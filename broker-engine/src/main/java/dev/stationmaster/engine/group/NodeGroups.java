@@ -393,7 +393,7 @@ public final class NodeGroups implements GroupHost {
     private Group group(GroupId id) {
         Group group = groups.get(id);
         if (group == null) {
-            throw new IllegalArgumentException("group " + id + " is not among " + groups.keySet());
+            throw new IllegalArgumentException("group " + id + " is not one of " + groups.keySet());
         }
         return group;
     }
@@ -404,7 +404,8 @@ public final class NodeGroups implements GroupHost {
             ReplicatedLog log = group.replica.log();
             if (log != null && layout.members(group.id).size() > 1 && log.leader() == config.node()) {
                 transfers.add(TimedStep.start(
-                        "handing over group " + group.id, () -> log.transferLeadership(0, TRANSFER_MAX.toMillis())));
+                        "transferring leadership of group " + group.id,
+                        () -> log.transferLeadership(0, TRANSFER_MAX.toMillis())));
             }
         }
         // A little more than a transfer gives itself: where all nodes stop at once, nobody is there to take over.
@@ -599,7 +600,7 @@ public final class NodeGroups implements GroupHost {
                     leadsDamaged ? peers() : List.of(),
                     node -> peerDamage.isKnownIntact(node, id) && !room.isFull(node));
             if (successor != 0) {
-                LOG.warn("[group {}] this replica is damaged; handing leadership to node {}", id, successor);
+                LOG.warn("[group {}] this replica is damaged; transferring leadership to node {}", id, successor);
                 own.handOver(successor, done -> {});
             }
         }
@@ -658,7 +659,7 @@ public final class NodeGroups implements GroupHost {
                 return null;
             }
             String broken = replica.stoppedReason();
-            String stopped = own == null && broken.isEmpty() ? "it is being opened" : broken;
+            String stopped = own == null && broken.isEmpty() ? "the replica is opening" : broken;
             ReplicatedLog.Status status = own == null
                     ? new ReplicatedLog.Status(hintedLeader, hintedTerm, -1, -1, -1, List.of())
                     : own.status();

@@ -146,7 +146,7 @@ final class ReplicaRecovery {
         restart.lock();
         try {
             if (replica.isStopped() && !isClosed()) {
-                replica.shutDown("it is being reopened");
+                replica.shutDown("the replica is being reopened");
                 replica.reopen();
             }
         } catch (RuntimeException | OutOfMemoryError e) {
@@ -212,7 +212,7 @@ final class ReplicaRecovery {
             if (isClosed()) {
                 return;
             }
-            replica.shutDown("it is installing a snapshot");
+            replica.shutDown("the replica is installing a snapshot");
             logs.adoptMembership(group, manifest.membership());
             files.install();
             health.onSnapshotInstalled();

@@ -76,7 +76,7 @@ final class SnapshotDownload implements StagedFiles.Source {
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             throw new IOException(
-                    cause == null || cause.getMessage() == null ? "no answer" : cause.getMessage(), cause);
+                    cause == null || cause.getMessage() == null ? "no response" : cause.getMessage(), cause);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the download was interrupted");

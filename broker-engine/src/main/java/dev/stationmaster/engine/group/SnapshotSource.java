@@ -167,7 +167,10 @@ final class SnapshotSource {
         try {
             snapshot.files().release();
         } catch (IOException e) {
-            LOG.warn("[group {}] the files of a snapshot stay until the next start: {}", group, e.toString());
+            LOG.warn(
+                    "[group {}] Failed to delete snapshot files; will retry at the next start: {}",
+                    group,
+                    e.toString());
         }
     }
 }

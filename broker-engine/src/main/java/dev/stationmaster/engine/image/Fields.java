@@ -39,7 +39,7 @@ public final class Fields {
                 return value;
             }
         }
-        throw new IOException("a count is longer than 10 bytes");
+        throw new IOException("a varint is longer than 10 bytes");
     }
 
     /// A count that sizes something in memory.
@@ -147,7 +147,7 @@ public final class Fields {
     public static void requireVersion(DataInput in, int known, String what) throws IOException {
         int version = readVersion(in, known, what);
         if (version != known) {
-            throw new IOException(what + " has version " + version + "; this program knows version " + known);
+            throw new IOException(what + " has version " + version + "; this release supports version " + known);
         }
     }
 
@@ -161,7 +161,7 @@ public final class Fields {
             throw new UnsupportedFormatException(what, version, newest);
         }
         if (version < 1) {
-            throw new IOException(what + " has version " + version + "; this program knows versions 1 to " + newest);
+            throw new IOException(what + " has version " + version + "; this release supports versions 1 to " + newest);
         }
         return version;
     }

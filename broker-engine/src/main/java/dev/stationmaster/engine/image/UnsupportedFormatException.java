@@ -14,7 +14,7 @@ public final class UnsupportedFormatException extends IOException {
 
     /// @param what names the data: "the checkpoint /data/checkpoint"
     public UnsupportedFormatException(String what, long foundVersion, long supportedVersionMax) {
-        this(what + " has version " + foundVersion + ", but this program supports versions up to "
+        this(what + " has version " + foundVersion + ", but this release supports versions up to "
                 + supportedVersionMax);
     }
 

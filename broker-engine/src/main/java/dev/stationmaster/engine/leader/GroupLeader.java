@@ -153,7 +153,7 @@ public final class GroupLeader implements LeaderSide {
                 }
             });
         }
-        LOG.info("[group {}] leads {} streams", context.group(), streams.size());
+        LOG.info("[group {}] Serving {} streams as the leader", context.group(), streams.size());
     }
 
     private void tellLeader(StreamDelivery stream) {
@@ -310,7 +310,7 @@ public final class GroupLeader implements LeaderSide {
             serveBacklog();
         } else if (droppedRequests++ % 1000 == 0) {
             LOG.warn(
-                    "[group {}] {} requests dropped while the right to serve is unconfirmed",
+                    "[group {}] Dropped {} requests while the leader lease was not confirmed",
                     context.group(),
                     droppedRequests);
         }

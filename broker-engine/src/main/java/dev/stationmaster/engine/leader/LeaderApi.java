@@ -140,7 +140,8 @@ final class LeaderApi {
                 answers.refuse(
                         message.reply(),
                         kind,
-                        JetStreamErrors.GENERIC.with("err", "no other replica took over in time"));
+                        JetStreamErrors.GENERIC.with(
+                                "err", "timed out waiting for another replica to become the leader"));
             }
         });
     }
@@ -169,7 +170,8 @@ final class LeaderApi {
         List<String> names =
                 others.stream().map(ClusterFacts.Replica::name).sorted().toList();
         throw new ApiRefusal(JetStreamErrors.CLUSTER_ERROR.with(
-                "err", "preferred server " + preferred + " is no follower of this stream, those are " + names));
+                "err",
+                "preferred server " + preferred + " is not a follower of this stream; its followers are " + names));
     }
 
     private void refuseUnknownStream(ApiSubject subject, GroupRequest request) {
@@ -218,9 +220,9 @@ final class LeaderApi {
                     .handOver(
                             to,
                             worked -> LOG.info(
-                                    "[group {}] leadership {} node {}",
+                                    "[group {}] Leadership {} node {}",
                                     leader.context().group(),
-                                    worked ? "was handed to" : "stays, it could not be handed to",
+                                    worked ? "was transferred to" : "could not be transferred to",
                                     to));
         } else if (subject.startsWith(LeaderSubjects.GIVEN_UP)) {
             givenUp(subject.substring(LeaderSubjects.GIVEN_UP.length()), message);

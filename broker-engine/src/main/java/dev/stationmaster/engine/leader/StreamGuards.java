@@ -70,7 +70,7 @@ final class StreamGuards {
         Failing known = failing.get(partition.streamId());
         if (known != null && known.closed) {
             LOG.debug(
-                    "[stream {}] failed while it was closed", partition.config().name(), failure);
+                    "[stream {}] Failed to close the stream", partition.config().name(), failure);
             return;
         }
         long pause = known == null || now - known.sinceTicks >= FORGIVEN_NANOS
@@ -79,7 +79,7 @@ final class StreamGuards {
         Failing latest = new Failing(pause, now, true);
         failing.put(partition.streamId(), latest);
         LOG.error(
-                "[stream {}] its deliveries failed and are opened anew in {} ms",
+                "[stream {}] Delivery failed; restarting it in {} ms",
                 partition.config().name(),
                 TimeUnit.NANOSECONDS.toMillis(pause),
                 failure);
@@ -87,7 +87,7 @@ final class StreamGuards {
             close.accept(partition);
         } catch (RuntimeException | Error more) {
             LOG.warn(
-                    "[stream {}] closing its deliveries failed too: {}",
+                    "[stream {}] Failed to stop delivery: {}",
                     partition.config().name(),
                     more.toString());
         }

@@ -57,7 +57,7 @@ public final class ActiveSchema {
             reading = known;
             if (!known.problem.isEmpty()) {
                 log.warn(
-                        "version {} of schema {} can not be read, stations that have it are without: {}",
+                        "Cannot parse version {} of schema {}; stations that use it are not validated: {}",
                         ref.number(),
                         ref.name(),
                         known.problem);
@@ -69,7 +69,7 @@ public final class ActiveSchema {
     private static Reading read(SchemaRef ref) {
         Optional<SchemaKind> kind = SchemaKind.of(ref.kind());
         if (kind.isEmpty()) {
-            return new Reading(Optional.empty(), "its kind is " + ref.kind());
+            return new Reading(Optional.empty(), "unsupported schema type " + ref.kind());
         }
         try {
             MessageSchema schema =

@@ -62,7 +62,11 @@ public final class LeaderBalancer {
             return;
         }
         LeaderSpread.next(led, ready).ifPresent(move -> {
-            log.info("[group {}] node {} shall lead instead of node {}", move.group(), move.to(), move.from());
+            log.info(
+                    "[group {}] Rebalancing: transferring leadership to node {} from node {}",
+                    move.group(),
+                    move.to(),
+                    move.from());
             notBefore = now + BETWEEN_MOVES_NANOS;
             handOver.accept(move.group(), move.to());
         });

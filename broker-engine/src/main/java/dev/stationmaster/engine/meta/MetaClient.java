@@ -17,8 +17,8 @@ public interface MetaClient {
     /// Creates a plain stream that takes nothing yet: its messages come out of an archive, then its settings. An
     /// existing one is refused.
     default CompletableFuture<Result<StreamRef>> restoreStream(StreamConfig config) {
-        return CompletableFuture.completedFuture(
-                new Result.Failed<>(JetStreamErrors.RESTORE_FAILED.with("err", "streams cannot be restored here")));
+        return CompletableFuture.completedFuture(new Result.Failed<>(
+                JetStreamErrors.RESTORE_FAILED.with("err", "this server does not support stream restore")));
     }
 
     /// Replaces subjects (overlap is checked) and the settings in effect.

@@ -82,8 +82,8 @@ final class MetaCodec {
     static MetaCommand decode(byte[] bytes) {
         if (bytes.length < 2 || !understands(bytes[0], bytes[1])) {
             throw new IllegalArgumentException("meta command of kind " + (bytes.length > 0 ? bytes[0] : -1)
-                    + ", version " + (bytes.length > 1 ? bytes[1] : -1) + " is unknown; known are kinds 0.."
-                    + (KINDS.size() - 1) + " of version " + TEXT + ", some of " + BINARY);
+                    + ", version " + (bytes.length > 1 ? bytes[1] : -1) + " is not supported; expected kinds 0.."
+                    + (KINDS.size() - 1) + " of version " + TEXT + " or " + BINARY);
         }
         if (bytes[1] == TEXT) {
             String json = new String(bytes, 2, bytes.length - 2, StandardCharsets.UTF_8);
@@ -95,7 +95,7 @@ final class MetaCodec {
                     ? new MetaCommand.Ready(in.readLong())
                     : new MetaCommand.CreateStream(StreamConfigCodec.read(in), Fields.readTexts(in));
         } catch (IOException e) {
-            throw new IllegalArgumentException("meta command of kind " + bytes[0] + " is cut off or broken", e);
+            throw new IllegalArgumentException("meta command of kind " + bytes[0] + " is truncated or corrupt", e);
         }
     }
 

@@ -40,7 +40,7 @@ record MetaReply(MetaState.@Nullable Owner owner, boolean existed, long index) {
         }
         try {
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-            Fields.requireVersion(in, VERSION, "an answer of the meta group");
+            Fields.requireVersion(in, VERSION, "the meta group's response");
             boolean existed = in.readBoolean();
             long index = Fields.readCount(in);
             return new MetaReply(in.readBoolean() ? OwnerCodec.read(in) : null, existed, index);

@@ -188,7 +188,7 @@ final class MetaState {
     void raiseFeatureLevel(int level) throws UnsupportedFormatException {
         if (level > FeatureLevel.SUPPORTED) {
             throw new UnsupportedFormatException("the cluster's data has feature level " + level
-                    + ", but this program supports levels up to " + FeatureLevel.SUPPORTED);
+                    + ", but this release supports levels up to " + FeatureLevel.SUPPORTED);
         }
         featureLevel = Math.max(featureLevel, level);
     }
@@ -227,7 +227,7 @@ final class MetaState {
         if (existing != null) {
             return existing.phase() == Phase.DELETING
                     ? new Answer.Refused(new JetStreamError(
-                            400, 10058, "station " + create.name() + " is being removed, try again in a moment"))
+                            400, 10058, "station " + create.name() + " is being deleted, try again in a moment"))
                     : new Answer.Of(existing, true);
         }
         String internal = create.name().replace('.', '#');
@@ -361,8 +361,8 @@ final class MetaState {
             // Another change came between, or the caller would have been told before.
             return new Answer.Refused(JetStreamErrors.STREAM_INVALID_CONFIG.with(
                     "err",
-                    "station " + begin.name() + " can not keep the ids of messages for "
-                            + wanted.idempotencyWindowMillis() + " ms and the messages for "
+                    "station " + begin.name() + " cannot have an idempotency window of "
+                            + wanted.idempotencyWindowMillis() + " ms, which is longer than its retention of "
                             + TimeUnit.NANOSECONDS.toSeconds(config.maxAgeNanos()) + " s"));
         }
         Owner changed = owner.with(wanted, new Update(config, begin.token(), now));

@@ -220,7 +220,7 @@ public final class NameChanges implements MetaClient {
                 UNAVAILABLE.code(),
                 UNAVAILABLE.errorCode(),
                 "station " + owner.name()
-                        + " is changed, but a partition has no leader now; it follows when it has one");
+                        + " was updated, but a partition has no leader; it will be updated once it has one");
     }
 
     @Override
@@ -296,7 +296,7 @@ public final class NameChanges implements MetaClient {
                 .toList();
         return all(dropped).thenCompose(outcome -> {
             if (!(outcome instanceof Outcome.Done)) {
-                log.warn("{} stays half removed for now: {}", owner.name(), outcome);
+                log.warn("Deletion of {} is incomplete; will retry: {}", owner.name(), outcome);
                 return failed(errorOf(outcome));
             }
             MetaCommand forget =
@@ -363,7 +363,8 @@ public final class NameChanges implements MetaClient {
     private static MetaState.Owner owner(MetaReply reply) {
         MetaState.Owner owner = reply.owner();
         if (owner == null) {
-            throw new IllegalStateException("a change of names answered without its owner, index " + reply.index());
+            throw new IllegalStateException(
+                    "the meta group's response has no station or stream, at index " + reply.index());
         }
         return owner;
     }

@@ -34,7 +34,10 @@ public final class NameRepair {
 
     private void finish(MetaMachine.HalfDone half) {
         MetaState.Owner owner = half.owner();
-        log.info("{} was left {}; finishing it", owner.name(), owner.update() == null ? owner.phase() : "half updated");
+        log.info(
+                "Completing an interrupted operation on {} (state: {})",
+                owner.name(),
+                owner.update() == null ? owner.phase() : "partially updated");
         changes.get()
                 .finish(owner)
                 .thenAccept(result ->

@@ -28,8 +28,8 @@ public record Placement(int nodes, List<GroupId> groups) {
                 : new JetStreamError(
                         400,
                         10005,
-                        replicas + " replicas are not possible on " + nodes + " nodes, but "
-                                + (nodes == 2 ? "1 is" : nodes == 5 ? "1, 3 or 5 are" : "1 or 3 are"));
+                        replicas + " replicas are not possible on " + nodes + " nodes; use "
+                                + (nodes == 2 ? "1" : nodes == 5 ? "1, 3 or 5" : "1 or 3"));
     }
 
     /// Names of groups for that many replicas: those with a known leader, or all when none has one.

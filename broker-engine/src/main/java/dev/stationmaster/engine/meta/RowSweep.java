@@ -31,10 +31,10 @@ public final class RowSweep {
         try {
             int removed = RowRetention.of(stores.settings()).sweep(stores, clock.get());
             if (removed > 0) {
-                log.info("{} rows past their retention were removed from the metadata", removed);
+                log.info("Deleted {} expired rows from the metadata database", removed);
             }
         } catch (MetadataException away) {
-            log.debug("the metadata cannot be swept for now: {}", away.getMessage());
+            log.debug("Failed to delete expired rows from the metadata database; will retry: {}", away.getMessage());
         }
     }
 }

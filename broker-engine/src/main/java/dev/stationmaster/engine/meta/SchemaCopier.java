@@ -76,7 +76,7 @@ public final class SchemaCopier {
                 }
             });
         } catch (MetadataException away) {
-            log.debug("schemas can not be copied from the metadata for now: {}", away.getMessage());
+            log.debug("Failed to load schemas from the metadata database; will retry: {}", away.getMessage());
         }
     }
 

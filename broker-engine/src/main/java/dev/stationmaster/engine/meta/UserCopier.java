@@ -75,7 +75,7 @@ public final class UserCopier {
             String failure = String.valueOf(cause.getMessage());
             if (!failure.equals(lastFailure)) {
                 lastFailure = failure;
-                log.warn("users cannot be copied from the metadata for now: {}", failure);
+                log.warn("Failed to load users from the metadata database; will retry: {}", failure);
             }
         }
     }
@@ -89,8 +89,8 @@ public final class UserCopier {
         if (version < copy.version()) {
             problems.report(
                     SUBJECT,
-                    "Changes of users do not reach the nodes: the metadata has version " + version
-                            + " of them, older than the nodes' version " + copy.version());
+                    "User changes cannot be replicated to the nodes: the metadata database has user list version "
+                            + version + ", which is older than the nodes' version " + copy.version());
         } else if (!(asDeltas ? sendDeltas(copy, version, wanted) : sendWhole(copy, version, wanted))) {
             return;
         }
@@ -107,7 +107,7 @@ public final class UserCopier {
                 return false;
             }
         }
-        reportOmitted(plan.omitted(), "each takes more than %,d bytes; shorten their roles");
+        reportOmitted(plan.omitted(), "each exceeds the limit of %,d bytes; shorten their roles");
         return true;
     }
 
@@ -120,13 +120,14 @@ public final class UserCopier {
         reportOmitted(
                 plan.omitted(),
                 "at feature level " + FeatureLevel.BASE
-                        + " all users together may take %,d bytes; upgrade and start all nodes, or shorten roles");
+                        + " all users together are limited to %,d bytes; upgrade and start all nodes, or shorten roles");
         return true;
     }
 
     private boolean isApplied(MetaClient.Result<Long> result) {
         if (result instanceof MetaClient.Result.Failed<Long>(JetStreamError error)) {
-            problems.report(SUBJECT, "Changes of users have not reached the nodes; will retry: " + error.description());
+            problems.report(
+                    SUBJECT, "User changes have not been replicated to the nodes; will retry: " + error.description());
             return false;
         }
         return true;

@@ -52,7 +52,7 @@ record DigestApi(Directory directory, GroupHost groups) {
                 .orTimeout(STEP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .whenCompleteAsync((reply, failure) -> {
                     if (failure != null) {
-                        result.complete(error("the replica on node " + node + " did not answer: " + failure));
+                        result.complete(error("the replica on node " + node + " did not respond: " + failure));
                         return;
                     }
                     if (reply.length == 0) {

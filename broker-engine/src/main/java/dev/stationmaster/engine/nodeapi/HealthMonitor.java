@@ -71,7 +71,7 @@ public final class HealthMonitor {
             }
         }
         if (groups.isDiskFull(node)) {
-            problems.add(new Finding(Finding.DISK_FULL, "its disk is full: no messages are stored on it"));
+            problems.add(new Finding(Finding.DISK_FULL, "its disk is full, so it rejects new messages"));
         }
         otherProblems.get().forEach(problems::add);
         problems.sort(Comparator.comparingInt(problem -> SEVERITY.indexOf(problem.kind())));

@@ -100,7 +100,7 @@ public final class NodeApi {
 
     private void answer(Message request, ClientIdentity from, Supplier<CompletableFuture<JsonNode>> work) {
         if (!from.internal() && !from.user().equals("root")) {
-            reply(request, JSON.createObjectNode().put("error", "only root may ask " + request.subject()));
+            reply(request, JSON.createObjectNode().put("error", "only root may send requests to " + request.subject()));
             return;
         }
         work.get().thenAccept(json -> reply(request, json));
@@ -246,7 +246,8 @@ public final class NodeApi {
                     : JSON.readValue(request.payload(), StationsRequest.class);
             return JSON.valueToTree(StationPages.page(directory, asked));
         } catch (JacksonException e) {
-            return JSON.createObjectNode().put("error", "the request is no JSON with name, after or limit");
+            return JSON.createObjectNode()
+                    .put("error", "the request must be a JSON object with the optional fields name, after and limit");
         }
     }
 
@@ -278,7 +279,7 @@ public final class NodeApi {
                     .collect(Collectors.toMap(StreamRef::id, stream -> Math.max(1, stream.partition())));
             return JSON.valueToTree(new ProducersReply(publishers.of(partitions), List.of()));
         } catch (JacksonException e) {
-            return JSON.createObjectNode().put("error", "the request is no JSON with station");
+            return JSON.createObjectNode().put("error", "the request must be a JSON object with the field station");
         }
     }
 }

@@ -54,7 +54,7 @@ public record Batch(
         try {
             int version = in.get();
             if (version != 1) {
-                throw new IllegalArgumentException("batch version " + version + " is not 1");
+                throw new IllegalArgumentException("unsupported batch version " + version + " (expected 1)");
             }
             byte[] name = new byte[in.get()];
             in.get(name);
@@ -67,7 +67,7 @@ public record Batch(
             int payloadBytes = in.getInt();
             if (commandBytes < 0 || payloadBytes < 0 || (long) commandBytes + payloadBytes > in.remaining()) {
                 throw new IllegalArgumentException("batch of " + commandBytes + " + " + payloadBytes
-                        + " bytes does not fit the " + in.remaining() + " bytes that are there");
+                        + " bytes exceeds the remaining " + in.remaining() + " bytes");
             }
             byte[] commands = new byte[commandBytes];
             byte[] payloads = new byte[payloadBytes];
@@ -76,7 +76,7 @@ public record Batch(
             return new Batch(
                     group, origin, session, number, acknowledged, count, true, commands, Payloads.of(payloads));
         } catch (java.nio.BufferUnderflowException | NegativeArraySizeException e) {
-            throw new IllegalArgumentException("batch is cut off", e);
+            throw new IllegalArgumentException("batch is truncated", e);
         }
     }
 }

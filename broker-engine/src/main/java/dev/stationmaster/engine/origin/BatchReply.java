@@ -67,7 +67,7 @@ public record BatchReply(GroupId group, long session, long number, Kind kind, lo
         try {
             int version = in.get();
             if (version != 1) {
-                throw new IllegalArgumentException("batch reply version " + version + " is not 1");
+                throw new IllegalArgumentException("unsupported batch reply version " + version + " (expected 1)");
             }
             byte[] name = new byte[in.get()];
             in.get(name);
@@ -77,14 +77,15 @@ public record BatchReply(GroupId group, long session, long number, Kind kind, lo
             long value = in.getLong();
             int length = in.getInt();
             if (length < 0 || length > in.remaining()) {
-                throw new IllegalArgumentException("batch reply of kind " + kind + " names " + length + " bytes");
+                throw new IllegalArgumentException(
+                        "batch reply of kind " + kind + " has an invalid length of " + length + " bytes");
             }
             byte[] outcomes = new byte[length];
             in.get(outcomes);
             GroupId group = new GroupId(new String(name, StandardCharsets.US_ASCII));
             return new BatchReply(group, session, number, kind, value, outcomes);
         } catch (BufferUnderflowException | NegativeArraySizeException e) {
-            throw new IllegalArgumentException("batch reply is cut off", e);
+            throw new IllegalArgumentException("batch reply is truncated", e);
         }
     }
 }

@@ -259,8 +259,8 @@ public final class Origin {
     private void giveUpLate(long now) {
         Sealed oldest = sealed.peekFirst();
         if (oldest != null && now - oldest.firstOfferedTicks >= ANSWER_NANOS) {
-            LOG.debug("[group {}] no answer to batch {} in time", group, oldest.batch.number());
-            giveUp("no answer from the group's leader in time");
+            LOG.debug("[group {}] Timed out waiting for the response to batch {}", group, oldest.batch.number());
+            giveUp("timed out waiting for the Raft group's leader");
             return;
         }
         long firstOffered = oldestGathered();
@@ -296,7 +296,7 @@ public final class Origin {
 
     private void refuseWaiting() {
         if (sealed.stream().anyMatch(one -> one.everSent)) {
-            giveUp("the group has no leader");
+            giveUp("the Raft group has no leader");
         }
         List<Sealed> refused = new ArrayList<>(sealed);
         sealed.clear();
@@ -404,7 +404,7 @@ public final class Origin {
             case SESSION_ENDED -> {
                 // Only an earlier life of this node, by a faster clock, had a higher session: nothing of ours was
                 // taken.
-                LOG.info("[group {}] session {} was ended by {}", group, session, reply.value());
+                LOG.info("[group {}] Publish session {} was superseded by session {}", group, session, reply.value());
                 beginSession(newSession(reply.value()));
             }
         }
@@ -432,8 +432,12 @@ public final class Origin {
     /// already this is the usual reply to its second copy; of one that waits nobody can say what became of it.
     private void onForgotten(BatchReply reply) {
         if (sealed.stream().anyMatch(one -> one.batch.number() == reply.number())) {
-            LOG.warn("[group {}] no outcomes of batch {} of session {} are known", group, reply.number(), session);
-            giveUp("the group does not know its outcome");
+            LOG.warn(
+                    "[group {}] The result of batch {} of publish session {} is unknown",
+                    group,
+                    reply.number(),
+                    session);
+            giveUp("the Raft group no longer has the result of the request");
         }
     }
 
@@ -441,7 +445,7 @@ public final class Origin {
         Sealed oldest = sealed.peekFirst();
         if (oldest != null && reply.value() < oldest.batch.number()) {
             // The group has forgotten what it answered before; only a group made anew does.
-            giveUp("the group does not know this node's session any more");
+            giveUp("this node's publish session has expired");
         } else {
             retryLater(now);
         }
@@ -475,7 +479,7 @@ public final class Origin {
                 }
             }
         }
-        left.forEach(one -> answerAll(one, new Outcome.Unknown(one.everSent, "this node stops")));
+        left.forEach(one -> answerAll(one, new Outcome.Unknown(one.everSent, "this node is shutting down")));
     }
 
     private void markUnsent() {
@@ -519,7 +523,7 @@ public final class Origin {
                     handler.onOutcome(outcome);
                 }
             } catch (RuntimeException e) {
-                LOG.error("[group {}] a handler of an outcome failed", group, e);
+                LOG.error("[group {}] A result handler failed", group, e);
             }
         }
     }
@@ -529,7 +533,7 @@ public final class Origin {
         try {
             return outcomes.next();
         } catch (IllegalArgumentException e) {
-            return new Outcome.Unknown(true, "its outcome cannot be read: " + e.getMessage());
+            return new Outcome.Unknown(true, "cannot decode the result of the request: " + e.getMessage());
         }
     }
 }

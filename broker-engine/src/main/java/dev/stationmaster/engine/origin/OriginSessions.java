@@ -70,7 +70,7 @@ public final class OriginSessions {
     public void applied(int origin, long number, int checksum, long acknowledgedUpTo, byte[] outcomes) {
         Session session = sessions.get(origin);
         if (session == null || number != session.lastNumber + 1) {
-            throw new IllegalStateException("batch " + number + " of origin " + origin + " was not the next");
+            throw new IllegalStateException("batch " + number + " of origin " + origin + " is out of order");
         }
         session.lastNumber = number;
         session.batches.put(number, new Remembered(checksum, outcomes));

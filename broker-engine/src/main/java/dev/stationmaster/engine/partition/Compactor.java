@@ -214,7 +214,8 @@ final class Compactor {
             long streamId = in.readLong();
             Partition stream = streams.get(streamId);
             if (stream == null) {
-                throw new IOException("an erasure names stream " + streamId + ", which the image does not have");
+                throw new IOException(
+                        "a pending erase refers to stream " + streamId + ", which is not in the checkpoint");
             }
             stream.compaction().erase(in.readLong());
         }

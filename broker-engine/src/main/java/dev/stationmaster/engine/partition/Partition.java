@@ -149,7 +149,7 @@ public final class Partition implements PartitionView {
         });
         if (found[0] != stream.messages()) {
             throw new StorageException(
-                    "the files have " + found[0] + " messages; the checkpoint names " + stream.messages(),
+                    "the files have " + found[0] + " messages, but the checkpoint expects " + stream.messages(),
                     directory,
                     0,
                     null);
@@ -544,13 +544,16 @@ public final class Partition implements PartitionView {
 
     private Outcome halt(RuntimeException cause) {
         halted = String.valueOf(cause.getMessage());
-        LOG.error("[stream {}] An invariant is broken; the stream is halted, its files stay", config().name(), cause);
+        LOG.error(
+                "[stream {}] Invariant violated; the stream is halted and its files are preserved",
+                config().name(),
+                cause);
         return refuseHalted();
     }
 
     private Outcome refuseHalted() {
         return new Outcome.Refused(JetStreamErrors.STREAM_GENERAL_ERROR.with(
-                "err", "stream " + config().name() + " is halted, its messages are kept: " + halted));
+                "err", "stream " + config().name() + " is halted (its messages are preserved): " + halted));
     }
 
     @Override

@@ -126,7 +126,7 @@ public final class StreamArchive {
             byte[] magic = new byte[MAGIC.length];
             in.readFully(magic);
             if (!Arrays.equals(magic, MAGIC)) {
-                throw new IOException("the bytes are not an archive of a stream made by this product");
+                throw new IOException("the data is not a Stationmaster stream archive");
             }
             Fields.requireVersion(in, VERSION, "a stream's archive");
             StreamConfig config = StreamConfigCodec.read(in);
@@ -164,7 +164,7 @@ public final class StreamArchive {
             long count = Fields.readCount(in);
             int computed = (int) checked.getChecksum().getValue();
             if (count != messages || in.readInt() != computed) {
-                throw new IOException("the archive is damaged: its checksum or count of messages is wrong");
+                throw new IOException("the archive is damaged: its checksum or message count does not match");
             }
             return null;
         }

@@ -39,7 +39,8 @@ final class StreamDirectories {
             delete(directory);
             return directory;
         } catch (IOException e) {
-            throw new StorageException("directory of an older life cannot be removed", directory, 0, e);
+            throw new StorageException(
+                    "cannot delete the directory of an earlier stream with the same name", directory, 0, e);
         }
     }
 
@@ -81,7 +82,7 @@ final class StreamDirectories {
         try {
             delete(directory);
         } catch (IOException e) {
-            LOG.warn("directory {} of a deleted stream is left until the next start", directory, e);
+            LOG.warn("Failed to delete directory {} of a deleted stream; will retry at the next start", directory, e);
         }
     }
 

@@ -115,7 +115,8 @@ final class StreamFiles implements StoredMessages, MessageIds {
     long writeImage(DataOutput out) throws IOException {
         long image = log.writeImage(out);
         if (ids.writeImage(out) != image) {
-            throw new IllegalStateException("segments and ids of one stream count images differently");
+            throw new IllegalStateException(
+                    "the segment log and the message ID log of a stream disagree on the checkpoint number");
         }
         if (uses == usesAtImage) {
             log.release();

@@ -245,7 +245,7 @@ final class StreamRepair implements RecordDamage.Repairer {
             List<Status> found =
                     replies.stream().map(reply -> reply.get(position).status()).toList();
             if (found.contains(Status.INTACT)) {
-                group.requestSnapshot("record " + sequence + " of stream " + name() + " does not fit its place");
+                group.requestSnapshot("record " + sequence + " of stream " + name() + " cannot be repaired in place");
             } else if (isLive(sequence) && found.contains(Status.REMOVED)) {
                 // This replica removes the message too when it catches up, unless it cannot apply without it.
                 if (damage.nextBlocking(sequence) == sequence) {

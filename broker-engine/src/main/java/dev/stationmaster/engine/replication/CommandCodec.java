@@ -181,7 +181,7 @@ public final class CommandCodec {
             header.get(bytes);
             return read(new DataInputStream(new ByteArrayInputStream(bytes)), payload);
         } catch (IOException | BufferUnderflowException | IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("a command is cut off or broken", e);
+            throw new IllegalArgumentException("a command is truncated or corrupt", e);
         }
     }
 
@@ -195,7 +195,7 @@ public final class CommandCodec {
         header.get(subject);
         if (headerLength < 0 || headerLength > header.remaining()) {
             throw new IllegalArgumentException(
-                    "command states " + headerLength + " bytes of headers, but " + header.remaining() + " remain");
+                    "command declares " + headerLength + " bytes of headers, but " + header.remaining() + " remain");
         }
         byte[] headers = headerLength == 0 ? NONE : new byte[headerLength];
         header.get(headers);
@@ -408,7 +408,7 @@ public final class CommandCodec {
     private static long[] readLongs(DataInputStream in) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > in.available() / 8) {
-            throw new IOException(count + " ids do not fit " + in.available() + " bytes");
+            throw new IOException(count + " IDs exceed the remaining " + in.available() + " bytes");
         }
         long[] values = new long[count];
         for (int i = 0; i < count; i++) {

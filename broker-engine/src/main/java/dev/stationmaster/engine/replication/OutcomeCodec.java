@@ -41,7 +41,8 @@ public final class OutcomeCodec {
                 }
                 endRun();
                 switch (outcome) {
-                    case Outcome.Stored _ -> throw new IllegalStateException("a run was not taken");
+                    case Outcome.Stored _ ->
+                        throw new IllegalStateException("a stored result was not encoded as part of a run");
                     case Outcome.Duplicate(long original) -> {
                         out.writeByte(DUPLICATE);
                         out.writeLong(original);
@@ -57,7 +58,7 @@ public final class OutcomeCodec {
                         writeBytes(reply);
                     }
                     case Outcome.Unknown _ ->
-                        throw new IllegalStateException("apply decided nothing, which only an origin may say");
+                        throw new IllegalStateException("apply must not return an unknown outcome");
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -111,7 +112,8 @@ public final class OutcomeCodec {
             this.in = new DataInputStream(bytes);
             int version = bytes.read();
             if (version != VERSION) {
-                throw new IllegalArgumentException("outcomes of version " + version + ", not " + VERSION);
+                throw new IllegalArgumentException(
+                        "unsupported outcome version " + version + " (expected " + VERSION + ")");
             }
         }
 
@@ -130,7 +132,7 @@ public final class OutcomeCodec {
                         runNext = in.readLong();
                         runLeft = in.readInt() - 1;
                         if (runLeft < 0) {
-                            throw new IllegalArgumentException("a run of " + (runLeft + 1) + " outcomes");
+                            throw new IllegalArgumentException("invalid outcome run length " + (runLeft + 1));
                         }
                         yield new Outcome.Stored(runNext++);
                     }
@@ -145,7 +147,7 @@ public final class OutcomeCodec {
                     default -> throw new IllegalArgumentException("outcome of unknown kind " + kind);
                 };
             } catch (IOException e) {
-                throw new IllegalArgumentException("outcomes are cut off", e);
+                throw new IllegalArgumentException("outcomes are truncated", e);
             }
         }
 
@@ -153,7 +155,7 @@ public final class OutcomeCodec {
             int length = in.readInt();
             if (length < 0 || length > bytes.available()) {
                 throw new IllegalArgumentException(
-                        "outcome names " + length + " bytes of the " + bytes.available() + " that are left");
+                        "outcome of " + length + " bytes exceeds the remaining " + bytes.available() + " bytes");
             }
             return in.readNBytes(length);
         }

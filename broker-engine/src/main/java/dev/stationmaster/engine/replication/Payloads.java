@@ -137,7 +137,7 @@ public final class Payloads {
         private void require(int size) {
             if (size < 0 || size > length - position) {
                 throw new IllegalArgumentException(
-                        size + " bytes are not among the " + (length - position) + " that are left");
+                        size + " bytes exceed the remaining " + (length - position) + " bytes");
             }
         }
     }

@@ -172,7 +172,7 @@ final class SequenceBlock {
             block.count += Long.bitCount(bits[word]);
         }
         if (block.count == 0 || block.count == SIZE) {
-            throw new IOException("a block of " + block.count + " sequences is written as bits");
+            throw new IOException("a block of " + block.count + " sequences must not be encoded as a bitmap");
         }
         return block;
     }

@@ -217,7 +217,7 @@ public final class SequenceSet {
         Fields.requireVersion(in, VERSION, "a set of sequences");
         int size = in.readInt();
         if (size < 0 || size > BLOCKS_MAX) {
-            throw new IOException("a set of sequences has " + size + " blocks");
+            throw new IOException("a sequence set has an invalid block count of " + size);
         }
         SequenceSet set = new SequenceSet();
         for (int i = 0; i < size; i++) {

@@ -124,7 +124,7 @@ final class AppendFile {
     void read(long offset, byte[] bytes, int size) {
         if (offset < 0 || offset + size > length) {
             throw new StorageException(
-                    "read of " + size + " bytes passes the file's end at " + length, path, offset, null);
+                    "read of " + size + " bytes extends past the end of the file at " + length, path, offset, null);
         }
         if (offset >= bufferStart) {
             buffer.get((int) (offset - bufferStart), bytes, 0, size);
@@ -139,7 +139,7 @@ final class AppendFile {
             int limit = Math.min(size, target.position() + TRANSFER_MAX);
             try {
                 if (open().read(target.limit(limit), at) < 0) {
-                    throw new StorageException("the file ends early", path, at, null);
+                    throw new StorageException("unexpected end of file", path, at, null);
                 }
             } catch (IOException e) {
                 throw new StorageException("read failed", path, at, e);

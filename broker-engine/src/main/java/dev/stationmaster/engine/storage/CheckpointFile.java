@@ -53,7 +53,7 @@ public final class CheckpointFile {
         }
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
         if (bytes.remaining() < HEADER || bytes.getInt() != MAGIC) {
-            throw new IOException(file + " is damaged: it does not begin as a checkpoint");
+            throw new IOException(file + " is damaged: it has no checkpoint header");
         }
         int version = bytes.getInt();
         long term = bytes.getLong();
@@ -67,7 +67,7 @@ public final class CheckpointFile {
         byte[] image = new byte[length];
         bytes.get(image);
         if (checksum(version, bytes.array(), image) != checksum) {
-            throw new IOException(file + " is damaged: it fails its checksum");
+            throw new IOException(file + " is damaged: checksum mismatch");
         }
         if (version > VERSION) {
             throw new UnsupportedFormatException("the checkpoint " + file, version, VERSION);

@@ -25,7 +25,7 @@ final class DirectFile {
             for (int done = 0; done < size; ) {
                 int read = channel.read(slice(bytes, done, size), offset + done);
                 if (read < 0) {
-                    throw new StorageException("the file ends early", path, offset + done, null);
+                    throw new StorageException("unexpected end of file", path, offset + done, null);
                 }
                 done += read;
             }

@@ -21,15 +21,15 @@ final class FileCut {
             long size = channel.size();
             if (size < length) {
                 throw new StorageException(
-                        "the file has " + size + " bytes; the checkpoint names " + length, file, size, null);
+                        "the file has " + size + " bytes, but the checkpoint expects " + length, file, size, null);
             }
             if (size > length) {
                 channel.truncate(length);
             }
         } catch (NoSuchFileException e) {
-            throw new StorageException("the checkpoint names a file that is not there", file, 0, e);
+            throw new StorageException("a file that the checkpoint refers to is missing", file, 0, e);
         } catch (IOException e) {
-            throw new StorageException("the file cannot be opened or cut back to " + length, file, 0, e);
+            throw new StorageException("cannot open the file or truncate it to " + length, file, 0, e);
         }
     }
 
@@ -45,7 +45,7 @@ final class FileCut {
                 }
             }
         } catch (IOException e) {
-            throw new StorageException("files that no checkpoint names cannot be removed", directory, 0, e);
+            throw new StorageException("cannot delete files that no checkpoint refers to", directory, 0, e);
         }
     }
 }

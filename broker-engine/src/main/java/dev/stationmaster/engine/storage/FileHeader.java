@@ -45,7 +45,7 @@ final class FileHeader {
             return;
         }
         if (fields.getInt(0) != kind) {
-            throw new StorageException("the file's header is that of another kind of file", path, 0, null);
+            throw new StorageException("the file header has the wrong file type", path, 0, null);
         }
         if (fields.getInt(4) != VERSION) {
             throw new StorageException(

@@ -45,7 +45,7 @@ public record FlushTarget(Path path) {
         } catch (java.nio.file.NoSuchFileException e) {
             return;
         } catch (IOException e) {
-            throw new StorageException("flush failed", path, 0, e);
+            throw new StorageException("fsync failed", path, 0, e);
         }
     }
 }

@@ -147,7 +147,7 @@ public final class IdLog {
     public void dropFile(long number) {
         IdFile file = files.removeFirst();
         if (file.number() != number) {
-            throw new IllegalStateException("id file " + number + " is dropped before " + file.number());
+            throw new IllegalStateException("id file " + number + " must not be deleted before " + file.number());
         }
         stale.onDropped(() -> delete(file.file()), file.bornAfterImage());
     }

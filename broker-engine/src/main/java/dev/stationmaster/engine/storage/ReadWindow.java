@@ -48,7 +48,7 @@ final class ReadWindow {
 
     private void load(AppendFile from, long offset, int wanted, int needed) {
         if (wanted < needed) {
-            throw new StorageException(needed + " bytes pass the end of the records", from.path(), offset, null);
+            throw new StorageException(needed + " bytes extend past the last record", from.path(), offset, null);
         }
         file = null;
         if (bytes.length < wanted || bytes.length > KEPT_MAX) {

@@ -273,14 +273,14 @@ final class Segment {
             index = new PagedIndex(file, footer);
         } else {
             if (sealed) {
-                LOG.error("The summary of {} is damaged; its index is made again from the records", file.path());
+                LOG.error("The summary of {} is damaged; rebuilding its index from the records", file.path());
             }
             scan();
         }
     }
 
     private void rebuild(@Nullable String why) {
-        LOG.error("{}; the index is made again from the records", why);
+        LOG.error("{}; rebuilding the index from the records", why);
         scan();
     }
 

@@ -212,7 +212,9 @@ public final class SegmentCompaction {
             try {
                 running.abandon();
             } catch (StorageException e) {
-                LOG.warn("A file of a cancelled compaction is left until the next start: {}", e.getMessage());
+                LOG.warn(
+                        "Failed to delete a file of a canceled compaction; will retry at the next start: {}",
+                        e.getMessage());
             }
         }
     }

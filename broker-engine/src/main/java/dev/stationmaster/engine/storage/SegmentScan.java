@@ -77,12 +77,12 @@ final class SegmentScan {
     }
 
     private StorageException damagedHead(long offset) {
-        return new StorageException("the head of a record is damaged", file.path(), offset, null);
+        return new StorageException("a record header is damaged", file.path(), offset, null);
     }
 
     private int head(long offset) {
         if (recordsEnd - offset < RecordFormat.OVERHEAD) {
-            throw new StorageException("the last record is cut", file.path(), offset, null);
+            throw new StorageException("the last record is truncated", file.path(), offset, null);
         }
         return RecordFormat.HEAD;
     }

@@ -111,7 +111,7 @@ public final class StagedFiles {
         Path path = directory.resolve(file.name()).normalize();
         if (!path.startsWith(directory.normalize()) || path.equals(directory.normalize())) {
             throw new IOException(
-                    "the snapshot names the file '" + file.name() + "', which is outside of " + directory);
+                    "the snapshot refers to the file '" + file.name() + "', which is outside of " + directory);
         }
         return path;
     }

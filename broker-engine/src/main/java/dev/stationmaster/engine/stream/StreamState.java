@@ -653,7 +653,7 @@ public final class StreamState {
     private void removeFromFirstSegment(long toInclusive, long bytesWanted) {
         OldestMessages.Removed removed = store.removeOldest(new Oldest(this, toInclusive, bytesWanted));
         if (removed.messages() == 0) {
-            throw new IllegalStateException("stream " + config.name() + " lost the segment of message " + first);
+            throw new IllegalStateException("stream " + config.name() + " has no segment for message " + first);
         }
         removals.addMany(removed.lastSequence());
         messages -= removed.messages();
@@ -685,7 +685,7 @@ public final class StreamState {
             Entry entry = stream.subjects.find(subject);
             if (entry == null || entry.count() < messages) {
                 throw new IllegalStateException(
-                        "stream " + stream.config.name() + " lost the subject of messages up to " + lastSequence);
+                        "stream " + stream.config.name() + " has no subject for messages up to " + lastSequence);
             }
             stream.subjects.onOldestRemoved(entry, messages, lastSequence);
         }
@@ -735,7 +735,7 @@ public final class StreamState {
         }
         Entry entry = subjects.find(store.subject(sequence));
         if (entry == null) {
-            throw new IllegalStateException("stream " + config.name() + " lost the subject of message " + sequence);
+            throw new IllegalStateException("stream " + config.name() + " has no subject for message " + sequence);
         }
         long size = sizeOf(sequence);
         messages--;
@@ -789,7 +789,7 @@ public final class StreamState {
 
     private static AppendResult sequencesUsedUp() {
         return new AppendResult.Refused(
-                JetStreamErrors.GENERIC_10077.with("err", "sequences above " + SEQUENCE_MAX + " are not possible"));
+                JetStreamErrors.GENERIC_10077.with("err", "the sequence would exceed the limit of " + SEQUENCE_MAX));
     }
 
     private static AppendResult wrongLast(long actual) {

@@ -43,9 +43,9 @@ public final class FailureReport {
         count.incrementAndGet();
         long repeats = toTell(kind(failure));
         if (repeats == 1) {
-            LOG.error("'{}' failed and goes on", name, failure);
+            LOG.error("Task '{}' failed; will retry", name, failure);
         } else if (repeats > 1) {
-            LOG.error("'{}' failed {} times more and goes on: {}", name, repeats, failure.toString());
+            LOG.error("Task '{}' failed {} more times; will retry: {}", name, repeats, failure.toString());
         }
     }
 

@@ -64,13 +64,13 @@ public final class TimedStep {
             Thread.currentThread().interrupt();
         }
         if (!ended) {
-            LOG.warn("{} takes longer than {} and is left; it is here:\n{}", name, longest, whereItIs());
+            LOG.warn("Timed out {} after {}; no longer waiting for it. Stack trace:\n{}", name, longest, whereItIs());
             thread.interrupt();
             return false;
         }
         Throwable thrown = failure;
         if (thrown != null) {
-            LOG.warn("{} failed", name, thrown);
+            LOG.warn("Error while {}", name, thrown);
         }
         return thrown == null;
     }

@@ -88,7 +88,8 @@ public final class Worker implements AutoCloseable {
     /// @param pause at least a millisecond
     public static Worker every(String name, Duration first, Duration pause, Runnable turn) {
         if (pause.toMillis() < 1) {
-            throw new IllegalArgumentException("pause of '" + name + "' is " + pause + ", below one millisecond");
+            throw new IllegalArgumentException(
+                    "interval of task '" + name + "' is " + pause + ", below the minimum of 1 ms");
         }
         Duration[] next = {first};
         return of(
@@ -209,13 +210,14 @@ public final class Worker implements AutoCloseable {
             return Optional.empty();
         }
         if (!thread.isAlive()) {
-            return Optional.of("'" + name + "' has ended");
+            return Optional.of("task '" + name + "' has terminated");
         }
         if (turnSince != 0 && now - turnSince > TURN_NANOS_MAX) {
-            return Optional.of("'" + name + "' hangs for " + TimeUnit.NANOSECONDS.toSeconds(now - turnSince) + " s");
+            return Optional.of(
+                    "task '" + name + "' has been stuck for " + TimeUnit.NANOSECONDS.toSeconds(now - turnSince) + " s");
         }
         if (failedInRow >= FAILED_TURNS_MAX && now - failedAt < FAILING_NANOS) {
-            return Optional.of("'" + name + "' fails again and again: " + lastFailure);
+            return Optional.of("task '" + name + "' keeps failing: " + lastFailure);
         }
         return Optional.empty();
     }

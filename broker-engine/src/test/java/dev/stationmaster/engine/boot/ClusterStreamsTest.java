@@ -159,7 +159,9 @@ class ClusterStreamsTest {
                 });
             }
             assertThat(call(connection, stepDown, "{'placement':{'preferred':'node-9'}}"))
-                    .contains("10005", "preferred server node-9 is no follower of this stream, those are [memphis-");
+                    .contains(
+                            "10005",
+                            "preferred server node-9 is not a follower of this stream; its followers are [memphis-");
             assertThat(call(connection, stepDown, "{'placement':{'tags':['ssd']}}"))
                     .contains("tags is not supported");
             assertThat(call(connection, stepDown, "{'leader':'node-2'}")).contains("10003");

@@ -65,7 +65,7 @@ class UserCopierTest {
 
         assertRevoked();
         assertThat(world.directory.usersVersion()).isEqualTo(before);
-        assertThat(world.problems.all()).singleElement().asString().contains("have not reached the nodes");
+        assertThat(world.problems.all()).singleElement().asString().contains("have not been replicated to the nodes");
 
         world.lost = _ -> false;
         copier.look();

@@ -612,7 +612,7 @@ class PartitionTest {
         Letters.apply(partition, "c", new ConsumerProgress(1, 3, List.of(), List.of(), List.of(), List.of(broken)));
         assertThat(partition.isHalted()).isTrue();
         restart();
-        assertThat(error(publish("s.a")).description()).startsWith("stream S is halted, its messages are kept");
+        assertThat(error(publish("s.a")).description()).startsWith("stream S is halted (its messages are preserved)");
         assertThat(error(partition.deleteMessage(1)).errorCode()).isEqualTo(10051);
         assertThat(partition.nextDueNanos()).isEqualTo(Long.MAX_VALUE);
         assertThat(partition.load(1).payload()).isEqualTo(PAYLOAD);

@@ -71,7 +71,7 @@ class StreamDeadLettersTest {
                 .extracting(letter -> new String(letter.payload()) + " " + letter.deliveries() + " " + letter.reason()
                         + " " + letter.trail().stream().map(Delivery::outcome).toList())
                 .containsExactlyInAnyOrder(
-                        "m2 1 given up by the client without a reason [GIVEN_UP]", "m3 2  [EXPIRED, EXPIRED]");
+                        "m2 1 terminated by the client without a reason [GIVEN_UP]", "m3 2  [EXPIRED, EXPIRED]");
     }
 
     @Test

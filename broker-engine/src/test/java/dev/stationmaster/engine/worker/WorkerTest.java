@@ -57,7 +57,7 @@ class WorkerTest {
             awaitQuietly(begun);
             assertThat(worker.problem()).isEmpty();
             now.addAndGet(TimeUnit.SECONDS.toNanos(90));
-            assertThat(worker.problem()).contains("'test' hangs for 90 s");
+            assertThat(worker.problem()).contains("task 'test' has been stuck for 90 s");
             held.countDown();
             await().atMost(PATIENCE).until(() -> worker.problem().isEmpty());
         }
@@ -72,7 +72,7 @@ class WorkerTest {
                 });
             }
             await().atMost(PATIENCE)
-                    .until(() -> worker.problem().orElse("").contains("fails again and again")
+                    .until(() -> worker.problem().orElse("").contains("keeps failing")
                             && worker.problem().orElse("").contains("no disk"));
             work.add(done::incrementAndGet);
             await().atMost(PATIENCE).until(() -> worker.problem().isEmpty());

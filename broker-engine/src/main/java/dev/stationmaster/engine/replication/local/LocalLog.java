@@ -114,7 +114,7 @@ final class LocalLog implements ReplicatedLog {
             try {
                 files.trimSpares(1);
             } catch (IOException e) {
-                LOG.warn("[group {}] a spare file of the log was not removed: {}", group, e.getMessage());
+                LOG.warn("[group {}] Failed to delete a spare log file: {}", group, e.getMessage());
             }
         }
     }
@@ -133,8 +133,8 @@ final class LocalLog implements ReplicatedLog {
     private void fail(Throwable cause) {
         if (!closed) {
             closed = true;
-            LOG.error("[group {}] the log cannot be written", group, cause);
-            replica.onLogFailed("its log cannot be written: " + cause.getMessage());
+            LOG.error("[group {}] Failed to write the log", group, cause);
+            replica.onLogFailed("cannot write the log: " + cause.getMessage());
         }
     }
 
@@ -168,7 +168,7 @@ final class LocalLog implements ReplicatedLog {
         try {
             files.forget(index);
         } catch (IOException e) {
-            LOG.warn("[group {}] a spare file of the log was not removed: {}", group, e.getMessage());
+            LOG.warn("[group {}] Failed to delete a spare log file: {}", group, e.getMessage());
         }
     }
 
@@ -196,7 +196,7 @@ final class LocalLog implements ReplicatedLog {
         try {
             files.close();
         } catch (IOException e) {
-            LOG.warn("[group {}] the log did not close cleanly: {}", group, e.getMessage());
+            LOG.warn("[group {}] The log did not close cleanly: {}", group, e.getMessage());
         }
     }
 }

@@ -47,7 +47,8 @@ public final class LocalLogs implements ReplicatedLogs {
     @Override
     public ReplicatedLog open(GroupId group, List<Integer> members, LogReplica replica) {
         if (!members.equals(List.of(config.node()))) {
-            throw new IllegalArgumentException("group " + group + " of " + members + " is no group of this node alone");
+            throw new IllegalArgumentException(
+                    "group " + group + " with members " + members + " is not a single-replica group of this node");
         }
         close(group);
         Path folder = directory.resolve(group.name());

@@ -367,7 +367,7 @@ final class LogFiles implements AutoCloseable {
         private long first(LogSlot slot) throws IOException {
             LogRecord record = slot.read(0, BODY_MAX);
             if (record == null) {
-                throw new IOException("the first record of " + slot.path() + " was valid and is no longer");
+                throw new IOException("the first record of " + slot.path() + " became invalid while it was being read");
             }
             return record.index();
         }
@@ -383,11 +383,11 @@ final class LogFiles implements AutoCloseable {
         /// Looks for any later record that was written when the missing one was on disk.
         private void requireNothingFlushedAfter(@Nullable LogSlot slot, long missing) throws IOException {
             if (slot != null && isEvidence(slot.readAllBehind(BODY_MAX, missing), missing)) {
-                throw lost(slot, "entry " + missing + " is broken at byte " + slot.position());
+                throw lost(slot, "entry " + missing + " is corrupt at byte " + slot.position());
             }
             for (LogSlot other : headless) {
                 if (isEvidence(other.readAllBehind(BODY_MAX, missing), missing)) {
-                    throw lost(other, "the first entry is broken at byte 0");
+                    throw lost(other, "the first entry is corrupt at byte 0");
                 }
             }
             for (LogSlot other : slots) {
@@ -403,9 +403,8 @@ final class LogFiles implements AutoCloseable {
         }
 
         private ReplicationException lost(LogSlot slot, String what) {
-            return new ReplicationException(
-                    "the log in " + directory + " is damaged, it was flushed and is not there any more: " + what
-                            + " of " + slot.path().getFileName());
+            return new ReplicationException("the log in " + directory + " has lost data that was fsynced: " + what
+                    + " of " + slot.path().getFileName());
         }
     }
 }

@@ -51,7 +51,7 @@ final class LogSlot {
         if (length < BYTES && !growing) {
             slot.close();
             throw new ReplicationException(
-                    "the log's file " + path + " is damaged: it has " + length + " bytes, but was made with " + BYTES);
+                    "log file " + path + " is damaged: it has " + length + " bytes instead of " + BYTES);
         }
         return slot;
     }

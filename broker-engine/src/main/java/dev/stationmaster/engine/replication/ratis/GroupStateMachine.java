@@ -124,7 +124,7 @@ final class GroupStateMachine extends BaseStateMachine {
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean allServers) {
         if (!closing) {
-            replica.onLogFailed("Ratis closed the group unasked");
+            replica.onLogFailed("Ratis closed the group unexpectedly");
         }
     }
 
@@ -162,7 +162,7 @@ final class GroupStateMachine extends BaseStateMachine {
         try {
             return getServer().join().getDivision(getGroupId()).getInfo().getCurrentTerm();
         } catch (IOException e) {
-            LOG.debug("[group {}] no division to ask for the term", group, e);
+            LOG.debug("[group {}] Cannot read the Raft term: the group is not open", group, e);
             return 0;
         }
     }

@@ -42,8 +42,8 @@ final class IntervalFlush implements AutoCloseable {
                 new FlushTarget(log).flush();
             }
         } catch (Throwable e) {
-            onFailed.accept("a flush of the Raft logs in " + groups + " failed: " + e);
-            throw new ReplicationException("the Raft logs in " + groups + " are not flushed", e);
+            onFailed.accept("fsync of the Raft logs in " + groups + " failed: " + e);
+            throw new ReplicationException("failed to fsync the Raft logs in " + groups, e);
         }
     }
 

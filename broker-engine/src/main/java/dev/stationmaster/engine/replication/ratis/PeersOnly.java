@@ -18,7 +18,8 @@ final class PeersOnly implements ServerInterceptor {
         if (ALLOWED.equals(service)) {
             return next.startCall(call, headers);
         }
-        call.close(Status.PERMISSION_DENIED.withDescription("service " + service + " is not served"), new Metadata());
+        call.close(
+                Status.PERMISSION_DENIED.withDescription("service " + service + " is not available"), new Metadata());
         return new ServerCall.Listener<>() {};
     }
 }

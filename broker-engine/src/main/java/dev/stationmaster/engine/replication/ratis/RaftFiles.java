@@ -118,7 +118,7 @@ public final class RaftFiles {
     private static Position next(Position last, LogEntryProto entry) {
         boolean conflicts = entry.getIndex() == last.index() && entry.getTerm() != last.term();
         if (conflicts || entry.getIndex() > last.index() + 1) {
-            throw new IllegalStateException("entry " + entry.getIndex() + " does not continue " + last);
+            throw new IllegalStateException("entry " + entry.getIndex() + " does not follow " + last);
         }
         return entry.getIndex() <= last.index() ? last : new Position(entry.getTerm(), entry.getIndex());
     }

@@ -40,7 +40,7 @@ final class RaftNames {
     RaftPeer peer(int node) {
         RaftPeer peer = peers.get(node);
         if (peer == null) {
-            throw new IllegalArgumentException("node " + node + " is not among the members " + peers.keySet());
+            throw new IllegalArgumentException("node " + node + " is not one of the members " + peers.keySet());
         }
         return peer;
     }

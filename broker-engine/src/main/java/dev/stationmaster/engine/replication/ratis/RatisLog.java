@@ -152,7 +152,7 @@ final class RatisLog implements ReplicatedLog {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | ExecutionException | TimeoutException e) {
-            LOG.info("[group {}] leadership was not handed over: {}", group, e.toString());
+            LOG.info("[group {}] Leadership transfer failed: {}", group, e.toString());
         }
         return isLedByAnother();
     }
@@ -267,7 +267,10 @@ final class RatisLog implements ReplicatedLog {
                 running.close();
             }
         } catch (ReflectiveOperationException | RuntimeException other) {
-            LOG.warn("[group {}] the log closes with its eviction running: {}", group, other.toString());
+            LOG.warn(
+                    "[group {}] Closing the log while its cache eviction is still running: {}",
+                    group,
+                    other.toString());
         }
     }
 
@@ -337,7 +340,7 @@ final class RatisLog implements ReplicatedLog {
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
         }
-        LOG.debug("[group {}] an entry was not taken: {}", group, String.valueOf(cause));
+        LOG.debug("[group {}] An entry was rejected: {}", group, String.valueOf(cause));
         return cause instanceof NotLeaderException
                         || cause instanceof LeaderNotReadyException
                         || cause instanceof LeaderSteppingDownException

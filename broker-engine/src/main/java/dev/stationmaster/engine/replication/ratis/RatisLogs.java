@@ -273,7 +273,8 @@ public final class RatisLogs implements ReplicatedLogs {
         silentPeers.close();
         peerReplacement.close();
         List<TimedStep> prepared = logs.values().stream()
-                .map(log -> TimedStep.start("ending the eviction of group " + log.group(), log::beforeClose))
+                .map(log ->
+                        TimedStep.start("stopping the log cache eviction of group " + log.group(), log::beforeClose))
                 .toList();
         prepared.forEach(log -> log.await(PREPARE_MAX));
         if (!TimedStep.run("closing the Raft server of node " + config.node(), CLOSE_MAX, server::close)) {
@@ -281,7 +282,7 @@ public final class RatisLogs implements ReplicatedLogs {
                     .filter(log -> !log.isClosed())
                     .map(RatisLog::group)
                     .toList();
-            LOG.warn("left open are the Raft logs of {}; what they acknowledged is on the disk", open);
+            LOG.warn("The Raft logs of {} were not closed; all acknowledged entries are on disk", open);
         }
     }
 
@@ -296,7 +297,7 @@ public final class RatisLogs implements ReplicatedLogs {
                 .filter(replica -> replica.node() == node)
                 .map(GroupMembers.Replica::id)
                 .distinct()
-                .forEach(peer -> server.getServerRpc().handleException(peer, new IOException("no answer"), true));
+                .forEach(peer -> server.getServerRpc().handleException(peer, new IOException("no response"), true));
     }
 
     private void onFlushFailed(String reason) {
@@ -306,7 +307,7 @@ public final class RatisLogs implements ReplicatedLogs {
     private GroupStateMachine stateMachine(RaftGroupId id) {
         GroupStateMachine stateMachine = stateMachines.get(id);
         if (stateMachine == null) {
-            throw new IllegalStateException("group " + id + " was opened by nobody");
+            throw new IllegalStateException("group " + id + " has not been opened");
         }
         return stateMachine;
     }
@@ -316,7 +317,8 @@ public final class RatisLogs implements ReplicatedLogs {
             probe.setReuseAddress(true);
             probe.bind(new InetSocketAddress(InetAddress.getByName(config.host()), clusterPort));
         } catch (IOException e) {
-            throw new ReplicationException("cluster port " + config.host() + ":" + clusterPort + " is taken", e);
+            throw new ReplicationException(
+                    "cluster port " + config.host() + ":" + clusterPort + " is already in use", e);
         }
     }
 }

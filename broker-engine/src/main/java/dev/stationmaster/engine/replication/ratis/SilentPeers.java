@@ -59,7 +59,7 @@ final class SilentPeers implements AutoCloseable {
             return;
         }
         if (before == null) {
-            LOG.warn("node {} has taken nothing of a group led here for {}: connecting anew", node, patience);
+            LOG.warn("Node {} has not accepted any replication request for {}; reconnecting", node, patience);
         }
         connectedAnew.put(node, now);
         connections.reset(node);

@@ -96,7 +96,7 @@ class LogFilesTest {
         flip(slot(0), 4 * length + LogRecord.FIXED + 1);
         assertThatThrownBy(() -> open(Position.NONE, new ArrayList<>()))
                 .isInstanceOf(ReplicationException.class)
-                .hasMessageContaining("entry 4 is broken")
+                .hasMessageContaining("entry 4 is corrupt")
                 .hasMessageContaining("slot-0.log");
     }
 
@@ -108,7 +108,7 @@ class LogFilesTest {
         flip(slot(0), LogRecord.FIXED + 1);
         assertThatThrownBy(() -> open(Position.NONE, new ArrayList<>()))
                 .isInstanceOf(ReplicationException.class)
-                .hasMessageContaining("the first entry is broken at byte 0 of slot-0.log");
+                .hasMessageContaining("the first entry is corrupt at byte 0 of slot-0.log");
     }
 
     @Test
