@@ -319,7 +319,7 @@ function happen({ name, value }) {
 }
 
 /// What only says that the machine is slower than a client's or a broker's patience. It proves nothing.
-const TOO_SLOW = /time(d )?out|within \d+ s|outcome is unknown|no connection to the metadata|EPIPE|ECONNRESET/i;
+const TOO_SLOW = /time(d )?out|within \d+ s|outcome is unknown|database at \S+ is unavailable|EPIPE|ECONNRESET/i;
 
 async function perform({ numbers, test }, tries = 3) {
   const tools = new Tools(numbers[0]);

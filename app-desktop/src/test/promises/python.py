@@ -961,7 +961,7 @@ async def _(t):
 
 
 # What only says that the machine is slower than a client's or a broker's patience. It proves nothing.
-TOO_SLOW = re.compile(r"time(d )?out|within \d+ s|outcome is unknown|no connection to the metadata|Broken pipe|reset by peer", re.IGNORECASE)
+TOO_SLOW = re.compile(r"time(d )?out|within \d+ s|outcome is unknown|database at \S+ is unavailable|Broken pipe|reset by peer", re.IGNORECASE)
 
 
 async def perform(numbers, test, tries=3):

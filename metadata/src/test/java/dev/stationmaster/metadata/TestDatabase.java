@@ -6,7 +6,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.UUID;
 
 /// One real PostgreSQL for all tests of this JVM, migrated and stopped at the end.
 public final class TestDatabase {
@@ -41,5 +46,23 @@ public final class TestDatabase {
     /// Shared by all test JVMs, so that it is unpacked once. The first start in a JVM holds its lock.
     public static Path binaries() {
         return Path.of("target", "postgres-bin").toAbsolutePath();
+    }
+
+    /// A new, empty database on the shared server.
+    public static MetadataConfig createEmpty() {
+        MetadataConfig shared = connection();
+        String name = "test_" + UUID.randomUUID().toString().replace("-", "");
+        execute(shared, "create database " + name);
+        String server = shared.jdbcUrl().substring(0, shared.jdbcUrl().lastIndexOf('/') + 1);
+        return new MetadataConfig(server + name, shared.user(), shared.password());
+    }
+
+    public static void execute(MetadataConfig config, String sql) {
+        try (Connection connection = DriverManager.getConnection(config.jdbcUrl(), config.user(), config.password());
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        } catch (SQLException cause) {
+            throw new IllegalStateException(cause);
+        }
     }
 }

@@ -4,17 +4,18 @@ import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -189,7 +190,8 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
 
     /// Sees that the server behind the port is ours, and makes our database in it.
     private void openDatabase() {
-        try (Connection connection = DriverManager.getConnection(url("postgres"), USER, config.password());
+        MetadataConfig maintenance = new MetadataConfig(url("postgres"), USER, config.password());
+        try (Connection connection = new PostgresDataSource(maintenance, Map.of()).getConnection();
                 Statement statement = connection.createStatement()) {
             String directory = text(statement, "select current_setting('data_directory')");
             if (!Files.isSameFile(Path.of(directory), config.dataDirectory())) {

@@ -6,9 +6,14 @@ import com.zaxxer.hikari.pool.HikariPool;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataException.Kind;
+import dev.stationmaster.metadata.postgres.connection.DatabaseErrors;
+import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jdbi.v3.core.ConnectionException;
@@ -18,10 +23,14 @@ import org.jdbi.v3.core.JdbiException;
 import org.jdbi.v3.core.argument.Argument;
 import org.jdbi.v3.postgres.PostgresPlugin;
 
-/// The pool and the one place that turns database errors into ours. Each call is one transaction. Thread-safe.
+/// The pool and the one place that turns database errors into ours. Each call is one transaction and leaves no session
+/// state behind, because a pooler may run the next one on another server connection. Thread-safe.
 final class Database implements AutoCloseable {
-    /// How long a call waits for a connection before it says that the database is away.
+    /// How long a call waits for a connection while attempts to connect are failing.
     private static final Duration CONNECTION_WAIT = Duration.ofSeconds(2);
+
+    /// How long it waits while none has failed: all connections are in use, or a login is slow.
+    private static final Duration BUSY_WAIT = Duration.ofSeconds(8);
 
     /// The same at a start, when a slow or scanned machine loads everything for the first time.
     private static final Duration START_WAIT = Duration.ofSeconds(40);
@@ -40,35 +49,53 @@ final class Database implements AutoCloseable {
     private final String where;
 
     Database(MetadataConfig config) {
-        this(poolConfig(config));
+        this(poolConfig(config, Map.of()), config.jdbcUrl());
     }
 
-    private Database(HikariConfig config) {
+    private Database(HikariConfig config, String jdbcUrl) {
         pool = new HikariDataSource(config);
-        jdbi = Jdbi.create(pool).installPlugin(new PostgresPlugin());
-        where = config.getJdbcUrl();
+        jdbi = Jdbi.create(this::borrow).installPlugin(new PostgresPlugin());
+        where = jdbcUrl;
     }
 
     /// With its first connection made: a server that is slow is waited for, one that refuses is not.
     static Database connected(MetadataConfig config) {
-        HikariConfig pool = poolConfig(config);
+        HikariConfig pool = poolConfig(config, Map.of("sslResponseTimeout", String.valueOf(START_WAIT.toMillis())));
         pool.setMinimumIdle(1);
         pool.setInitializationFailTimeout(CONNECTION_WAIT.toMillis());
         pool.setConnectionTimeout(START_WAIT.toMillis());
-        pool.addDataSourceProperty("sslResponseTimeout", String.valueOf(START_WAIT.toMillis()));
         try {
-            return new Database(pool);
+            return new Database(pool, config.jdbcUrl());
         } catch (HikariPool.PoolInitializationException cause) {
-            throw new MetadataException(
-                    Kind.UNAVAILABLE,
-                    "no connection to the metadata at " + config.jdbcUrl() + ": " + rootMessage(cause),
-                    cause);
+            throw unavailable(config.jdbcUrl(), cause);
+        }
+    }
+
+    private Connection borrow() throws SQLException {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                return pool.getConnection();
+            } catch (SQLTransientConnectionException timeout) {
+                // The pool attaches the last failure to connect, unless an attempt has succeeded since.
+                if (timeout.getCause() != null) {
+                    throw timeout;
+                }
+                Duration waited = Duration.ofNanos(System.nanoTime() - start);
+                if (waited.compareTo(BUSY_WAIT) >= 0) {
+                    throw new SQLTransientConnectionException("no connection became available within "
+                            + waited.toSeconds() + " s (pool size: " + pool.getMaximumPoolSize() + ")");
+                }
+            }
         }
     }
 
     <T> T call(Function<Handle, T> work) {
         try {
-            return jdbi.inTransaction(work::apply);
+            return jdbi.inTransaction(handle -> {
+                handle.execute("set local idle_in_transaction_session_timeout = '" + SILENT_SECONDS_MAX + "s'");
+                return work.apply(handle);
+            });
         } catch (JdbiException cause) {
             throw translated(cause);
         }
@@ -96,23 +123,18 @@ final class Database implements AutoCloseable {
         pool.close();
     }
 
-    private static HikariConfig poolConfig(MetadataConfig config) {
+    private static HikariConfig poolConfig(MetadataConfig config, Map<String, String> driverProperties) {
+        Map<String, String> properties = new HashMap<>(driverProperties);
+        properties.put("socketTimeout", String.valueOf(STATEMENT_SECONDS_MAX));
         HikariConfig pool = new HikariConfig();
         pool.setPoolName("metadata");
-        pool.setJdbcUrl(config.jdbcUrl());
-        pool.setUsername(config.user());
-        pool.setPassword(config.password());
+        pool.setDataSource(new PostgresDataSource(config, properties));
         pool.setMaximumPoolSize(config.poolSizeMax());
         // An idle process holds no connection: each one is a process of PostgreSQL.
         pool.setMinimumIdle(0);
         pool.setIdleTimeout(Duration.ofSeconds(30).toMillis());
         pool.setConnectionTimeout(CONNECTION_WAIT.toMillis());
         pool.setInitializationFailTimeout(-1);
-        pool.setConnectionInitSql("set idle_in_transaction_session_timeout = '" + SILENT_SECONDS_MAX + "s'");
-        pool.addDataSourceProperty("ApplicationName", "stationmaster");
-        pool.addDataSourceProperty("connectTimeout", "5");
-        pool.addDataSourceProperty("socketTimeout", String.valueOf(STATEMENT_SECONDS_MAX));
-        pool.addDataSourceProperty("tcpKeepAlive", "true");
         return pool;
     }
 
@@ -123,9 +145,16 @@ final class Database implements AutoCloseable {
                 || state.startsWith("57P")
                 || state.equals(ENDED_AS_SILENT);
         if (away) {
-            return new MetadataException(Kind.UNAVAILABLE, "no connection to the metadata at " + where, cause);
+            return unavailable(where, cause);
         }
-        return new MetadataException(Kind.FAILED, "the metadata refused a statement: " + rootMessage(cause), cause);
+        return new MetadataException(Kind.FAILED, "Database query failed: " + DatabaseErrors.reason(cause), cause);
+    }
+
+    private static MetadataException unavailable(String jdbcUrl, Throwable cause) {
+        return new MetadataException(
+                Kind.UNAVAILABLE,
+                "The database at " + jdbcUrl + " is unavailable: " + DatabaseErrors.reason(cause),
+                cause);
     }
 
     private static String sqlState(Throwable cause) {
@@ -138,13 +167,5 @@ final class Database implements AutoCloseable {
             }
         }
         return "";
-    }
-
-    private static String rootMessage(Throwable cause) {
-        Throwable root = cause;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return String.valueOf(root.getMessage()).lines().findFirst().orElse("");
     }
 }

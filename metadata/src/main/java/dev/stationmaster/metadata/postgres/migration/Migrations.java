@@ -2,8 +2,12 @@ package dev.stationmaster.metadata.postgres.migration;
 
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.postgres.connection.DatabaseErrors;
+import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
+import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.internal.exception.FlywayMigrateException;
 
 /// Brings a database to the schema of this version.
 public final class Migrations {
@@ -19,7 +23,7 @@ public final class Migrations {
     public static void run(MetadataConfig config) {
         try {
             Flyway.configure()
-                    .dataSource(config.jdbcUrl(), config.user(), config.password())
+                    .dataSource(new PostgresDataSource(config, Map.of()))
                     .locations("classpath:dev/stationmaster/metadata/postgres/migration")
                     .table(HISTORY)
                     .baselineOnMigrate(true)
@@ -29,13 +33,15 @@ public final class Migrations {
         } catch (FlywayException cause) {
             throw new MetadataException(
                     MetadataException.Kind.FAILED,
-                    "cannot bring the metadata at " + config.jdbcUrl() + " to schema " + VERSION + ": "
-                            + firstLine(cause),
+                    "Failed to migrate the database at " + config.jdbcUrl() + " to schema version " + VERSION + ": "
+                            + script(cause) + DatabaseErrors.reason(cause),
                     cause);
         }
     }
 
-    private static String firstLine(FlywayException cause) {
-        return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+    private static String script(FlywayException cause) {
+        return cause instanceof FlywayMigrateException failed && failed.getMigration() != null
+                ? failed.getMigration().getScript() + ": "
+                : "";
     }
 }
