@@ -19,14 +19,14 @@ jobs:
         with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-node@v5
         with: { node-version: '22' }
-      - name: Tools
+      - name: Install tools
         run: |
           sudo apt-get update -qq
           sudo apt-get install -y -qq --no-install-recommends rpm zstd zip binutils icu-devtools nats-server libnats-dev \
-            libpangoft2-1.0-0 libfreetype6 fontconfig fonts-dejavu-core
+            pgbouncer libpangoft2-1.0-0 libfreetype6 fontconfig fonts-dejavu-core
       - name: Test
         run: ./verify --long --seed "$GITHUB_RUN_ID"
-      - name: Keep the logs of a failure
+      - name: Upload logs on failure
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with: { name: logs, path: target/verify/ }

@@ -27,9 +27,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        # The runner's glibc does not affect the packages: the build compiles no native code, and the JDK, JavaFX and
+        # PostgreSQL are their publishers' binaries.
         include:
-          - { system: linux-x64, runner: ubuntu-22.04 }
-          - { system: linux-arm64, runner: ubuntu-22.04-arm }
+          - { system: linux-x64, runner: ubuntu-24.04 }
+          - { system: linux-arm64, runner: ubuntu-24.04-arm }
           - { system: macos-arm64, runner: macos-15 }
           - { system: macos-x64, runner: macos-15-intel }
           - { system: windows-x64, runner: windows-2022 }
@@ -40,11 +42,11 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: '22' }
 
-      - name: The tag is the version
+      - name: Check that the tag matches the version
         if: startsWith(github.ref, 'refs/tags/v')
         run: grep -m 1 '<version>' pom.xml | grep -F "<version>${GITHUB_REF_NAME#v}</version>"
 
-      - name: Tools for Linux
+      - name: Install Linux build tools
         if: runner.os == 'Linux'
         run: |
           sudo apt-get update -qq
@@ -52,13 +54,13 @@ jobs:
             libpangoft2-1.0-0 libfreetype6 fontconfig fonts-dejavu-core
 
       # Without its secrets a step says so and the packages stay unsigned; pull requests from forks never have them.
-      - name: Keys for macOS
+      - name: Import the macOS signing certificate
         if: runner.os == 'macOS'
         env:
           CERTIFICATE: ${{ secrets.MACOS_CERTIFICATE_P12_BASE64 }}
           PASSWORD: ${{ secrets.MACOS_CERTIFICATE_PASSWORD }}
         run: |
-          if [ -z "$CERTIFICATE" ]; then echo "::notice::no certificate: the package will not be signed"; exit 0; fi
+          if [ -z "$CERTIFICATE" ]; then echo "::notice::MACOS_CERTIFICATE_P12_BASE64 is not set: the package will not be signed"; exit 0; fi
           keychain=$RUNNER_TEMP/signing.keychain-db
           secret=$(uuidgen)
           printf %s "$CERTIFICATE" | base64 --decode >"$RUNNER_TEMP/certificate.p12"
@@ -71,20 +73,22 @@ jobs:
           rm "$RUNNER_TEMP/certificate.p12"
           echo "STATIONMASTER_SIGN=Developer ID Application" >>"$GITHUB_ENV"
 
-      - name: Keys for Windows
-        if: runner.os == 'Windows'
-        shell: powershell
+      # The key stays in Azure Artifact Signing. The token is valid for an hour, and only the next step receives it.
+      - name: Get the Windows signing token
+        id: azure
+        if: runner.os == 'Windows' && github.event_name != 'pull_request'
         env:
-          CERTIFICATE: ${{ secrets.WINDOWS_CERTIFICATE_PFX_BASE64 }}
-          PASSWORD: ${{ secrets.WINDOWS_CERTIFICATE_PASSWORD }}
+          TENANT: ${{ secrets.AZURE_TENANT_ID }}
+          CLIENT: ${{ secrets.AZURE_CLIENT_ID }}
+          SECRET: ${{ secrets.AZURE_CLIENT_SECRET }}
         run: |
-          if (-not $env:CERTIFICATE) { '::notice::no certificate: the package will not be signed'; exit 0 }
-          $file = "$env:RUNNER_TEMP\certificate.pfx"
-          [IO.File]::WriteAllBytes($file, [Convert]::FromBase64String($env:CERTIFICATE))
-          $password = ConvertTo-SecureString $env:PASSWORD -AsPlainText -Force
-          $certificate = Import-PfxCertificate -FilePath $file -Password $password -CertStoreLocation Cert:\CurrentUser\My
-          Remove-Item $file
-          Add-Content $env:GITHUB_ENV "STATIONMASTER_SIGN=$($certificate.Thumbprint)"
+          if [ -z "$SECRET" ]; then echo "::notice::AZURE_CLIENT_SECRET is not set: the package will not be signed"; exit 0; fi
+          token=$(printf %s "$SECRET" | curl --fail --silent --show-error \
+            --data grant_type=client_credentials --data "client_id=$CLIENT" --data-urlencode client_secret@- \
+            --data-urlencode scope=https://codesigning.azure.net/.default \
+            "https://login.microsoftonline.com/$TENANT/oauth2/v2.0/token" | jq --exit-status --join-output .access_token)
+          echo "::add-mask::$token"
+          echo "token=$token" >>"$GITHUB_OUTPUT"
 
       - name: Build the packages
         env:
@@ -92,19 +96,22 @@ jobs:
           APPLE_ID: ${{ runner.os == 'macOS' && secrets.APPLE_ID || '' }}
           APPLE_TEAM: ${{ runner.os == 'macOS' && secrets.APPLE_TEAM || '' }}
           APPLE_PASSWORD: ${{ runner.os == 'macOS' && secrets.APPLE_APP_PASSWORD || '' }}
+          STATIONMASTER_AZURE_TOKEN: ${{ steps.azure.outputs.token }}
+          STATIONMASTER_AZURE_ENDPOINT: ${{ vars.AZURE_SIGNING_ENDPOINT }}
+          STATIONMASTER_AZURE_PROFILE: ${{ vars.AZURE_SIGNING_PROFILE }}
         run: installers/build
 
       # Installs as a user would, starts three nodes, sends, kills one, reads, upgrades, removes; the data stays.
-      - name: Install and try
+      - name: Install and test the packages
         run: installers/try
 
-      - name: Debian's rules, and the libraries of each system
+      - name: Run lintian and check platform dependencies
         if: runner.os == 'Linux'
         run: |
           lintian --fail-on error target/installers/*.deb
           installers/check-systems
 
-      - name: Build and try the container image
+      - name: Build and test the container image
         if: runner.os == 'Linux'
         run: |
           installers/build --headless
@@ -127,9 +134,9 @@ jobs:
         shell: cmd
         run: .\verify.cmd
 
-      - name: Keep the logs of a failure
+      - name: Upload logs on failure
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.system }}
           path: |
@@ -137,7 +144,7 @@ jobs:
             target/installers-try/**/logs/
             target/installers-try/*/*.log
             target/rehearsal/*.log
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: package-${{ matrix.system }}
@@ -156,13 +163,13 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: '25', cache: maven }
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: { pattern: 'package-*', merge-multiple: true, path: release }
-      - name: What is inside
+      - name: Generate the SBOM
         run: |
           mvn -B -ntp org.cyclonedx:cyclonedx-maven-plugin:2.9.1:makeAggregateBom -DoutputFormat=json -DoutputName=sbom
           cp target/sbom.json "release/stationmaster-${GITHUB_REF_NAME#v}.cdx.json"
-      - name: Checksums, signed where there is a key
+      - name: Generate and sign checksums
         env:
           GPG_KEY: ${{ secrets.GPG_PRIVATE_KEY }}
         run: |
@@ -172,11 +179,11 @@ jobs:
             printf %s "$GPG_KEY" | gpg --batch --import
             gpg --batch --armor --detach-sign SHA256SUMS
           else
-            echo "::notice::no key: SHA256SUMS is not signed"
+            echo "::notice::GPG_PRIVATE_KEY is not set: SHA256SUMS is not signed"
           fi
-      - uses: actions/attest-build-provenance@v3
+      - uses: actions/attest@v4
         with: { subject-path: 'release/*' }
-      - name: Draft
+      - name: Create a draft release
         env:
           GH_TOKEN: ${{ github.token }}
         run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes release/*

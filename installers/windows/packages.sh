@@ -1,6 +1,9 @@
 # shellcheck shell=sh
-# Windows in installers/build, in the shell of Git for Windows. The .msi needs WiX 3, whose installer sets WIX. Signed
-# where STATIONMASTER_SIGN is the thumbprint of a certificate in the user's store.
+# Windows in installers/build, in the shell of Git for Windows. The .msi needs WiX 3, whose installer sets WIX.
+# The packages are unsigned unless one of these is set:
+#   STATIONMASTER_AZURE_TOKEN   access token for Azure Artifact Signing; also set STATIONMASTER_AZURE_ENDPOINT (such as
+#                               weu.codesigning.azure.net) and STATIONMASTER_AZURE_PROFILE (ACCOUNT/PROFILE)
+#   STATIONMASTER_SIGN          thumbprint of a certificate in the user's store, with its key on a token or in an HSM
 
 # Windows would not tell Stationmaster.exe from stationmaster.exe.
 image="$images/Stationmaster Console"
@@ -20,7 +23,27 @@ lay_out() {
 }
 
 sign() {
-  [ -n "${STATIONMASTER_SIGN:-}" ] || return 0
+  if [ -n "${STATIONMASTER_AZURE_TOKEN:-}" ]; then
+    sign_with_azure "$@"
+  elif [ -n "${STATIONMASTER_SIGN:-}" ]; then
+    sign_with_certificate_store "$@"
+  fi
+}
+
+sign_with_azure() {
+  [ -n "${STATIONMASTER_AZURE_ENDPOINT:-}" ] && [ -n "${STATIONMASTER_AZURE_PROFILE:-}" ] ||
+    fail "STATIONMASTER_AZURE_TOKEN requires STATIONMASTER_AZURE_ENDPOINT and STATIONMASTER_AZURE_PROFILE"
+  jsign_version=7.5
+  find_maven
+  (cd "$home" && "$maven" -q -B -ntp -N org.apache.maven.plugins:maven-dependency-plugin:copy \
+    "-Dartifact=net.jsign:jsign:$jsign_version" "-DoutputDirectory=$work/jsign")
+  # Jsign adds a timestamp by itself for this store type.
+  "$JAVA_HOME/bin/java" -jar "$work/jsign/jsign-$jsign_version.jar" --storetype TRUSTEDSIGNING \
+    --keystore "$STATIONMASTER_AZURE_ENDPOINT" --alias "$STATIONMASTER_AZURE_PROFILE" \
+    --storepass env:STATIONMASTER_AZURE_TOKEN "$@"
+}
+
+sign_with_certificate_store() {
   # The last is the newest.
   for signtool in "/c/Program Files (x86)/Windows Kits/10/bin"/10.*/x64/signtool.exe; do :; done
   "$signtool" sign -sha1 "$STATIONMASTER_SIGN" -fd sha256 -td sha256 -tr http://timestamp.digicert.com "$@"

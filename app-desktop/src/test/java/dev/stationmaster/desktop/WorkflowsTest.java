@@ -1,0 +1,49 @@
+package dev.stationmaster.desktop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// GitHub retires runner images and Node.js versions, and a workflow that uses one stops running.
+class WorkflowsTest {
+    /// Before adding a label, check the announcements in the actions/runner-images repository.
+    @Test
+    void runnersAreSupportedImagesWithAFixedVersion() throws IOException {
+        assertThat(values("(?:runs-on|runner)"))
+                .isNotEmpty()
+                .isSubsetOf("ubuntu-24.04", "ubuntu-24.04-arm", "macos-15", "macos-15-intel", "windows-2022");
+    }
+
+    /// Before adding a version, check that its `action.yml` has `using: node24`.
+    @Test
+    void actionsRunOnNode24() throws IOException {
+        assertThat(values("uses"))
+                .isNotEmpty()
+                .isSubsetOf(
+                        "actions/attest@v4",
+                        "actions/checkout@v5",
+                        "actions/download-artifact@v8",
+                        "actions/setup-java@v5",
+                        "actions/setup-node@v5",
+                        "actions/upload-artifact@v7");
+    }
+
+    /// The literal values of a key in all workflows; expressions are skipped.
+    private static List<String> values(String key) throws IOException {
+        Pattern entry = Pattern.compile("\\b" + key + ": *['\"\\[]*([\\w./@-]+)");
+        List<String> values = new ArrayList<>();
+        try (Stream<Path> files = Files.list(Path.of("..", ".github", "workflows"))) {
+            for (Path file : files.toList()) {
+                entry.matcher(Files.readString(file)).results().forEach(match -> values.add(match.group(1)));
+            }
+        }
+        return values;
+    }
+}
