@@ -199,4 +199,70 @@ class GroupsTest {
         assertThat(ask("GET", "groups/orders/billing", "").statusCode()).isEqualTo(404);
         assertThat(ask("DELETE", "groups/orders/billing", "").statusCode()).isEqualTo(404);
     }
+
+    @Test
+    void namesThatDifferByCaseAreDifferentObjects() {
+        for (String stream : List.of("Clicks", "clicks")) {
+            gateway.brokers.stream(stream);
+            gateway.brokers.group(stream, "Audit#EU");
+            gateway.brokers.group(stream, "audit#eu");
+        }
+        String path = "groups/stream:Clicks/Audit.EU";
+
+        read(
+                "POST",
+                path,
+                "{\"paused\":true,\"pausedUntilMillis\":" + Long.MAX_VALUE + ",\"strict\":true}",
+                Object.class);
+
+        var consumers = gateway.brokers.streams.get("Clicks").durables;
+        assertThat(consumers.get("Audit#EU").pausedUntilMillis)
+                .isBetween(System.currentTimeMillis(), Long.MAX_VALUE / 1_000_000);
+        assertThat(consumers.get("Audit#EU").maxAckPending).isEqualTo(1);
+        assertThat(consumers.get("audit#eu").pausedUntilMillis).isZero();
+        assertThat(read("GET", "groups/stream:Clicks/audit.eu", "", GroupView.class)
+                        .summary()
+                        .group())
+                .isEqualTo("audit.eu");
+        assertThat(read("GET", "groups?station=stream:Clicks", "", GroupsView.class)
+                        .groups())
+                .extracting(GroupsView.Row::station)
+                .containsOnly("stream:Clicks");
+
+        read("POST", "stations/stream:Clicks/recording", "{\"recording\":\"off\"}", Object.class);
+        assertThat(gateway.metadata.settings().all())
+                .containsKey("delivery_record.stream:Clicks")
+                .doesNotContainKey("delivery_record.stream:clicks");
+
+        read("DELETE", path, "", Object.class);
+        assertThat(ask("DELETE", path, "").body()).contains("case-sensitive");
+        assertThat(consumers).containsOnlyKeys("audit#eu");
+        assertThat(gateway.brokers.streams.get("clicks").durables).hasSize(2);
+    }
+
+    @Test
+    void aResetAndItsUndoLeaveTheLowercaseGroupAlone() {
+        gateway.brokers.group("orders", "BILLING");
+        reset("sequence", ",\"at\":3");
+
+        GroupReset.Done done = read(
+                "POST",
+                "groups/reset",
+                "{\"groups\":[{\"station\":\"orders\",\"group\":\"BILLING\"}],\"to\":\"newest\"}",
+                GroupReset.Done.class);
+        assertThat(done.skipped()).isEqualTo(15);
+        assertThat(positions()).containsExactly(2L, 2L);
+
+        read("POST", "undo/" + done.undo(), "", UndoneView.class);
+        assertThat(gateway.brokers.streams.get("orders$2").durables.get("BILLING").delivered)
+                .isZero();
+        assertThat(positions()).containsExactly(2L, 2L);
+    }
+
+    @Test
+    void aConsumerOnOnlyOnePartitionCanBeRemoved() {
+        gateway.brokers.streams.get("orders$1").durables.remove("billing");
+        read("DELETE", "groups/orders/billing", "", Object.class);
+        assertThat(gateway.brokers.streams.get("orders$2").durables).isEmpty();
+    }
 }

@@ -265,7 +265,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                 partition.streamId(),
                 message.sequence(),
                 dev.stationmaster.metadata.DeadLetter.Kind.POISON,
-                StationsReply.isStream(owner) ? consumer.replace('#', '.') : PartitionNames.external(consumer),
+                consumer.replace('#', '.'),
                 reason,
                 deliveries,
                 producer == null ? "unknown" : producer,

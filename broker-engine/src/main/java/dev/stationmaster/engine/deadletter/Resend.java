@@ -96,7 +96,7 @@ public final class Resend {
 
     private boolean resend(DeadLetter letter, String group) {
         String station = PartitionNames.internal(letter.station());
-        String member = PartitionNames.internal(group);
+        String member = group.replace('.', '#');
         byte[] headers = headers(letter, group);
         boolean current = deliver(PREFIX + station + "." + member, headers, letter.payload());
         boolean older = deliver(PREFIX + station + "_" + member, headers, letter.payload());

@@ -61,7 +61,7 @@ sealed interface AckReply {
             long delay = text.startsWith("{")
                     ? RequestBody.parse(text.getBytes(StandardCharsets.UTF_8)).number("delay", 0)
                     : GoDuration.parse(text);
-            return Math.max(0, delay);
+            return Math.clamp(delay, 0, Long.MAX_VALUE / 2);
         } catch (ApiRefusal | NumberFormatException e) {
             // An unreadable delay is none: the message must not be stuck because of it.
             return 0;

@@ -44,6 +44,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     private ConsumerConfig config;
     private final long createdNanos;
     private long deliveredCount;
+    private long redeliveryCount;
     private long ackedCount;
     private long lastDeliveredTicks;
     private long lastAckedTicks;
@@ -286,6 +287,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         int deliveries = state.nextDeliveries(sequence);
         if (deliveries == 1) {
             cursor.onDelivered(sequence);
+        } else {
+            redeliveryCount++;
         }
         state.delivered(sequence, nowTicks, reader, sent);
         if (reader != null) {
@@ -569,6 +572,12 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     public final long deliveredCount() {
         return deliveredCount;
+    }
+
+    /// Deliveries by this leader that were not the first of their message. Unlike [DeliveryState#redelivered], it does
+    /// not decrease when a message is acknowledged.
+    public final long redeliveryCount() {
+        return redeliveryCount;
     }
 
     public final long ackedCount() {

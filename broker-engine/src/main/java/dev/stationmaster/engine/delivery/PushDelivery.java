@@ -139,7 +139,7 @@ public final class PushDelivery extends ConsumerDelivery {
             active = isActive();
             nextPoll = now + INTEREST_POLL_NANOS * (active ? 10 : 1);
         }
-        long beat = config().idleHeartbeatNanos();
+        long beat = Math.min(config().idleHeartbeatNanos(), Long.MAX_VALUE / 2);
         if (active && beat > 0 && lastSentTicks + beat <= now) {
             lastSentTicks = now;
             String subject = config().deliverSubject();
@@ -155,7 +155,7 @@ public final class PushDelivery extends ConsumerDelivery {
 
     @Override
     long nextDue() {
-        long beat = config().idleHeartbeatNanos();
+        long beat = Math.min(config().idleHeartbeatNanos(), Long.MAX_VALUE / 2);
         long due = beat > 0 && active ? Math.min(nextPoll, lastSentTicks + beat) : nextPoll;
         return notBefore > context.ticker() ? Math.min(due, notBefore) : due;
     }

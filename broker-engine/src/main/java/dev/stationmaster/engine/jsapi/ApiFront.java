@@ -220,7 +220,12 @@ public final class ApiFront implements Router.ApiHandler {
     }
 
     private void toLeader(ApiSubject subject, Message request, ClientIdentity from) {
-        StreamRef stream = PartitionNames.resolve(directory, subject.stream());
+        // A request that deletes data names its stream exactly: `ORDERS` must not reach a partition of station
+        // `orders`.
+        StreamRef stream = switch (subject.call()) {
+            case STREAM_PURGE, STREAM_MSG_DELETE, CONSUMER_DELETE -> directory.stream(subject.stream());
+            default -> PartitionNames.resolve(directory, subject.stream());
+        };
         if (stream != null) {
             Message passed = stream.name().equals(subject.stream())
                     ? request

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.jsapi;
 
+import dev.stationmaster.engine.input.Instants;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -47,13 +48,13 @@ public final class ApiTimes {
         return text.append(plain);
     }
 
-    /// @return nanoseconds since 1970, 0 for "never"
+    /// @return nanoseconds since 1970, limited to the years 1677 to 2262 that a `long` holds; 0 for "never"
     /// @throws DateTimeParseException when the text is not RFC 3339
     public static long parse(String text) {
         OffsetDateTime time = OffsetDateTime.parse(text);
         if (time.getYear() <= 1) {
             return 0;
         }
-        return Math.addExact(Math.multiplyExact(time.toEpochSecond(), NANOS), time.getNano());
+        return Instants.toEpochNanosSaturated(time.toInstant());
     }
 }

@@ -179,7 +179,7 @@ public final class RequestBody {
         String text = string(name);
         try {
             return text.isEmpty() ? 0 : ApiTimes.parse(text);
-        } catch (DateTimeException | ArithmeticException e) {
+        } catch (DateTimeException e) {
             throw invalid();
         }
     }

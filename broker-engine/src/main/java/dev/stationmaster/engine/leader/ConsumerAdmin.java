@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,6 +38,9 @@ final class ConsumerAdmin {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final long MILLI = 1_000_000;
+
+    /// In the year 2255: the latest end of a pause that [ConsumerConfig#pausedUntilNanos] reads back.
+    private static final long PAUSE_MILLIS_MAX = 8_999_999_999_999L;
 
     private final GroupLeader leader;
 
@@ -202,7 +206,7 @@ final class ConsumerAdmin {
             case START -> ConsumerPosition.after(first - 1);
             case END -> ConsumerPosition.after(last);
             case SEQUENCE -> ConsumerPosition.after(Math.clamp(request.at(), first, last + 1) - 1);
-            case TIME -> ConsumerPosition.after(partition.sequenceAt(request.at() * MILLI) - 1);
+            case TIME -> ConsumerPosition.after(partition.sequenceAt(TimeUnit.MILLISECONDS.toNanos(request.at())) - 1);
             case BACK -> ConsumerPosition.after(back(consumer, request.at()));
             case PLACE -> ConsumerPosition.of(request.place() == null ? new byte[0] : request.place());
         };
@@ -282,7 +286,7 @@ final class ConsumerAdmin {
         Map<String, String> metadata = new HashMap<>(config.metadata());
         metadata.remove(ConsumerConfig.PAUSED);
         if (untilMillis > 0) {
-            metadata.put(ConsumerConfig.PAUSED, Long.toString(Math.multiplyExact(untilMillis, MILLI)));
+            metadata.put(ConsumerConfig.PAUSED, Long.toString(Math.min(untilMillis, PAUSE_MILLIS_MAX) * MILLI));
         }
         draft.metadata = metadata;
         return draft.build();

@@ -108,7 +108,8 @@ final class GroupStats {
                 .put("awaitingRepair", desk.damaged().awaitedSequence())
                 .put("readers", readers(desk))
                 .put("lastPullTs", lastPull(desk) / MILLI)
-                .put("slowestAckMs", slowestAck(desk) / MILLI);
+                .put("slowestAckMs", slowestAck(desk) / MILLI)
+                .put("redeliveries", desk.redeliveryCount());
     }
 
     /// Connections that asked for messages, or acknowledged one, a moment ago. Members of the SDKs are not among them:

@@ -162,6 +162,6 @@ final class DedupeWindow {
     /// When the next file can be dropped; [Long#MAX_VALUE] for never.
     long nextDueNanos(long windowNanos) {
         Table oldest = tables.peek();
-        return oldest == null ? Long.MAX_VALUE : oldest.lastTime + windowNanos;
+        return oldest == null ? Long.MAX_VALUE : oldest.lastTime + Math.min(windowNanos, Long.MAX_VALUE / 2);
     }
 }

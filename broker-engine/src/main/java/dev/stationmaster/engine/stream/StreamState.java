@@ -564,7 +564,7 @@ public final class StreamState {
     public long nextDueNanos() {
         long due = dedupe.nextDueNanos(config.duplicateWindowNanos());
         if (messages > 0 && config.maxAgeNanos() > 0) {
-            due = Math.min(due, firstTimeNanos() + config.maxAgeNanos());
+            due = Math.min(due, firstTimeNanos() + Math.min(config.maxAgeNanos(), Long.MAX_VALUE / 2));
         }
         if (messages > 0 && holdNanos() > 0) {
             due = Math.min(due, Math.max(firstTimeNanos(), consumersGoneSince) + holdNanos());

@@ -257,4 +257,17 @@ class DeadLetterWriterTest {
         assertThat(outbox.done).as("each once").containsExactlyInAnyOrder(1L, 2L);
         assertThat(rows()).containsExactly(2L);
     }
+
+    @Test
+    void aDeadLetterKeepsTheCaseOfItsConsumersName() {
+        station("orders", "");
+        StoredMessage message = new StoredMessage(1, 1, "orders$1.final", new byte[0], new byte[] {1});
+        writer.take(outbox, world.group.named("orders$1"), new DeadLetter(1, "Audit#EU", 2, "", 7, message), List.of());
+        writer.start();
+        await().atMost(PATIENCE).until(() -> outbox.done.size() == 1);
+
+        assertThat(world.stores.deadLetters().list(DeadLetterStore.Filter.ofAll(10, 100)))
+                .singleElement()
+                .satisfies(letter -> assertThat(letter.groups()).containsExactly("Audit.EU"));
+    }
 }

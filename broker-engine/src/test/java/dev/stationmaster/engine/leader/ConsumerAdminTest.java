@@ -15,6 +15,10 @@ import dev.stationmaster.engine.message.Message;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class ConsumerAdminTest {
@@ -203,5 +207,47 @@ class ConsumerAdminTest {
         assertThat(ask(ConsumerDetails.SUBJECTS, "{}", ConsumerDetails.Reply.class)
                         .result())
                 .isEqualTo(ConsumerResult.UNKNOWN_CONSUMER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9223372036855, 11", "32503680000000, 11", "9223372036854775807, 11", "-9223372036855, 1", "-1, 1"})
+    void aResetToADistantTimeGoesToTheNearestEnd(long atMillis, long next) {
+        assertThat(reset(To.TIME, atMillis, false).next()).isEqualTo(next);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {9_100_000_000_000L, 32_503_680_000_000L, Long.MAX_VALUE})
+    void aPauseUntilADistantTimeHolds(long untilMillis) {
+        ask(ConsumerPause.SUBJECTS, new ConsumerPause("d", untilMillis), ConsumerPause.Reply.class);
+        world.group.advance(1_000);
+        assertThat(pull(1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000-01-01T00:00:00Z, 0", "1500-01-01T00:00:00Z, 10"})
+    void aDistantStartTimeGoesToTheNearestEnd(String time, int pending) {
+        world.consumer("S", "t", "\"deliver_policy\":\"by_start_time\",\"opt_start_time\":\"" + time + "\"");
+        assertThat(world.info("S", "t").path("num_pending").asInt(-1)).isEqualTo(pending);
+    }
+
+    @Test
+    void theLongestNakDelaySurvivesALeaderChange() {
+        world.ack(pull(1).getFirst(), "-NAK {\"delay\":" + Long.MAX_VALUE + "}");
+        world.group.advance(1_000);
+        world.takeOver();
+        world.group.advance(60_000);
+        world.pull("S", "d", "J", "{\"batch\":1}");
+        assertThat(world.got("J")).startsWith("#2*1");
+    }
+
+    @Test
+    void redeliveriesStayCountedAfterTheAck() {
+        world.ack(pull(1).getFirst(), "-NAK");
+        world.ack(pull(1).getFirst(), "-NAK");
+        world.ack(pull(1).getFirst(), "+ACK");
+
+        JsonNode consumer = GroupStats.of(world.desk).at("/streams/0/consumers/0");
+        assertThat(consumer.path("redeliveries").asInt()).isEqualTo(2);
+        assertThat(consumer.path("redelivered").asInt()).isZero();
     }
 }

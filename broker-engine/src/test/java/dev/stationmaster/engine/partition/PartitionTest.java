@@ -517,6 +517,15 @@ class PartitionTest {
         }
 
         @Test
+        void theLongestMaxAgeIsNotDueAtOnce() {
+            settings.maxAge = Long.MAX_VALUE;
+            settings.duplicateWindow = Long.MAX_VALUE;
+            create();
+            publish("s.a", "Nats-Msg-Id: once");
+            assertThat(partition.nextDueNanos()).isGreaterThan(time + Long.MAX_VALUE / 4);
+        }
+
+        @Test
         void messagesAreHeldForAWhileWhenNobodyConsumes() {
             settings.retention = Retention.INTEREST;
             settings.hold = 1_000;

@@ -440,4 +440,17 @@ class ClientRequestsTest {
                         "Asked to purge stream orders#x$1",
                         "Removed station orders.x");
     }
+
+    @Test
+    void requestsThatDeleteDataNameTheirStreamExactly() {
+        world.ask(PRODUCER, producer(""));
+        world.ask(CONSUMER, member("m", "g", ""));
+
+        for (String call : List.of("STREAM.PURGE.ORDERS#X", "STREAM.PURGE.orders#x$0", "CONSUMER.DELETE.Orders#x.g")) {
+            assertThat(world.ask("$JS.API." + call, "")).as(call).asString().contains("stream not found");
+        }
+        assertThat(world.ask("$JS.API.STREAM.MSG.DELETE.ORDERS#X", "{\"seq\":1}"))
+                .asString()
+                .contains("stream not found");
+    }
 }

@@ -1,7 +1,7 @@
 package dev.stationmaster.gateway.audit;
 
+import dev.stationmaster.engine.contract.StationsReply;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -55,8 +55,7 @@ public record Change(String action, String message, String target, boolean isOfS
             List<String> values = fields.apply(field.group(2));
             return field.group(1).isEmpty() ? shortened(String.join(", ", values)) : String.valueOf(values.size());
         };
-        return new Told(
-                fill(action, value), fill(message, value), one, isOfStation ? one.toLowerCase(Locale.ROOT) : "");
+        return new Told(fill(action, value), fill(message, value), one, isOfStation ? StationsReply.nameOf(one) : "");
     }
 
     private static String fill(String text, Function<MatchResult, String> value) {

@@ -5,7 +5,6 @@ import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Dead letters as callers name them, in the store's words.
@@ -19,7 +18,7 @@ final class Choices {
         return DeadLetterChoice.of(
                 ids,
                 StationsReply.nameOf(text(selection.station())),
-                text(selection.group()).toLowerCase(Locale.ROOT),
+                text(selection.group()),
                 selection.cause(),
                 text(selection.text()));
     }

@@ -20,10 +20,12 @@ final class ClusterMetrics {
 
     private final Picture picture;
     private final Optional<Map<String, Long>> deadLetters;
+    private final CounterTotals counters;
     private final Exposition out;
 
     /// @param deadLetters by station, empty while the database is away
-    ClusterMetrics(Picture picture, Optional<Map<String, Long>> deadLetters, Exposition out) {
+    ClusterMetrics(Picture picture, Optional<Map<String, Long>> deadLetters, CounterTotals counters, Exposition out) {
+        this.counters = counters;
         this.picture = picture;
         this.deadLetters = deadLetters;
         this.out = out;
@@ -43,6 +45,7 @@ final class ClusterMetrics {
         if (picture.sample().stations().isPresent() && picture.ageMillis() < STATIONS_AGE_MILLIS_MAX) {
             picture.cluster().ifPresent(this::servers);
             picture.all().forEach(this::station);
+            counters.expire(picture.sample().atNanos());
         }
         picture.all().forEach(this::deadLetters);
     }
@@ -140,9 +143,9 @@ final class ClusterMetrics {
         GroupStats.Consumer consumer = on.consumer();
         Map<String, String> labels = stationLabels(station.name(), on.partition());
         labels.put("consumer_group", group.name());
-        out.counter(
+        leaderCounter(
                 "memphis_station_delivered_messages_total",
-                "Deliveries since the leader took over",
+                "Messages delivered, including redeliveries",
                 labels,
                 consumer.delivered());
         out.gauge("memphis_cg_lag_messages", "Undelivered and ack pending", labels, consumer.lag());
@@ -154,9 +157,20 @@ final class ClusterMetrics {
                 "Age of the oldest unsettled message",
                 labels,
                 oldest == null ? 0 : Math.max(0, (picture.sample().atMillis() - oldest) / 1000.0));
-        out.counter("memphis_cg_acked_total", "Acks since the leader took over", labels, consumer.acked());
-        out.counter("memphis_cg_redelivered_total", "Redelivered messages", labels, consumer.redelivered());
+        leaderCounter("memphis_cg_acked_total", "Messages acknowledged", labels, consumer.acked());
+        Long redeliveries = consumer.redeliveries();
+        if (redeliveries != null) {
+            leaderCounter("memphis_cg_redelivered_total", "Redeliveries", labels, redeliveries);
+        }
         jszConsumer(station, on, consumer);
+    }
+
+    private void leaderCounter(String name, String help, Map<String, String> labels, long count) {
+        out.counter(
+                name,
+                help,
+                labels,
+                counters.total(name, labels, count, picture.sample().atNanos()));
     }
 
     private void jszConsumer(StationFigures station, GroupFigures.OnPartition on, GroupStats.Consumer consumer) {

@@ -21,6 +21,7 @@ public final class ExporterSite implements Site {
     private static final Logger log = LoggerFactory.getLogger(ExporterSite.class);
     private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
+    private final CounterTotals counters = new CounterTotals();
     private final Watch watch;
     private final Supplier<Optional<Map<String, Long>>> deadLetters;
     private final MonitorScrape monitors;
@@ -69,7 +70,7 @@ public final class ExporterSite implements Site {
 
     private Response metrics() {
         Exposition cluster = new Exposition();
-        new ClusterMetrics(watch.look(), deadLetters.get(), cluster).collect();
+        new ClusterMetrics(watch.look(), deadLetters.get(), counters, cluster).collect();
         try {
             monitors.collect(cluster);
         } catch (InterruptedException _) {

@@ -16,13 +16,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Puts consumer groups elsewhere, pauses, changes and removes them. Thread-safe.
+///
+/// Group names are matched exactly: to NATS clients, `Billing` and `billing` are two consumers.
 public final class GroupAdmin implements TakesBack {
     private static final String RESET = "group-reset";
     private static final int GROUPS_MAX = 100;
@@ -30,6 +31,9 @@ public final class GroupAdmin implements TakesBack {
 
     /// A pause without an end.
     private static final long FOREVER_MILLIS = 4_000_000_000_000L;
+
+    /// The latest time that brokers of every release can convert to nanoseconds.
+    private static final long TIME_MILLIS_MAX = Long.MAX_VALUE / 1_000_000;
 
     private static final Map<String, ConsumerReset.To> TARGETS = Map.of(
             "start", ConsumerReset.To.START,
@@ -60,6 +64,9 @@ public final class GroupAdmin implements TakesBack {
         }
         boolean needsNumber = to != ConsumerReset.To.START && to != ConsumerReset.To.END;
         long at = request.at() == null ? -1 : request.at();
+        if (to == ConsumerReset.To.TIME && request.at() != null) {
+            at = Math.clamp(at, 0, TIME_MILLIS_MAX);
+        }
         if (needsNumber && at < 0) {
             throw Refusal.invalid("at must be a number from 0 where a group goes to a " + request.to());
         }
@@ -92,7 +99,12 @@ public final class GroupAdmin implements TakesBack {
     }
 
     private GroupCalls calls(String station, String group) {
-        return new GroupCalls(link, stations.get(station), group.toLowerCase(Locale.ROOT));
+        StationsReply.Station found = stations.get(station);
+        // The name becomes a token of a subject, and no consumer can have these characters.
+        if (group.isEmpty() || group.chars().anyMatch(c -> c <= ' ' || c == '*' || c == '>')) {
+            throw GroupCalls.unknownGroup(found.name(), group);
+        }
+        return new GroupCalls(link, found, group);
     }
 
     private static GroupReset.Done move(List<GroupCalls> groups, int only, ConsumerReset reset, List<Place> places)
@@ -185,7 +197,7 @@ public final class GroupAdmin implements TakesBack {
         GroupCalls group = calls(station, name);
         Long until = change.pausedUntilMillis();
         if (change.paused() != null) {
-            long paused = !change.paused() ? 0 : until == null ? FOREVER_MILLIS : until;
+            long paused = !change.paused() ? 0 : until == null ? FOREVER_MILLIS : Math.min(until, FOREVER_MILLIS);
             group.ask(
                     group.station().partitionList(),
                     ConsumerPause.SUBJECTS,
@@ -216,8 +228,20 @@ public final class GroupAdmin implements TakesBack {
     /// @throws Refusal `UNKNOWN`
     public void remove(String station, String name) {
         GroupCalls group = calls(station, name);
+        boolean removed = false;
         for (StationsReply.Partition partition : group.station().partitionList()) {
-            call(group, "CONSUMER.DELETE." + partition.stream() + "." + group.consumer(), Map.of());
+            try {
+                call(group, "CONSUMER.DELETE." + partition.stream() + "." + group.consumer(), Map.of());
+                removed = true;
+            } catch (Refusal e) {
+                // A NATS client's consumer, or a group whose removal was interrupted, exists on some partitions only.
+                if (e.kind() != Refusal.Kind.UNKNOWN) {
+                    throw e;
+                }
+            }
+        }
+        if (!removed) {
+            throw GroupCalls.unknownGroup(group.station().name(), name);
         }
     }
 

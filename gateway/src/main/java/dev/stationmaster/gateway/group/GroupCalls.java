@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -85,8 +86,12 @@ record GroupCalls(BrokerLink link, StationsReply.Station station, String group, 
     }
 
     static Refusal unknownGroup(String station, String group) {
+        boolean hasUpperCase = !group.equals(group.toLowerCase(Locale.ROOT));
+        String hint = hasUpperCase ? " (names are case-sensitive, and the SDKs create groups in lowercase)" : "";
         return new Refusal(
-                Refusal.Kind.UNKNOWN, "SM-GROUP-UNKNOWN", "Station " + station + " has no consumer group " + group);
+                Refusal.Kind.UNKNOWN,
+                "SM-GROUP-UNKNOWN",
+                "Station " + station + " has no consumer group " + group + hint);
     }
 
     private Refusal unavailable(int partition, String why) {

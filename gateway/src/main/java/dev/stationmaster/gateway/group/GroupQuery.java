@@ -68,7 +68,7 @@ public final class GroupQuery {
     static Optional<GroupFigures> find(Picture picture, String station, String group) {
         return picture.station(station)
                 .flatMap(figures -> figures.groups().stream()
-                        .filter(one -> one.name().equalsIgnoreCase(group))
+                        .filter(one -> one.name().equals(group.replace('#', '.')))
                         .findFirst());
     }
 

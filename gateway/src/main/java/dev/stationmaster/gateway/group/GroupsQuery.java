@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.group;
 
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.Diagnosis.Kind;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.Rights;
@@ -84,7 +85,7 @@ public final class GroupsQuery {
         Picture picture = watch.look();
         List<GroupsView.Row> all = new ArrayList<>();
         for (StationFigures figures : picture.all()) {
-            if ((station.isEmpty() || station.get().equalsIgnoreCase(figures.name()))
+            if ((station.isEmpty() || StationsReply.nameOf(station.get()).equals(figures.name()))
                     && rights.mayRead(figures.name())) {
                 figures.groups().forEach(group -> all.add(row(picture, figures, group)));
             }

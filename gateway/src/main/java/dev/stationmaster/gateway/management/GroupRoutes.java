@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.management;
 
 import static dev.stationmaster.gateway.management.ConsoleRoutes.json;
 
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupReset;
@@ -23,7 +24,6 @@ import dev.stationmaster.gateway.http.Response;
 import dev.stationmaster.gateway.http.Route;
 import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.undo.Undos;
-import java.util.Locale;
 
 /// `/api/console/groups` and what takes changes back.
 public final class GroupRoutes {
@@ -129,7 +129,7 @@ public final class GroupRoutes {
     private Response record(Request request) {
         RecordingRequest wish = Bodies.read(request, RecordingRequest.class);
         recordings.set(
-                request.pathValue("name").toLowerCase(Locale.ROOT), wish.recording() == null ? "" : wish.recording());
+                StationsReply.nameOf(request.pathValue("name")), wish.recording() == null ? "" : wish.recording());
         return json(DoneView.OK);
     }
 

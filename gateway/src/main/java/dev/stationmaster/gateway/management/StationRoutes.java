@@ -282,7 +282,7 @@ public final class StationRoutes {
 
     private Response drop(Request request) {
         ObjectNode body = Bodies.object(request);
-        String station = Bodies.text(body, "station_name").toLowerCase(Locale.ROOT);
+        String station = StationsReply.nameOf(Bodies.text(body, "station_name"));
         List<Long> ids = Bodies.numbers(body, "dls_message_ids");
         String type = Bodies.text(body, "dls_type");
         String user = request.caller(Caller.class).username();

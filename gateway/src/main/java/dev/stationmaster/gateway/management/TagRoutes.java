@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.management;
 
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.compat.AnswerForms;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -131,7 +131,7 @@ public final class TagRoutes {
     }
 
     private static String entity(ObjectNode body) {
-        return Bodies.text(body, "entity_name").toLowerCase(Locale.ROOT);
+        return StationsReply.nameOf(Bodies.text(body, "entity_name"));
     }
 
     private static TagStore.Kind kind(String word) {

@@ -40,6 +40,7 @@ public record GroupStats(
     /// @param readers connections that asked for messages lately
     /// @param lastPullTs when somebody last asked this leader, since 1970; 0 for never
     /// @param slowestAckMs mean of the slowest reader; 0 when nobody acknowledged lately
+    /// @param redeliveries counter since the leader took over; null from an older broker
     public record Consumer(
             String name,
             long undelivered,
@@ -58,7 +59,8 @@ public record GroupStats(
             long pausedMs,
             int readers,
             long lastPullTs,
-            double slowestAckMs) {
+            double slowestAckMs,
+            @Nullable Long redeliveries) {
 
         public long lag() {
             return undelivered + ackPending;

@@ -93,7 +93,7 @@ class ClusterMetricsTest {
                 new Sample(nanos, millis, Optional.of(REPLY), Optional.of(List.of()), Map.of(), Map.of(), List.of());
         Picture picture = new Picture(sample, Optional.of(REPLY), nanos, List.of(), List.of(), Map.of(), Map.of());
         Exposition out = new Exposition();
-        new ClusterMetrics(picture, Optional.empty(), out).collect();
+        new ClusterMetrics(picture, Optional.empty(), new CounterTotals(), out).collect();
         return out.text(List.of("memphis"))
                 .lines()
                 .filter(line -> !line.startsWith("#"))

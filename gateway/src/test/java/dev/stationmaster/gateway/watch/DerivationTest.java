@@ -59,7 +59,8 @@ class DerivationTest {
                         0,
                         0,
                         0,
-                        0)));
+                        0,
+                        null)));
     }
 
     private static Sample sample(long seconds, Map<String, GroupStats.Stream> streams, Map<String, Integer> leaders) {
@@ -129,7 +130,7 @@ class DerivationTest {
     private static GroupFigures.OnPartition partition(int number, long lag, double in, double settled) {
         return new GroupFigures.OnPartition(
                 number,
-                new GroupStats.Consumer("g", lag, 0, 0, 0, 0, 0, 0, 0, null, 3, -1, 30_000, 0, 0, 0, 0, 0),
+                new GroupStats.Consumer("g", lag, 0, 0, 0, 0, 0, 0, 0, null, 3, -1, 30_000, 0, 0, 0, 0, 0, null),
                 in,
                 settled,
                 settled);

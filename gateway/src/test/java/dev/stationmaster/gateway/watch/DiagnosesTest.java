@@ -45,7 +45,8 @@ class DiagnosesTest {
                         pausedMs,
                         1,
                         lastPull,
-                        slowestAck),
+                        slowestAck,
+                        null),
                 in,
                 settled,
                 settled));
