@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param kind null for both
 /// @param group one that failed, `""` for any
 /// @param cause as [DeadLetterStore.Cause] has it, null for any: `""` is that of letters without a reason
-/// @param text part of the reason or of the payload, `""` for any
+/// @param text part of the reason or of the payload (see [SearchText]), `""` for any
 public record DeadLetterChoice(
         Set<Long> ids,
         String station,

@@ -353,9 +353,7 @@ class DeadLetterStoreTest {
                     like.at()));
         }
         assertThat(found("", "Total")).containsExactly(4L, 3L, 2L, 0L);
-        assertThat(found("", "total"))
-                .as("payloads are told from each other by case")
-                .containsExactly(0L);
+        assertThat(found("", "total")).containsExactly(4L, 3L, 2L, 0L);
         assertThat(found("", "größer")).containsExactly(3L, 0L);
         assertThat(found("", "ßö")).isEmpty();
         assertThat(found("", "2998 2999")).containsExactly(5L, 4L);
@@ -365,6 +363,42 @@ class DeadLetterStoreTest {
         assertThat(letters.list(new Filter(total, DeadLetterStore.Place.of(second), 9, 0)))
                 .extracting(DeadLetter::sequence)
                 .containsExactly(2L, 0L);
+    }
+
+    /// The embedded server has the locale C, in which PostgreSQL knows the cases of ASCII only.
+    @Test
+    void aTextIsFoundInAnyCaseAndSpelling() {
+        List<String> texts = List.of(
+                "Ошибка: ΟΔΟΣ İzmir",
+                "Hauptstraße in Sa\u0303o Paulo",
+                "{\"to\":\"\\u0141\\u00F3d\\u017a\",\"url\":\"http:\\/\\/a?b\\u0026c\"}",
+                "\u0016\u0010 (a.*b)");
+        for (String text : texts) {
+            long sequence = texts.indexOf(text);
+            letters.add(poison("orders", sequence, "g", text, NOON));
+            NewDeadLetter like = poison("orders", 10 + sequence, "g", "", NOON);
+            letters.add(new NewDeadLetter(
+                    like.station(),
+                    like.partition(),
+                    like.streamId(),
+                    like.sequence(),
+                    like.kind(),
+                    like.group(),
+                    "",
+                    like.deliveries(),
+                    like.producer(),
+                    like.headers(),
+                    (text + '\0').getBytes(StandardCharsets.UTF_8),
+                    like.sentAt(),
+                    like.at()));
+        }
+        assertThat(found("", "оШИБКА: οδος izmir")).containsExactly(10L, 0L);
+        assertThat(found("", "HAUPTSTRASSE IN SÃO")).containsExactly(11L, 1L);
+        assertThat(found("", "łÓDŹ")).containsExactly(12L, 2L);
+        assertThat(found("", "HTTP://A?B&C")).containsExactly(12L, 2L);
+        assertThat(found("", "A.*B")).containsExactly(13L, 3L);
+        assertThat(found("", "a\u0002")).as("not between the halves of bytes").isEmpty();
+        assertThat(found("", "Ошибка: ΟΔΟ İzmir")).isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.metadata.DeadLetterChoice;
+import dev.stationmaster.metadata.SearchText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,14 @@ final class Choices {
 
     static DeadLetterChoice of(LetterSelection selection) {
         List<Long> ids = selection.ids() == null ? List.of() : selection.ids();
+        int length = text(selection.text()).length();
+        if (length > SearchText.LENGTH_MAX) {
+            throw Refusal.invalid(String.format(
+                    Locale.ROOT,
+                    "Search text of %,d characters exceeds the limit of %,d",
+                    length,
+                    SearchText.LENGTH_MAX));
+        }
         return DeadLetterChoice.of(
                 ids,
                 StationsReply.nameOf(text(selection.station())),

@@ -5,6 +5,7 @@ import dev.stationmaster.metadata.DeadLetter.Delivery;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.NewDeadLetter;
+import dev.stationmaster.metadata.SearchText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -92,9 +92,8 @@ final class MemoryDeadLetterStore implements DeadLetterStore {
     }
 
     private static boolean has(DeadLetter row, String text) {
-        String payload = new String(row.payload(), StandardCharsets.ISO_8859_1);
-        String bytes = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-        return row.reason().toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)) || payload.contains(bytes);
+        SearchText search = new SearchText(text);
+        return search.occursIn(row.reason().getBytes(StandardCharsets.UTF_8)) || search.occursIn(row.payload());
     }
 
     private static String cause(DeadLetter row) {

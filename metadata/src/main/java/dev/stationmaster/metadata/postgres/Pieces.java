@@ -1,5 +1,6 @@
 package dev.stationmaster.metadata.postgres;
 
+import dev.stationmaster.metadata.SearchText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -41,17 +42,16 @@ final class Pieces {
     /// The condition for column `pieces` that letters with the text fulfil; `""` where the text has no piece that
     /// reasons and payloads would have alike.
     static String condition(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        int last = bytes.length - LENGTH;
-        return IntStream.rangeClosed(0, last)
-                // Most letters have customer-99's beginning and lack its end.
-                .map(back -> last - back)
-                .filter(at -> bytes[at] >= 0 && bytes[at + 1] >= 0 && bytes[at + 2] >= 0)
-                .map(at -> number(bytes, at))
-                .distinct()
-                .limit(ASKED_MAX)
-                .mapToObj(number -> "get_bit(pieces, " + number + " & (octet_length(pieces) * 8 - 1)) = 1")
-                .collect(Collectors.joining(" and "));
+        // Most letters have customer-99's beginning and lack its end.
+        return new SearchText(text)
+                .literalRuns().reversed().stream()
+                        .map(run -> run.getBytes(StandardCharsets.US_ASCII))
+                        .flatMapToInt(bytes -> IntStream.iterate(bytes.length - LENGTH, at -> at >= 0, at -> at - 1)
+                                .map(at -> number(bytes, at)))
+                        .distinct()
+                        .limit(ASKED_MAX)
+                        .mapToObj(number -> "get_bit(pieces, " + number + " & (octet_length(pieces) * 8 - 1)) = 1")
+                        .collect(Collectors.joining(" and "));
     }
 
     private static IntStream numbers(byte[] bytes) {

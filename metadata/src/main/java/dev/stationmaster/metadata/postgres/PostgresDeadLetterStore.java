@@ -4,6 +4,7 @@ import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.NewDeadLetter;
+import dev.stationmaster.metadata.SearchText;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -129,7 +130,23 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                                 + " where f.dead_letter_id = d.id and f.group_name = :group)")
                 + (which.text().isEmpty()
                         ? ""
-                        : " and (position(lower(:text) in lower(d.reason)) > 0 or position(:textBytes in d.payload) > 0)");
+                        : " and (" + contains("convert_to(d.reason, 'UTF8')", "reason") + " or "
+                                + contains("d.payload", "payload") + ")");
+    }
+
+    /// The cheap tests come first: the text as it was typed, then the prefilters.
+    private static String contains(String bytes, String name) {
+        return """
+                case when position(:%2$sText in %1$s) > 0 then true
+                    when encode(%1$s, 'hex') collate "C" ~ all(:%2$sPrefilters)
+                    then encode(%1$s, 'hex') collate "C" ~ :%2$sPattern else false end""".formatted(bytes, name);
+    }
+
+    private static void bindText(SqlStatement<?> statement, String name, String text) {
+        SearchText search = new SearchText(text);
+        statement.bind(name + "Text", text.getBytes(StandardCharsets.UTF_8));
+        statement.bindArray(name + "Prefilters", String.class, search.hexPrefilters());
+        statement.bind(name + "Pattern", search.hexPattern());
     }
 
     private static <T extends SqlStatement<T>> T bind(T statement, DeadLetterChoice which) {
@@ -152,9 +169,8 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
             statement.bind("group", Database.storable(which.group()));
         }
         if (!which.text().isEmpty()) {
-            statement
-                    .bind("text", Database.storable(which.text()))
-                    .bind("textBytes", which.text().getBytes(StandardCharsets.UTF_8));
+            bindText(statement, "reason", Database.storable(which.text()));
+            bindText(statement, "payload", which.text());
         }
         return statement;
     }
