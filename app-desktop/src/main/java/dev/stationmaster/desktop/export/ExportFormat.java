@@ -49,14 +49,9 @@ public enum ExportFormat {
                                 Json.mapper().writeValueAsString(message.headers()),
                                 message.text() == null ? "" : message.text(),
                                 message.payload() == null ? "" : message.payload())
-                        .map(ExportFormat::field)
+                        .map(CsvCell::of)
                         .collect(Collectors.joining(","))
                 + "\r\n";
-    }
-
-    private static String field(String value) {
-        boolean isPlain = value.chars().noneMatch(sign -> sign == ',' || sign == '"' || sign == '\r' || sign == '\n');
-        return isPlain ? value : '"' + value.replace("\"", "\"\"") + '"';
     }
 
     static byte[] payload(ExportView.Message message) {
