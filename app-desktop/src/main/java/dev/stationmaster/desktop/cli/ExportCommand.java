@@ -93,14 +93,7 @@ final class ExportCommand implements Callable<Integer> {
         if (!yes && Files.isRegularFile(to)) {
             throw ClusterException.wrongUsage(to + " is there already; add --yes to replace it");
         }
-        List<ExportSpan> spans = only == null
-                ? List.of(new ExportSpan(
-                        station,
-                        partition,
-                        Moment.place(from),
-                        Moment.place(until),
-                        filter == null ? "" : MessageOutput.canonical(filter, StationsView.isStream(station))))
-                : ExportSpan.of(station, only);
+        List<ExportSpan> spans = spans();
         try (ApiClient api = remote.connect()) {
             StationExport export =
                     new StationExport(span -> api.get(span.path(), ExportView.class), ExportCommand::tell);
@@ -123,6 +116,19 @@ final class ExportCommand implements Callable<Integer> {
             }
             return 0;
         }
+    }
+
+    private List<ExportSpan> spans() {
+        String where = filter == null ? "" : MessageOutput.canonical(filter, StationsView.isStream(station));
+        if (only == null) {
+            return List.of(new ExportSpan(station, partition, Moment.place(from), Moment.place(until), where));
+        }
+        if (partition != 0 || !from.equals("oldest") || !until.equals("newest")) {
+            throw ClusterException.wrongUsage("--only cannot be combined with --from, --until or --partition");
+        }
+        return ExportSpan.of(station, only).stream()
+                .map(span -> new ExportSpan(station, span.partition(), span.from(), span.until(), where))
+                .toList();
     }
 
     private static void tell(double part, long messages) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.contract.MessagesView;
@@ -44,6 +45,9 @@ final class TailCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (count < 0) {
+            throw ClusterException.wrongUsage("--count must not be negative, but is " + count);
+        }
         try (ApiClient api = remote.connect()) {
             MessageOutput messages = new MessageOutput(api, station, filter, remote.json());
             String next = "time:" + (since == null ? System.currentTimeMillis() : Moment.of(since));

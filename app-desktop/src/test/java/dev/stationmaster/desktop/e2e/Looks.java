@@ -121,6 +121,9 @@ final class Looks implements AutoCloseable {
         Path file = cluster.data().resolveSibling(station + ".jsonl");
         run(1, "export", station, "--to", file.toString());
         assertThat(Files.readAllLines(file)).hasSameSizeAs(newest.messages());
+        String two = "1/" + (STORED - 1) + ",1/" + STORED;
+        run(1, "export", station, "--to", file.toString(), "--yes", "--only", two, "--where", "sequence = " + STORED);
+        assertThat(Files.readAllLines(file)).hasSize(1);
     }
 
     private void run(int lines, String... words) {
