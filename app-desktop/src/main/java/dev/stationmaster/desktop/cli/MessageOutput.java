@@ -36,8 +36,7 @@ final class MessageOutput {
         try {
             return MessageFilter.parse(filter, ZoneId.systemDefault(), isStream).toString();
         } catch (FilterSyntaxException e) {
-            throw ClusterException.wrongUsage(
-                    "filter '" + filter + "', from sign " + (e.from() + 1) + " on: " + e.reason());
+            throw ClusterException.wrongUsage("Invalid filter at character " + (e.from() + 1) + ": " + e.reason());
         }
     }
 

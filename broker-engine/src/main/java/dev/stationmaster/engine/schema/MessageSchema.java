@@ -17,6 +17,14 @@ public interface MessageSchema {
     /// @throws UnreadableException when it does not fit
     String readable(byte[] payload) throws UnreadableException;
 
+    /// [#readable] for filters: a value that has a second form is an array of both, such as the name and the number
+    /// of an enum. Filters look through arrays, so either form matches.
+    ///
+    /// @throws UnreadableException when the message does not match the schema
+    default String searchable(byte[] payload) throws UnreadableException {
+        return readable(payload);
+    }
+
     /// What clients are sent, in the dialect that all of them can read; at most laxer than the schema.
     ///
     /// @param name of the schema, and `version` its number: clients look a protobuf file up by them

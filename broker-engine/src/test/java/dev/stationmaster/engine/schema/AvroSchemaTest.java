@@ -133,13 +133,13 @@ class AvroSchemaTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0e046162000000         | 6: the message ends here, but more bytes follow
-            0e046162000202020000   | 10: next is cut off
+            0e046162000000         | 6: unexpected bytes after the end of the message
+            0e046162000202020000   | 10: next is truncated
             0e0461620000           | {"id":7,"name":"ab","gaps":[],"next":null}
             0e00040000             | {"id":7,"name":"","gaps":[null,null],"next":null}
-            0efeffffff07           | 1: name is cut off
-            0e000004               | 3: next names choice 2 (expected: 0 to 1)
-            0e0080897a             | 5: gaps has too many values for 5 bytes
+            0efeffffff07           | 1: name is truncated
+            0e000004               | 3: next has union or enum index 2; expected 0 to 1
+            0e0080897a             | 5: gaps has too many values for a payload of 5 bytes
             {"id":7,"name":5}      | 15: name must be text, found 5
             """)
     void readsTheBinaryFormTooAndSaysWhereAMessageStopsFitting(String message, String expected) throws Exception {

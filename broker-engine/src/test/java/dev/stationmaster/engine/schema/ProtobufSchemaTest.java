@@ -214,11 +214,14 @@ class ProtobufSchemaTest {
                   double real = 6;
                 }
                 """));
+        String defaults = ",\"kind\":\"NONE\",\"real\":0.0}";
         assertThat(schema.readable(hex("0a0b0a05782f792f4112022805")))
-                .isEqualTo("{\"any\":{\"@type\":\"x/y/A\",\"kind\":5}}");
-        assertThat(schema.readable(hex("120d08ffffffffffffffffff011000"))).isEqualTo("{\"took\":\"-1s\"}");
-        assertThat(schema.readable(hex("1a0d0a0b0a0161120632040a022001"))).isEqualTo("{\"more\":{\"a\":[true]}}");
-        assertThat(schema.readable(hex("220b08ffffffffffffffffff01"))).isEqualTo("{\"big\":\"18446744073709551615\"}");
+                .isEqualTo("{\"any\":{\"@type\":\"x/y/A\",\"kind\":5,\"real\":0.0}" + defaults);
+        assertThat(schema.readable(hex("120d08ffffffffffffffffff011000"))).isEqualTo("{\"took\":\"-1s\"" + defaults);
+        assertThat(schema.readable(hex("1a0d0a0b0a0161120632040a022001")))
+                .isEqualTo("{\"more\":{\"a\":[true]}" + defaults);
+        assertThat(schema.readable(hex("220b08ffffffffffffffffff01")))
+                .isEqualTo("{\"big\":\"18446744073709551615\"" + defaults);
         assertThat(schema.readable(hex("280731000000000000f87f"))).isEqualTo("{\"kind\":7,\"real\":\"NaN\"}");
     }
 

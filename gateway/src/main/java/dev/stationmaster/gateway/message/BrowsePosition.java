@@ -3,13 +3,18 @@ package dev.stationmaster.gateway.message;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.BrowseRequest.Direction;
 import dev.stationmaster.engine.contract.BrowseRequest.Start;
+import dev.stationmaster.engine.input.Instants;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Refusal;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /// Where a page of messages begins: a direction, and the next sequence of each partition.
 ///
-/// As text: `newest`, `oldest`, `seq:120`, `time:1700000000000`, or a cursor of a former page such as
+/// As text: `newest`, `oldest`, `seq:120`, `time:1700000000000`, `time:2026-12-24`, or a cursor of a former page such
+/// as
 /// `down:1=118,2=40`.
 ///
 /// @param next by partition, empty where the text names no sequences
@@ -28,21 +33,37 @@ public record BrowsePosition(Kind kind, long value, TreeMap<Integer, Long> next)
     public static BrowsePosition parse(String text) {
         try {
             int colon = text.indexOf(':');
-            String word = colon < 0 ? text : text.substring(0, colon);
-            String rest = colon < 0 ? "" : text.substring(colon + 1);
+            String word = colon < 0 ? text : text.substring(0, colon + 1);
+            String rest = text.substring(word.length());
             return switch (word) {
                 case "newest" -> new BrowsePosition(Kind.NEWEST, 0, new TreeMap<>());
                 case "oldest" -> new BrowsePosition(Kind.OLDEST, 0, new TreeMap<>());
-                case "seq" -> new BrowsePosition(Kind.SEQUENCE, Long.parseLong(rest), new TreeMap<>());
-                case "time" -> new BrowsePosition(Kind.TIME, Long.parseLong(rest), new TreeMap<>());
-                case "up" -> new BrowsePosition(Kind.UP, 0, sequences(rest));
-                case "down" -> new BrowsePosition(Kind.DOWN, 0, sequences(rest));
+                case "seq:" -> new BrowsePosition(Kind.SEQUENCE, sequence(rest), new TreeMap<>());
+                case "time:" -> new BrowsePosition(Kind.TIME, millis(rest), new TreeMap<>());
+                case "up:" -> new BrowsePosition(Kind.UP, 0, sequences(rest));
+                case "down:" -> new BrowsePosition(Kind.DOWN, 0, sequences(rest));
                 default -> throw new NumberFormatException(word);
             };
         } catch (NumberFormatException _) {
-            throw Refusal.invalid("from=" + text
-                    + " is no position (expected: newest, oldest, seq:<number>, time:<epoch millis>, or a cursor)");
+            throw Refusal.invalid("Invalid position '" + text
+                    + "': expected newest, oldest, seq:<sequence>, time:<time>, or the cursor of a previous page");
+        } catch (InvalidInputException e) {
+            throw Refusal.invalid(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static long sequence(String text) {
+        long sequence = Long.parseLong(text);
+        if (sequence < 0) {
+            throw new NumberFormatException(text);
+        }
+        return sequence;
+    }
+
+    private static long millis(String text) {
+        return text.matches("[+-]?\\d+")
+                ? Long.parseLong(text)
+                : Instants.parse(text, ZoneOffset.UTC, Instant.now()).toEpochMilli();
     }
 
     private static TreeMap<Integer, Long> sequences(String text) {
@@ -52,7 +73,7 @@ public record BrowsePosition(Kind kind, long value, TreeMap<Integer, Long> next)
             if (equals < 1) {
                 throw new NumberFormatException(part);
             }
-            next.put(Integer.parseInt(part.substring(0, equals)), Long.parseLong(part.substring(equals + 1)));
+            next.put(Integer.parseInt(part.substring(0, equals)), sequence(part.substring(equals + 1)));
         }
         return next;
     }
@@ -83,10 +104,12 @@ public record BrowsePosition(Kind kind, long value, TreeMap<Integer, Long> next)
     BrowseRequest lastUntilHere() {
         return switch (kind) {
             case SEQUENCE -> new BrowseRequest(Direction.DOWN, Start.SEQUENCE, value, 1, 1, 0);
-            case TIME ->
-                new BrowseRequest(Direction.DOWN, Start.TIME, TimeUnit.MILLISECONDS.toNanos(value + 1) - 1, 1, 1, 0);
+            case TIME -> {
+                Instant last = Instant.ofEpochMilli(value).plusMillis(1).minusNanos(1);
+                yield new BrowseRequest(Direction.DOWN, Start.TIME, Instants.toEpochNanosSaturated(last), 1, 1, 0);
+            }
             case NEWEST -> new BrowseRequest(Direction.DOWN, Start.END, 0, 1, 1, 0);
-            case OLDEST, UP, DOWN -> throw new IllegalStateException(kind + " is no end");
+            case OLDEST, UP, DOWN -> throw new IllegalStateException(kind + " is not an end position");
         };
     }
 

@@ -43,10 +43,10 @@ public final class ExportQuery {
         String filter = MessagesQuery.checked(where, station.name());
         BrowsePosition start = BrowsePosition.parse(from);
         if (start.isDown()) {
-            throw Refusal.invalid("from=" + from + " leads backwards (expected: oldest, seq:<number>, time:<epoch"
-                    + " millis>, or next of the page before)");
+            throw Refusal.invalid("An export runs from oldest to newest and cannot start at '" + from
+                    + "'; use oldest, a sequence, a time, or the 'next' cursor of the previous page");
         }
-        TreeMap<Integer, Long> ends = ends(station, partition, until);
+        TreeMap<Integer, Long> ends = ends(station, partition, start, until);
         MessageBrowser.Page page = browser.toBeCompleted(station, partition, start, filter);
         List<MessagePlace> damaged = new ArrayList<>(page.damaged());
         List<ExportView.Message> messages = new ArrayList<>();
@@ -70,14 +70,18 @@ public final class ExportQuery {
                 damaged);
     }
 
-    private TreeMap<Integer, Long> ends(StationsReply.Station station, int partition, String until) {
+    private TreeMap<Integer, Long> ends(
+            StationsReply.Station station, int partition, BrowsePosition start, String until) {
         BrowsePosition end = BrowsePosition.parse(until);
+        if (end.kind() == start.kind() && end.value() < start.value()) {
+            throw Refusal.invalid("The end of the export (until) is before its start (from)");
+        }
         return switch (end.kind()) {
             case UP -> end.next();
             case NEWEST, SEQUENCE, TIME -> browser.ends(station, partition, end);
             case OLDEST, DOWN ->
-                throw Refusal.invalid("until=" + until + " is no end (expected: newest, seq:<number>, time:<epoch"
-                        + " millis>, or until of the page before)");
+                throw Refusal.invalid("An export cannot end at '" + until
+                        + "'; use newest, a sequence, a time, or the 'until' cursor of the previous page");
         };
     }
 

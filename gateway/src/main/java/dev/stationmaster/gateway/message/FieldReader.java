@@ -52,24 +52,45 @@ public final class FieldReader {
                 .map(term -> message.isWhole()
                         ? read(term, message.payload())
                         : PayloadFields.unread(
-                                term.schema(), term.version(), "it takes the whole message to read its fields"));
+                                term.schema(),
+                                term.version(),
+                                "the payload is truncated; open the full message to decode it"));
     }
 
     Optional<PayloadFields> of(long storedNanos, byte[] payload) {
         return term(storedNanos).map(term -> read(term, payload));
     }
 
-    /// What a filter looks at: the fields where there are some, else the payload.
+    /// What a text search looks at: the decoded fields if there are any, else the payload.
     ///
-    /// @throws Refusal `UNAVAILABLE` while the schema can not be had: to find nothing would be a wrong answer
-    byte[] searched(StoredMessage message) {
-        Optional<String> json = of(message).map(PayloadFields::json);
-        for (Refusal refusal : missing.values()) {
-            if (refusal.kind() == Refusal.Kind.UNAVAILABLE) {
-                throw refusal;
+    /// @throws Refusal `UNAVAILABLE` while the schema cannot be loaded: to find nothing would be a wrong answer
+    byte[] searchedText(StoredMessage message) {
+        return searched(message, MessageSchema::readable);
+    }
+
+    /// The same for comparisons of fields; see [MessageSchema#searchable].
+    byte[] searchedFields(StoredMessage message) {
+        return searched(message, MessageSchema::searchable);
+    }
+
+    private interface Decoder {
+        String decode(MessageSchema schema, byte[] payload) throws UnreadableException;
+    }
+
+    private byte[] searched(StoredMessage message, Decoder decoder) {
+        Optional<SchemaTerm> term = term(message.stored().storedNanos());
+        try {
+            return term.isEmpty()
+                    ? message.payload()
+                    : decoder.decode(schema(term.get()), message.payload()).getBytes(StandardCharsets.UTF_8);
+        } catch (UnreadableException _) {
+            return message.payload();
+        } catch (Refusal e) {
+            if (e.kind() == Refusal.Kind.UNAVAILABLE) {
+                throw e;
             }
+            return message.payload();
         }
-        return json.map(text -> text.getBytes(StandardCharsets.UTF_8)).orElse(message.payload());
     }
 
     private Optional<SchemaTerm> term(long storedNanos) {
@@ -77,15 +98,23 @@ public final class FieldReader {
     }
 
     private PayloadFields read(SchemaTerm term, byte[] payload) {
-        Refusal refusal = missing.get(term);
-        if (refusal == null) {
-            try {
-                return read(schemas.of(term), term.schema(), term.version(), payload);
-            } catch (Refusal e) {
-                missing.put(term, e);
-                refusal = e;
-            }
+        try {
+            return read(schema(term), term.schema(), term.version(), payload);
+        } catch (Refusal e) {
+            return PayloadFields.unread(term.schema(), term.version(), e.text());
         }
-        return PayloadFields.unread(term.schema(), term.version(), refusal.text());
+    }
+
+    private MessageSchema schema(SchemaTerm term) {
+        Refusal refusal = missing.get(term);
+        if (refusal != null) {
+            throw refusal;
+        }
+        try {
+            return schemas.of(term);
+        } catch (Refusal e) {
+            missing.put(term, e);
+            throw e;
+        }
     }
 }

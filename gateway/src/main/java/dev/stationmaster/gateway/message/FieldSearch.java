@@ -12,7 +12,17 @@ import java.util.List;
 record FieldSearch(PartitionReader partition, FieldReader fields, MessageFilter filter) {
     private static final int PIECE_BYTES = 256 * 1024;
 
-    private record Read(StoredMessage message, byte[] payload) implements Candidate {
+    private record Read(StoredMessage message, FieldReader reader) implements Candidate {
+        @Override
+        public byte[] payload() {
+            return reader.searchedText(message);
+        }
+
+        @Override
+        public byte[] fields() {
+            return reader.searchedFields(message);
+        }
+
         @Override
         public long sequence() {
             return message.sequence();
@@ -57,7 +67,7 @@ record FieldSearch(PartitionReader partition, FieldReader fields, MessageFilter 
         for (BrowsePage.Message stored : piece.messages()) {
             looked++;
             StoredMessage message = new StoredMessage(partition.number(), stored);
-            if (filter.matches(new Read(message, fields.searched(message)))) {
+            if (filter.matches(new Read(message, fields))) {
                 found.add(stored);
                 lookedAt.add(looked);
             }

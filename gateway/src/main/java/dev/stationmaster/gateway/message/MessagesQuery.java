@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.message;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
+import dev.stationmaster.engine.input.Instants;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
@@ -24,9 +25,7 @@ import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -122,7 +121,7 @@ public final class MessagesQuery {
             throw new Refusal(
                     Refusal.Kind.INVALID,
                     "SM-FILTER",
-                    "where=" + where + " is no filter: from sign " + (e.from() + 1) + " on, " + e.reason());
+                    "Invalid filter at character " + (e.from() + 1) + ": " + e.reason());
         }
     }
 
@@ -140,7 +139,7 @@ public final class MessagesQuery {
 
     /// The fields of a dead letter, by the version that it was written with.
     public Optional<PayloadFields> fields(DeadLetter letter) {
-        long sentNanos = ChronoUnit.NANOS.between(Instant.EPOCH, letter.sentAt());
+        long sentNanos = Instants.toEpochNanosSaturated(letter.sentAt());
         try {
             return stations.find(letter.station())
                     .flatMap(station -> new FieldReader(schemas, station).of(sentNanos, letter.payload()));

@@ -43,7 +43,7 @@ class PayloadEditTest {
                 "amount=twelve|sign 8: expected a JSON value such as 12.5, \"text\", true or null, or number(…), text(…) or boolean(…)",
                 "amount=12 13|sign 11: expected the end of the value",
                 "amount=number(price)|sign 15: expected amount, for a field is converted where it is",
-                "two words=1|sign 5: expected the end of the field; names with other signs need quotes",
+                "two words=1|sign 5: expected the end of the field; quote names that contain special characters",
                 "-|sign 2: expected a field, such as amount or order.lines[0].amount",
                 "a.b->a.c|sign 6: expected the new name alone, for the field stays where it is",
                 "a[0]->b|sign 1: a[0] is an element of a list and has no name",

@@ -330,6 +330,20 @@ class MessageBrowserTest {
     }
 
     @Test
+    void timesBeyondTheRangeOfNanosecondsDoNotOverflow() throws InterruptedException {
+        StationsReply.Station ages = station("ages", 1);
+        publish("ages-1", new byte[1]).join();
+        assertThat(exported(ages, "time:1400-01-01", "time:2400-01-01 12:00", "", () -> {}))
+                .hasSize(1);
+        assertThat(exported(ages, "time:" + Long.MIN_VALUE, "time:" + Long.MAX_VALUE, "", () -> {}))
+                .hasSize(1);
+        assertThat(exported(ages, "time:2400-01-01", "newest", "", () -> {})).isEmpty();
+        assertThat(exported(ages, "oldest", "time:1400-01-01", "", () -> {})).isEmpty();
+        assertThatThrownBy(() -> exported(ages, "time:1h", "time:2h", "", () -> {}))
+                .hasMessage("The end of the export (until) is before its start (from)");
+    }
+
+    @Test
     void anExportLosesNothingOfAMessage() throws InterruptedException {
         StationsReply.Station odd = station("odd", 1);
         byte[] bytes = {(byte) 0xe4, 0, 'A'};

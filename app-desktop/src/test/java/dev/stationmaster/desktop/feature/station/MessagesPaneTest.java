@@ -98,7 +98,7 @@ class MessagesPaneTest {
         select(table, 0);
         type(where, "amount > ");
         assertThat(wrong.isVisible()).isTrue();
-        assertThat(wrong.getText()).contains("a value is missing behind >");
+        assertThat(wrong.getText()).contains("missing value after >");
 
         type(where, "head and amount > 100");
         assertThat(wrong.isVisible()).isFalse();

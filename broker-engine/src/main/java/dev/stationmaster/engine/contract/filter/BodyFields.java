@@ -9,15 +9,23 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /// Finds fields in JSON in one pass, without building a tree. Arrays are looked through: `items.sku` has the value of
 /// each item. Immutable.
 final class BodyFields {
-    /// Stands for the value of a field that is an object.
-    static final String OBJECT = "{…}";
+    private static final int DEPTH_MAX = 500;
 
-    private static final JsonFactory JSON = new JsonFactory();
+    /// One odd value must not hide the other fields: Python writes `NaN`, and numbers are read only as text here.
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(DEPTH_MAX)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
 
     /// A step on the way to fields, by what comes next.
     private static final class Step {
@@ -34,7 +42,7 @@ final class BodyFields {
         for (int number = 0; number < this.fields.size(); number++) {
             Step at = root;
             for (String step : this.fields.get(number).path()) {
-                at = at.next.computeIfAbsent(step, name -> new Step());
+                at = at.next.computeIfAbsent(UnicodeText.normalize(step), name -> new Step());
             }
             at.fields.add(number);
         }
@@ -46,8 +54,8 @@ final class BodyFields {
     }
 
     /// The values by field; none at all where the payload is no JSON.
-    List<List<String>> of(byte[] payload) {
-        List<List<String>> values = nothing();
+    List<List<Value>> of(byte[] payload) {
+        List<List<Value>> values = nothing();
         if (!beginsLikeJson(payload)) {
             return values;
         }
@@ -60,14 +68,14 @@ final class BodyFields {
         return values;
     }
 
-    private List<List<String>> nothing() {
-        List<List<String>> values = new ArrayList<>(fields.size());
+    private List<List<Value>> nothing() {
+        List<List<Value>> values = new ArrayList<>(fields.size());
         fields.forEach(field -> values.add(new ArrayList<>(1)));
         return values;
     }
 
     /// So that a million texts do not cost a million exceptions.
-    private static boolean beginsLikeJson(byte[] payload) {
+    static boolean beginsLikeJson(byte[] payload) {
         for (byte sign : payload) {
             if (sign > ' ') {
                 return sign == '{' || sign == '[';
@@ -77,25 +85,35 @@ final class BodyFields {
     }
 
     /// Reads the value that begins at the current token, to its end.
-    private static void read(JsonParser parser, List<Step> at, List<List<String>> values) {
+    private static void read(JsonParser parser, List<Step> at, List<List<Value>> values) {
         switch (parser.currentToken()) {
             case START_OBJECT -> {
-                add(at, OBJECT, values);
+                add(at, Value.OBJECT, values);
                 for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                     parser.nextToken();
-                    follow(parser, next(at, name, false), values);
+                    follow(parser, next(at, UnicodeText.normalize(name), false), values);
                 }
             }
             case START_ARRAY -> {
-                for (int i = 0; parser.nextToken() != JsonToken.END_ARRAY; i++) {
-                    follow(parser, next(at, "[" + i + "]", true), values);
+                int count = 0;
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    follow(parser, next(at, "[" + count++ + "]", true), values);
+                }
+                if (count == 0) {
+                    add(at, Value.EMPTY_ARRAY, values);
                 }
             }
-            default -> add(at, parser.getString(), values);
+            case VALUE_NULL -> add(at, Value.NULL, values);
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> {
+                String number = parser.getString();
+                boolean isFinite = Character.isDigit(number.charAt(number.length() - 1));
+                add(at, new Value(isFinite ? Value.Type.NUMBER : Value.Type.TEXT, number), values);
+            }
+            default -> add(at, Value.of(parser.getString()), values);
         }
     }
 
-    private static void follow(JsonParser parser, List<Step> at, List<List<String>> values) {
+    private static void follow(JsonParser parser, List<Step> at, List<List<Value>> values) {
         if (at.isEmpty()) {
             parser.skipChildren();
         } else {
@@ -115,7 +133,7 @@ final class BodyFields {
         return next;
     }
 
-    private static void add(List<Step> at, String value, List<List<String>> values) {
+    private static void add(List<Step> at, Value value, List<List<Value>> values) {
         for (Step step : at) {
             step.fields.forEach(number -> values.get(number).add(value));
         }

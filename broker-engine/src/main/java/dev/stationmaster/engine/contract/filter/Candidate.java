@@ -22,4 +22,9 @@ public interface Candidate {
 
     /// The whole payload, if the filter [MessageFilter#readsPayload]; else it is not asked for.
     byte[] payload();
+
+    /// The JSON in which fields are looked up. A schema may give a value there in several forms, as an array.
+    default byte[] fields() {
+        return payload();
+    }
 }

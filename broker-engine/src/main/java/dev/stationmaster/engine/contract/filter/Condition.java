@@ -2,7 +2,6 @@ package dev.stationmaster.engine.contract.filter;
 
 import com.google.re2j.Pattern;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +52,10 @@ sealed interface Condition {
 
         @Override
         public String toString() {
-            return joined(parts, " or ");
+            // `and` binds tighter; parentheses here would nest the text deeper than what was typed.
+            return parts.stream()
+                    .map(part -> part instanceof Any ? "(" + part + ")" : part.toString())
+                    .collect(Collectors.joining(" or "));
         }
     }
 
@@ -83,14 +85,14 @@ sealed interface Condition {
             @Nullable Pattern pattern) implements Condition {
         @Override
         public boolean holds(Facts facts) {
-            List<String> values = facts.of(field);
+            List<Value> values = facts.of(field);
             if (operator == Operator.EXISTS) {
                 return !values.isEmpty();
             }
             if (operator == Operator.DIFFERENT) {
                 return !values.isEmpty() && values.stream().noneMatch(this::isEqual);
             }
-            for (String value : values) {
+            for (Value value : values) {
                 if (holds(value)) {
                     return true;
                 }
@@ -98,30 +100,40 @@ sealed interface Condition {
             return false;
         }
 
-        private boolean isEqual(String value) {
-            if (pattern != null) {
-                return pattern.matcher(value).find();
-            }
-            Integer order = literal.compare(value);
-            return order != null && order == 0;
+        private boolean isEqual(Value value) {
+            return pattern == null ? literal.isEqualTo(value) : finds(pattern, value.text());
         }
 
-        private boolean holds(String value) {
+        private static boolean finds(Pattern pattern, String text) {
+            if (pattern.matcher(text).find()) {
+                return true;
+            }
+            String normalized = UnicodeText.normalize(text);
+            return !normalized.equals(text) && pattern.matcher(normalized).find();
+        }
+
+        private boolean holds(Value value) {
+            if (operator == Operator.EQUAL) {
+                return isEqual(value);
+            }
+            if (!value.hasContent()) {
+                return false;
+            }
             if (pattern != null) {
-                return pattern.matcher(value).find();
+                return finds(pattern, value.text());
             }
             if (operator == Operator.CONTAINS) {
-                return value.toLowerCase(Locale.ROOT).contains(literal.text());
+                return literal.occursIn(value);
             }
-            Integer order = literal.compare(value);
+            Integer order = literal.order(value);
             return order != null
                     && switch (operator) {
-                        case EQUAL -> order == 0;
                         case AT_LEAST -> order >= 0;
                         case AT_MOST -> order <= 0;
                         case ABOVE -> order > 0;
                         case BELOW -> order < 0;
-                        case DIFFERENT, CONTAINS, MATCHES, EXISTS -> throw new IllegalStateException(operator.word);
+                        case EQUAL, DIFFERENT, CONTAINS, MATCHES, EXISTS ->
+                            throw new IllegalStateException(operator.word);
                     };
         }
 

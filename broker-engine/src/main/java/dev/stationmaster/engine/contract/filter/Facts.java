@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 final class Facts {
     private final Candidate message;
     private final BodyFields body;
-    private @Nullable List<List<String>> bodyValues;
+    private @Nullable List<List<Value>> bodyValues;
+    private @Nullable List<Value> textValues;
 
     Facts(Candidate message, BodyFields body) {
         this.message = message;
@@ -17,26 +18,40 @@ final class Facts {
     }
 
     /// Every value that the field has; none where it is not there.
-    List<String> of(Field field) {
+    List<Value> of(Field field) {
         return switch (field.kind()) {
-            case SEQUENCE -> List.of(Long.toString(message.sequence()));
-            case TIME -> List.of(Long.toString(message.storedNanos()));
-            case SIZE -> List.of(Long.toString(message.size()));
+            case SEQUENCE -> List.of(Value.of(message.sequence()));
+            case TIME -> List.of(Value.of(message.storedNanos()));
+            case SIZE -> List.of(Value.of(message.size()));
             case PRODUCER ->
                 message.header(Candidate.PRODUCER).stream()
-                        .map(name -> name.toLowerCase(Locale.ROOT))
+                        .map(name -> Value.of(name.toLowerCase(Locale.ROOT)))
                         .toList();
-            case SUBJECT -> List.of(message.subject());
-            case TEXT -> List.of(new String(message.payload(), StandardCharsets.UTF_8));
-            case HEADER -> message.header(field.path().getFirst());
+            case SUBJECT -> List.of(Value.of(message.subject()));
+            case TEXT -> text();
+            case HEADER ->
+                message.header(field.path().getFirst()).stream().map(Value::of).toList();
             case BODY -> body(field);
         };
     }
 
-    private List<String> body(Field field) {
-        List<List<String>> values = bodyValues;
+    /// The payload as it is and, if it is JSON with escapes, as it is meant.
+    private List<Value> text() {
+        List<Value> values = textValues;
         if (values == null) {
-            values = body.of(message.payload());
+            byte[] payload = message.payload();
+            String text = new String(payload, StandardCharsets.UTF_8);
+            boolean hasEscapes = text.contains("\\") && (text.startsWith("\"") || BodyFields.beginsLikeJson(payload));
+            values = hasEscapes ? List.of(Value.of(text), Value.of(JsonEscapes.decode(text))) : List.of(Value.of(text));
+            textValues = values;
+        }
+        return values;
+    }
+
+    private List<Value> body(Field field) {
+        List<List<Value>> values = bodyValues;
+        if (values == null) {
+            values = body.of(message.fields());
             bodyValues = values;
         }
         return values.get(body.number(field));

@@ -68,7 +68,7 @@ record Field(Kind kind, List<String> path) {
 
     /// Whether a path that begins so names something else than a field of the body.
     private static boolean isReserved(String first) {
-        if (!PLAIN.matcher(first).matches() || first.equalsIgnoreCase("not")) {
+        if (!PLAIN.matcher(first).matches() || first.matches("(?i)and|or|not")) {
             return true;
         }
         for (Kind kind : Kind.values()) {

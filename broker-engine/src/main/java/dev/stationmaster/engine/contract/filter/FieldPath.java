@@ -19,7 +19,7 @@ public record FieldPath(List<String> steps) {
     public FieldPath {
         steps = List.copyOf(steps);
         if (steps.isEmpty()) {
-            throw new IllegalArgumentException("a path needs a name");
+            throw new IllegalArgumentException("a field path must not be empty");
         }
     }
 

@@ -1,26 +1,15 @@
 package dev.stationmaster.engine.contract.filter;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import dev.stationmaster.engine.contract.filter.Condition.All;
 import dev.stationmaster.engine.contract.filter.Condition.Any;
 import dev.stationmaster.engine.contract.filter.Condition.Comparison;
 import dev.stationmaster.engine.contract.filter.Condition.Not;
 import dev.stationmaster.engine.contract.filter.Field.Kind;
-import java.math.BigDecimal;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,20 +28,23 @@ import java.util.stream.Stream;
 final class FilterParser {
     private static final int LENGTH_MAX = 4_000;
     private static final int DEPTH_MAX = 50;
-    private static final Map<Character, Integer> ZEROS = Map.of('K', 3, 'M', 6, 'G', 9);
-    private static final java.util.regex.Pattern SIZE = java.util.regex.Pattern.compile("([0-9.]+) ?([KMGkmg]?)[Bb]?");
-    private static final java.util.regex.Pattern TIME_OF_DAY = java.util.regex.Pattern.compile("\\d\\d:\\d\\d.*");
-    private static final java.util.regex.Pattern SUBJECT = java.util.regex.Pattern.compile("(?:[^\\s.]+\\.)*[^\\s.]+");
-    private static final java.util.regex.Pattern DAY = java.util.regex.Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+    private static final String OPERATORS = "=!<>≠≤≥";
+    private static final String DOUBLE_QUOTES = "“”„‟";
+    private static final String SINGLE_QUOTES = "‘’‚‛";
+    /// Whether spaces inside these belong to the text depends on the language, or they are not quotes at all.
+    private static final String OTHER_QUOTES = "«»‹›「」『』＂＇`´′″";
 
-    /// A piece of the text without spaces, or what stood in quotes.
-    private record Word(int from, int to, String text, boolean isQuoted) {}
+    private static final java.util.regex.Pattern SUBJECT =
+            java.util.regex.Pattern.compile("[^\\s.]++(?:\\.[^\\s.]++)*+");
+    private static final java.util.regex.Pattern OPERATOR_INSIDE = java.util.regex.Pattern.compile("[=<>≠≤≥＝＜＞]");
+    private static final java.util.regex.Pattern FOREIGN_SYNTAX = java.util.regex.Pattern.compile("&&|\\|\\||;$");
 
     private record Path(int from, int to, List<String> steps, boolean isQuoted) {}
 
     private final String text;
     private final ZoneId zone;
     private final boolean hasSubjects;
+    private final RegexCompiler regexes = new RegexCompiler();
     private int at;
     private int depth;
 
@@ -64,15 +56,36 @@ final class FilterParser {
 
     Condition parse() {
         if (text.length() > LENGTH_MAX) {
-            throw new FilterSyntaxException(LENGTH_MAX, text.length(), "the filter is longer than 4,000 signs");
+            throw wrong(LENGTH_MAX, text.length(), tooLong("filter of %,d characters", text.length()));
         }
         Condition all = any();
         if (at < text.length()) {
+            checkVisible(at);
             throw text.charAt(at) == ')'
-                    ? wrong(at, at + 1, "no ( belongs to this )")
-                    : wrong(at, text.length(), "expected and, or, or the end; text with spaces needs quotes");
+                    ? wrong(at, at + 1, "unmatched ')'")
+                    : wrong(at, text.length(), unexpectedText());
+        }
+        // Gateways and brokers parse the printed form again.
+        int printed = all.toString().length();
+        if (printed > LENGTH_MAX) {
+            throw wrong(0, text.length(), tooLong("filter of %,d characters in normalized form", printed));
         }
         return all;
+    }
+
+    private static String tooLong(String what, int length) {
+        return String.format(Locale.ROOT, what, length)
+                + String.format(Locale.ROOT, " exceeds the limit of %,d", LENGTH_MAX);
+    }
+
+    private String unexpectedText() {
+        String before = UnicodeText.normalize(text.substring(0, at)).strip();
+        boolean splitsNumber = !before.isEmpty()
+                && Character.isDigit(before.charAt(before.length() - 1))
+                && Character.isDigit(text.charAt(at));
+        return splitsNumber
+                ? "unexpected space; write numbers without a thousands separator, and quote text that contains spaces"
+                : "expected 'and', 'or' or the end of the filter; quote text that contains spaces";
     }
 
     /// The whole text as the way to a field of the payload.
@@ -82,7 +95,8 @@ final class FilterParser {
                         () -> wrong(at, at + 1, "expected a field, such as amount or order.lines[0].amount"));
         skipSpace();
         if (at < text.length()) {
-            throw wrong(at, text.length(), "expected the end of the field; names with other signs need quotes");
+            throw wrong(
+                    at, text.length(), "expected the end of the field; quote names that contain special characters");
         }
         String first = path.steps.getFirst();
         boolean isWord = !path.isQuoted && FieldPath.WORDS.contains(first);
@@ -91,7 +105,7 @@ final class FilterParser {
             throw wrong(
                     path.from,
                     path.to,
-                    first + " is no field of the payload (expected: body." + first + " for one of that name)");
+                    first + " is a reserved word; use body." + first + " for a payload field of that name");
         }
         return isBody ? path.steps.subList(1, path.steps.size()) : path.steps;
     }
@@ -114,36 +128,35 @@ final class FilterParser {
 
     private Condition one() {
         skipSpace();
+        int start = at;
+        boolean isGroup = take('(');
+        if (!isGroup && !takeWord("not")) {
+            return comparison();
+        }
         if (++depth > DEPTH_MAX) {
-            throw wrong(at, at + 1, "more than 50 parentheses and nots in each other");
+            throw wrong(start, at, "nesting depth of " + depth + " exceeds the limit of " + DEPTH_MAX);
         }
-        try {
-            if (at < text.length() && text.charAt(at) == '(') {
-                int open = at++;
-                Condition inside = any();
-                if (at >= text.length() || text.charAt(at) != ')') {
-                    throw wrong(open, open + 1, "this ( is not closed");
-                }
-                at++;
-                skipSpace();
-                return inside;
-            }
-            return takeWord("not") ? new Not(one()) : comparison();
-        } finally {
-            depth--;
+        Condition inside = isGroup ? any() : new Not(one());
+        if (isGroup && !take(')')) {
+            throw at < text.length()
+                    ? wrong(at, text.length(), "expected 'and', 'or' or ')'; quote text that contains spaces")
+                    : wrong(start, start + 1, "missing closing ')'");
         }
+        depth--;
+        skipSpace();
+        return inside;
     }
 
     private Condition comparison() {
         int start = at;
         if (at >= text.length() || isWord("and") || isWord("or") || text.charAt(at) == ')') {
-            throw wrong(at, at + 1, "a comparison is missing here, such as amount > 100 or \"text\"");
+            throw wrong(at, at + 1, "expected a comparison, such as amount > 100 or \"text\"");
         }
         Optional<Path> path = path();
         Optional<Operator> operator = path.isPresent() ? operator() : Optional.empty();
         if (operator.isEmpty()) {
             at = start;
-            return compare(Field.of(Kind.TEXT), Operator.CONTAINS, word(Operator.CONTAINS));
+            return textSearch();
         }
         Field field = field(path.get());
         if (operator.get() == Operator.EXISTS) {
@@ -152,40 +165,66 @@ final class FilterParser {
             }
             return new Comparison(field, Operator.EXISTS, Literal.ofText(""), null);
         }
-        return compare(field, operator.get(), word(operator.get()));
+        return compare(field, operator.get());
     }
 
-    private Comparison compare(Field field, Operator operator, Word word) {
-        if (field.kind() == Kind.SUBJECT && operator != Operator.CONTAINS && operator != Operator.MATCHES) {
-            return subject(operator, word);
+    private Comparison textSearch() {
+        Token token = token(Operator.CONTAINS);
+        if (!token.isQuoted() && OPERATOR_INSIDE.matcher(token.text()).find()) {
+            throw token.error(token.text() + " is not a valid comparison; quote a field name that contains special"
+                    + " characters, or quote all of it to search for it as text");
         }
-        boolean isText = operator == Operator.CONTAINS || operator == Operator.MATCHES;
-        Literal literal = switch (field.kind()) {
-            case SEQUENCE, SIZE, TIME -> {
-                if (isText) {
-                    throw wrong(word.from, word.to, field + " is no text (expected: =, !=, <, <=, > or >=)");
-                }
-                yield field.kind() == Kind.TIME ? time(word) : size(word, field);
+        return new Comparison(Field.of(Kind.TEXT), Operator.CONTAINS, Literal.ofText(token.text()), null);
+    }
+
+    private Comparison compare(Field field, Operator operator) {
+        Token token = token(operator);
+        Kind kind = field.kind();
+        if (operator == Operator.CONTAINS || operator == Operator.MATCHES) {
+            if (kind == Kind.SEQUENCE || kind == Kind.SIZE || kind == Kind.TIME) {
+                throw token.error(field + " only supports =, !=, <, <=, > and >=");
             }
-            case PRODUCER, SUBJECT, TEXT, HEADER, BODY -> {
-                BigDecimal number = word.isQuoted || isText ? null : Literal.number(word.text);
-                // Texts are searched in lower case.
-                String wanted = operator == Operator.CONTAINS ? word.text.toLowerCase(Locale.ROOT) : word.text;
-                yield new Literal(wanted, number);
-            }
+            Pattern pattern = operator == Operator.MATCHES ? regexes.compile(token, kind == Kind.PRODUCER) : null;
+            return new Comparison(field, operator, Literal.ofText(token.text()), pattern);
+        }
+        if (kind == Kind.SUBJECT) {
+            return subject(operator, token);
+        }
+        Literal literal = switch (kind) {
+            case SEQUENCE -> LiteralParser.sequence(token);
+            case SIZE -> LiteralParser.size(withSpaces(token));
+            case TIME -> LiteralParser.time(withSpaces(token), zone);
+            // Producer names are case-insensitive.
+            case PRODUCER ->
+                LiteralParser.value(
+                        new Token(token.from(), token.to(), token.text().toLowerCase(Locale.ROOT), token.isQuoted()),
+                        operator);
+            case SUBJECT, TEXT, HEADER, BODY -> LiteralParser.value(token, operator);
         };
-        return new Comparison(field, operator, literal, operator == Operator.MATCHES ? pattern(word) : null);
+        return new Comparison(field, operator, literal, null);
     }
 
-    private static Comparison subject(Operator operator, Word word) {
-        if (operator != Operator.EQUAL && operator != Operator.DIFFERENT) {
-            throw wrong(word.from, word.to, "subject has no order (expected: =, !=, contains or matches)");
+    /// Extends a size or a time to the end of its comparison, because they are printed with spaces: `1.5 MB`.
+    private Token withSpaces(Token first) {
+        if (first.isQuoted()) {
+            return first;
         }
-        String subject = word.text;
+        int end = first.to();
+        while (at < text.length() && "()".indexOf(text.charAt(at)) < 0 && !isWord("and") && !isWord("or")) {
+            end = token(Operator.EQUAL).to();
+        }
+        return new Token(first.from(), end, text.substring(first.from(), end), false);
+    }
+
+    private static Comparison subject(Operator operator, Token token) {
+        if (operator != Operator.EQUAL && operator != Operator.DIFFERENT) {
+            throw token.error("subject only supports =, !=, contains and matches");
+        }
+        String subject = token.text();
         boolean isOpen = subject.equals(">") || subject.endsWith(".>");
         String closed = isOpen ? subject.substring(0, subject.length() - 1) + "x" : subject;
         if (!SUBJECT.matcher(closed).matches() || ("." + closed + ".").contains(".>.")) {
-            throw wrong(word.from, word.to, "no subject (expected: such as orders.new, orders.* or orders.>)");
+            throw token.error("invalid subject; expected one such as orders.new, orders.* or orders.>");
         }
         return new Comparison(Field.of(Kind.SUBJECT), operator, Literal.ofText(subject), wildcards(subject));
     }
@@ -195,54 +234,6 @@ final class FilterParser {
         return Pattern.compile(Stream.of(subject.split("\\."))
                 .map(token -> token.equals("*") ? "[^.]+" : token.equals(">") ? ".+" : Pattern.quote(token))
                 .collect(Collectors.joining("\\.", "^", "$")));
-    }
-
-    private static Pattern pattern(Word word) {
-        try {
-            return Pattern.compile(word.text);
-        } catch (PatternSyntaxException e) {
-            throw wrong(word.from, word.to, "no regular expression: " + e.getDescription());
-        }
-    }
-
-    private static Literal size(Word word, Field field) {
-        Matcher size = SIZE.matcher(word.text);
-        BigDecimal number = size.matches() ? Literal.number(size.group(1)) : null;
-        if (number == null) {
-            throw wrong(
-                    word.from,
-                    word.to,
-                    field + " is a number, such as 120" + (field.kind() == Kind.SIZE ? " or 10KB" : ""));
-        }
-        String unit = size.group(2).toUpperCase(Locale.ROOT);
-        int zeros = unit.isEmpty() ? 0 : ZEROS.getOrDefault(unit.charAt(0), 0);
-        return new Literal(word.text.replace(" ", ""), number.movePointRight(zeros));
-    }
-
-    private Literal time(Word word) {
-        try {
-            Instant time = instant(word.text.replace(' ', 'T'));
-            BigDecimal nanos =
-                    BigDecimal.valueOf(time.getEpochSecond()).movePointRight(9).add(BigDecimal.valueOf(time.getNano()));
-            return new Literal(time.toString(), nanos);
-        } catch (DateTimeException _) {
-            throw wrong(word.from, word.to, "no time (expected: 14:05, 2026-12-24 or 2026-12-24T14:05:30)");
-        }
-    }
-
-    private Instant instant(String typed) {
-        if (TIME_OF_DAY.matcher(typed).matches()) {
-            return LocalTime.parse(typed)
-                    .atDate(LocalDate.now(zone))
-                    .atZone(zone)
-                    .toInstant();
-        }
-        if (DAY.matcher(typed).matches()) {
-            return LocalDate.parse(typed).atStartOfDay(zone).toInstant();
-        }
-        TemporalAccessor time =
-                DateTimeFormatter.ISO_DATE_TIME.parseBest(typed, ZonedDateTime::from, LocalDateTime::from);
-        return time instanceof LocalDateTime local ? local.atZone(zone).toInstant() : Instant.from(time);
     }
 
     private Field field(Path path) {
@@ -255,7 +246,7 @@ final class FilterParser {
         return switch (first) {
             case "header", "headers" -> {
                 if (rest.isEmpty()) {
-                    throw wrong(path.from, path.to, "which header? (expected: headers.NAME)");
+                    throw wrong(path.from, path.to, "missing header name; expected headers.NAME");
                 }
                 yield new Field(Kind.HEADER, List.of(String.join(".", rest)));
             }
@@ -278,12 +269,13 @@ final class FilterParser {
         List<String> steps = new ArrayList<>();
         do {
             int from = at;
-            String step = isQuote() ? quoted().text : name();
+            String step = isQuote() ? quoted(false).text() : name();
             if (step.isEmpty()) {
                 return Optional.empty();
             }
             if (Field.isIndex(step)) {
-                throw wrong(from, at, step + " in quotes is no name that can be looked for");
+                throw wrong(
+                        from, at, "a field named " + step + " cannot be searched; write array indexes without quotes");
             }
             steps.add(step);
             while (at < text.length() && text.charAt(at) == '[') {
@@ -306,27 +298,27 @@ final class FilterParser {
 
     private String name() {
         int start = at;
-        while (at < text.length() && isNameSign(text.charAt(at))) {
-            at++;
+        while (at < text.length() && isNamePart(text.codePointAt(at))) {
+            at += Character.charCount(text.codePointAt(at));
         }
         return text.substring(start, at);
     }
 
-    private static boolean isNameSign(char sign) {
-        return Character.isLetterOrDigit(sign) || sign == '_' || sign == '$' || sign == '-';
+    private static boolean isNamePart(int character) {
+        return Character.isLetterOrDigit(character) || UnicodeText.isMark(character) || "_$-".indexOf(character) >= 0;
     }
 
     private Optional<Operator> operator() {
         skipSpace();
         int start = at;
-        while (at < text.length() && "=!<>".indexOf(text.charAt(at)) >= 0) {
+        while (at < text.length() && OPERATORS.indexOf(text.charAt(at)) >= 0) {
             at++;
         }
         if (at == start) {
             name();
         }
         Optional<Operator> operator = Operator.of(text.substring(start, at));
-        if (operator.isEmpty() && at > start && !isNameSign(text.charAt(start))) {
+        if (operator.isEmpty() && at > start && !isNamePart(text.codePointAt(start))) {
             throw wrong(start, at, "expected =, !=, <, <=, >, >=, contains, matches or exists");
         }
         if (operator.isEmpty()) {
@@ -336,54 +328,108 @@ final class FilterParser {
         return operator;
     }
 
-    private Word word(Operator operator) {
-        if (isQuote()) {
-            Word word = quoted();
-            skipSpace();
-            return word;
-        }
+    private Token token(Operator operator) {
+        Token token = isQuote() ? quoted(operator == Operator.MATCHES) : unquoted(operator);
+        skipSpace();
+        return token;
+    }
+
+    private Token unquoted(Operator operator) {
         int start = at;
-        while (at < text.length() && !Character.isWhitespace(text.charAt(at)) && "()".indexOf(text.charAt(at)) < 0) {
-            at++;
+        while (at < text.length() && !UnicodeText.isSpace(text.charAt(at)) && "()".indexOf(text.charAt(at)) < 0) {
+            checkVisible(at++);
         }
         if (at == start) {
-            throw wrong(start, start + 1, "a value is missing behind " + operator.word);
+            throw wrong(start, start + 1, "missing value after " + operator.word);
         }
-        Word word = new Word(start, at, text.substring(start, at), false);
-        skipSpace();
-        return word;
+        String value = text.substring(start, at);
+        if (OTHER_QUOTES.indexOf(value.charAt(0)) >= 0) {
+            throw wrong(start, start + 1, value.charAt(0) + " is not supported as a quote; use \" or '");
+        }
+        if (("\"'" + DOUBLE_QUOTES + SINGLE_QUOTES).indexOf(text.charAt(at - 1)) >= 0) {
+            throw wrong(at - 1, at, "missing opening quote");
+        }
+        Matcher foreign = FOREIGN_SYNTAX.matcher(value);
+        if (foreign.find()) {
+            throw wrong(
+                    start + foreign.start(),
+                    start + foreign.end(),
+                    "unexpected " + foreign.group() + "; join comparisons with 'and' or 'or', or quote the text");
+        }
+        return new Token(start, at, value, false);
+    }
+
+    /// Copying from a web page brings along zero-width characters. Some scripts and emoji need the two joiners.
+    private void checkVisible(int index) {
+        char character = text.charAt(index);
+        boolean isJoiner = character == 0x200C || character == 0x200D;
+        if (Character.isISOControl(character) || (Character.getType(character) == Character.FORMAT && !isJoiner)) {
+            throw wrong(index, index + 1, String.format(Locale.ROOT, "invisible character U+%04X; remove it", (int)
+                    character));
+        }
     }
 
     private boolean isQuote() {
-        return at < text.length() && (text.charAt(at) == '"' || text.charAt(at) == '\'');
+        return at < text.length() && !closingQuotes(text.charAt(at)).isEmpty();
     }
 
-    private Word quoted() {
+    /// Curly quotes come in pairs that differ by language, and a user may have corrected only the second.
+    private static String closingQuotes(char opening) {
+        if (DOUBLE_QUOTES.indexOf(opening) >= 0) {
+            return DOUBLE_QUOTES + '"';
+        }
+        if (SINGLE_QUOTES.indexOf(opening) >= 0) {
+            return SINGLE_QUOTES + '\'';
+        }
+        return opening == '"' || opening == '\'' ? String.valueOf(opening) : "";
+    }
+
+    private Token quoted(boolean isRegex) {
         int start = at;
-        char quote = text.charAt(at++);
+        String closing = closingQuotes(text.charAt(at++));
         StringBuilder inside = new StringBuilder();
-        while (at < text.length() && text.charAt(at) != quote) {
-            if (text.charAt(at) == '\\' && at + 1 < text.length() && isEscaped(text.charAt(at + 1))) {
-                at++;
-            }
-            inside.append(text.charAt(at++));
+        while (at < text.length() && closing.indexOf(text.charAt(at)) < 0) {
+            inside.append(text.charAt(at) == '\\' && at + 1 < text.length() ? escape(isRegex) : text.charAt(at++));
         }
         if (at >= text.length()) {
-            throw wrong(start, text.length(), "this quote is not closed");
+            throw wrong(start, text.length(), "missing closing quote");
         }
         at++;
-        return new Word(start, at, inside.toString(), true);
+        return new Token(start, at, inside.toString(), true);
     }
 
-    private static boolean isEscaped(char sign) {
-        return sign == '\\' || sign == '"' || sign == '\'';
+    /// A backslash that starts no escape stands for itself, as in a regular expression or a Windows path.
+    private char escape(boolean isRegex) {
+        int start = at;
+        char next = text.charAt(at + 1);
+        if (JsonEscapes.isUnicodeEscape(text, at)) {
+            at += 6;
+            return JsonEscapes.unicodeEscape(text, start);
+        }
+        if ("\\\"'/".indexOf(next) >= 0) {
+            at += 2;
+            return next;
+        }
+        int control = "nrt".indexOf(next);
+        if (control >= 0 && !isRegex) {
+            throw wrong(
+                    start,
+                    start + 2,
+                    String.format(
+                            Locale.ROOT,
+                            "\\%1$c is ambiguous; write \\\\%1$c for a backslash and %1$c, or \\u%2$04x for the control character",
+                            next,
+                            (int) "\n\r\t".charAt(control)));
+        }
+        at++;
+        return '\\';
     }
 
     private boolean isWord(String word) {
         int end = at + word.length();
-        boolean isHere = text.regionMatches(true, at, word, 0, word.length());
-        return isHere
-                && (end == text.length() || (!isNameSign(text.charAt(end)) && "=!<>.".indexOf(text.charAt(end)) < 0));
+        return text.regionMatches(true, at, word, 0, word.length())
+                && (end == text.length()
+                        || (!isNamePart(text.codePointAt(end)) && (OPERATORS + ".").indexOf(text.charAt(end)) < 0));
     }
 
     private boolean takeWord(String word) {
@@ -396,7 +442,7 @@ final class FilterParser {
     }
 
     private void skipSpace() {
-        while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
+        while (at < text.length() && UnicodeText.isSpace(text.charAt(at))) {
             at++;
         }
     }

@@ -1,39 +1,112 @@
 package dev.stationmaster.engine.contract.filter;
 
 import java.math.BigDecimal;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// What a field is compared with. A number compares with numbers, also those that are stored as text; anything else
-/// compares as text.
-record Literal(String text, @Nullable BigDecimal number) {
-    private static final int DIGITS_MAX = 64;
+/// What a field is compared with. Immutable.
+///
+/// Nodes of older releases parse [#toString] during a rolling upgrade, so it uses no newer syntax.
+final class Literal {
+    /// Parsing a number takes quadratic time.
+    static final int NUMBER_LENGTH_MAX = 1_000;
+
+    private enum Type {
+        TEXT,
+        NUMBER,
+        /// `true`, `false` or `null`, which match in any case.
+        KEYWORD
+    }
+
+    private final Type type;
+    private final String text;
+    private final String normalized;
+    private final String folded;
+    private final @Nullable BigDecimal number;
+    private final @Nullable Timestamp timestamp;
+
+    private Literal(Type type, String text, @Nullable BigDecimal number) {
+        this.type = type;
+        this.text = text;
+        this.normalized = UnicodeText.normalize(text);
+        this.folded = UnicodeText.fold(text);
+        this.number = number;
+        this.timestamp = Timestamp.parse(text);
+    }
 
     static Literal ofText(String text) {
-        return new Literal(text, null);
+        return new Literal(Type.TEXT, text, number(text));
     }
 
-    static Literal of(BigDecimal number) {
-        return new Literal(number.toString(), number);
+    /// @param text how the number is printed
+    static Literal ofNumber(String text, BigDecimal number) {
+        return new Literal(Type.NUMBER, text, number);
     }
 
-    /// Negative, 0 or positive as the value is below, equal or above; null where a number is compared with none.
-    @Nullable
-    Integer compare(String value) {
-        if (number == null) {
-            return value.compareTo(text);
+    static Literal ofKeyword(String text) {
+        return new Literal(Type.KEYWORD, text.toLowerCase(Locale.ROOT), null);
+    }
+
+    boolean isEqualTo(Value value) {
+        if (value.type() == Value.Type.CONTAINER) {
+            return false;
         }
+        if (type == Type.KEYWORD) {
+            return value.text().equalsIgnoreCase(text);
+        }
+        Integer order = compare(value, false);
+        return order != null && order == 0;
+    }
+
+    boolean occursIn(Value value) {
+        return UnicodeText.fold(value.text()).contains(folded);
+    }
+
+    /// Negative, 0 or positive as the value is below, equal or above; null when the two have no order.
+    @Nullable
+    Integer order(Value value) {
+        // ProtoJSON writes 64-bit integers as strings, and users quote them as they see them.
+        return compare(value, isInteger(text) && isInteger(value.text()));
+    }
+
+    private @Nullable Integer compare(Value value, boolean asNumbers) {
+        if (asNumbers || type == Type.NUMBER || value.type() == Value.Type.NUMBER) {
+            return number == null ? null : compare(value.text(), number);
+        }
+        if (timestamp != null) {
+            Timestamp other = Timestamp.parse(value.text());
+            if (other != null) {
+                return other.compare(timestamp);
+            }
+        }
+        return UnicodeText.normalize(value.text()).compareTo(normalized);
+    }
+
+    private static @Nullable Integer compare(String value, BigDecimal number) {
         BigDecimal other = number(value);
-        return other == null ? null : other.compareTo(number);
+        if (other != null) {
+            return other.compareTo(number);
+        }
+        return switch (value) {
+            case "Infinity" -> 1;
+            case "-Infinity" -> -1;
+            default -> null;
+        };
+    }
+
+    private static boolean isInteger(String text) {
+        int first = text.startsWith("-") ? 1 : 0;
+        return text.length() > first && text.chars().skip(first).allMatch(digit -> digit >= '0' && digit <= '9');
     }
 
     /// The number that a text stands for, or null.
     static @Nullable BigDecimal number(String text) {
-        if (text.isEmpty() || text.length() > DIGITS_MAX) {
+        if (text.isEmpty() || text.length() > NUMBER_LENGTH_MAX) {
             return null;
         }
         for (int i = 0; i < text.length(); i++) {
-            char sign = text.charAt(i);
-            if ((sign < '0' || sign > '9') && "+-.eE".indexOf(sign) < 0) {
+            char character = text.charAt(i);
+            if ((character < '0' || character > '9') && "+-.eE".indexOf(character) < 0) {
                 return null;
             }
         }
@@ -50,6 +123,6 @@ record Literal(String text, @Nullable BigDecimal number) {
 
     @Override
     public String toString() {
-        return number == null ? quoted(text) : text;
+        return type == Type.TEXT ? quoted(text) : text;
     }
 }

@@ -70,8 +70,11 @@ public final class MessageFilter {
     public List<Verdict> explain(Candidate message) {
         Facts facts = new Facts(message, body);
         return comparisons.stream()
-                .map(one ->
-                        new Verdict(one.toString(), one.field().toString(), facts.of(one.field()), one.holds(facts)))
+                .map(one -> new Verdict(
+                        one.toString(),
+                        one.field().toString(),
+                        facts.of(one.field()).stream().map(Value::text).toList(),
+                        one.holds(facts)))
                 .toList();
     }
 

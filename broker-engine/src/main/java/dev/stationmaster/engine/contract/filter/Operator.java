@@ -29,6 +29,12 @@ enum Operator {
                 return Optional.of(operator);
             }
         }
-        return word.equals("==") ? Optional.of(EQUAL) : Optional.empty();
+        return switch (word) {
+            case "==" -> Optional.of(EQUAL);
+            case "≠" -> Optional.of(DIFFERENT);
+            case "≥" -> Optional.of(AT_LEAST);
+            case "≤" -> Optional.of(AT_MOST);
+            default -> Optional.empty();
+        };
     }
 }

@@ -4,7 +4,6 @@ import dev.stationmaster.engine.schema.ClientSchema;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.UnreadableException;
 import dev.stationmaster.engine.schema.Violation;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.apache.avro.Schema;
@@ -38,27 +37,38 @@ final class AvroSchema implements MessageSchema {
 
     @Override
     public String readable(byte[] payload) throws UnreadableException {
+        return print(payload, LogicalValues.DECODED);
+    }
+
+    @Override
+    public String searchable(byte[] payload) throws UnreadableException {
+        return print(payload, LogicalValues.DECODED_AND_STORED);
+    }
+
+    private String print(byte[] payload, LogicalValues logical) throws UnreadableException {
         Optional<Violation> violation = judge(payload);
-        String text = new String(payload, StandardCharsets.UTF_8);
         if (violation.isEmpty()) {
-            return text;
+            return JsonPrinter.print(schema, payload, logical);
         }
         int position = position(payload, violation.get().field());
-        if (isJson(payload)) {
+        JsonNode json = asJson(payload);
+        // A number is not proof of JSON: the binary form of 25 is the character 2.
+        if (!json.isMissingNode() && !json.isNumber()) {
             throw new UnreadableException(violation.get().text(), position);
         }
         try {
-            return BinaryPrinter.print(schema, payload);
+            return BinaryPrinter.print(schema, payload, logical);
         } catch (UnreadableException e) {
-            throw text.startsWith("{") ? new UnreadableException(violation.get().text(), position) : e;
+            boolean isText = json.isNumber() || (payload.length > 0 && payload[0] == '{');
+            throw isText ? new UnreadableException(violation.get().text(), position) : e;
         }
     }
 
-    private static boolean isJson(byte[] payload) {
+    private static JsonNode asJson(byte[] payload) {
         try {
-            return !JSON.readTree(payload).isMissingNode();
+            return JSON.readTree(payload);
         } catch (JacksonException _) {
-            return false;
+            return JSON.missingNode();
         }
     }
 

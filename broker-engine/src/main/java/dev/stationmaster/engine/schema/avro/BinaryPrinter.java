@@ -26,6 +26,7 @@ final class BinaryPrinter {
     private final int length;
     private final ByteArrayInputStream left;
     private final Decoder in;
+    private final LogicalValues logical;
 
     /// A `null` takes no byte, so a list may claim any number of them.
     private long valuesLeft;
@@ -33,19 +34,20 @@ final class BinaryPrinter {
     /// Where the value at hand begins.
     private int position;
 
-    private BinaryPrinter(byte[] payload) {
+    private BinaryPrinter(byte[] payload, LogicalValues logical) {
+        this.logical = logical;
         length = payload.length;
         left = new ByteArrayInputStream(payload);
         in = DecoderFactory.get().directBinaryDecoder(left, null);
         valuesLeft = 10_000 + 4L * length;
     }
 
-    static String print(Schema schema, byte[] payload) throws UnreadableException {
-        BinaryPrinter printer = new BinaryPrinter(payload);
+    static String print(Schema schema, byte[] payload, LogicalValues logical) throws UnreadableException {
+        BinaryPrinter printer = new BinaryPrinter(payload, logical);
         JsonNode value = printer.value(schema, "the message", 0);
         int more = printer.left.available();
         if (more > 0) {
-            throw new UnreadableException("the message ends here, but more bytes follow", payload.length - more);
+            throw new UnreadableException("unexpected bytes after the end of the message", payload.length - more);
         }
         return value.toString();
     }
@@ -53,13 +55,14 @@ final class BinaryPrinter {
     private JsonNode value(Schema schema, String name, int depth) throws UnreadableException {
         position = length - left.available();
         if (depth > DEPTH_MAX) {
-            throw new UnreadableException(name + " is nested more than " + DEPTH_MAX + " deep", position);
+            throw new UnreadableException(name + " exceeds the nesting limit of " + DEPTH_MAX + " levels", position);
         }
         if (--valuesLeft < 0) {
-            throw new UnreadableException(name + " has too many values for " + length + " bytes", position);
+            throw new UnreadableException(
+                    name + " has too many values for a payload of " + length + " bytes", position);
         }
         try {
-            return switch (schema.getType()) {
+            JsonNode stored = switch (schema.getType()) {
                 case RECORD -> record(schema, depth + 1);
                 case MAP -> map(schema, name, depth + 1);
                 case ARRAY -> list(schema, name, depth + 1);
@@ -75,10 +78,12 @@ final class BinaryPrinter {
                 case BOOLEAN -> JSON.booleanNode(in.readBoolean());
                 case NULL -> JSON.nullNode();
             };
+            return logical.print(schema, stored);
         } catch (EOFException _) {
-            throw new UnreadableException(name + " is cut off", position);
+            throw new UnreadableException(name + " is truncated", position);
         } catch (IOException | AvroRuntimeException | UnsupportedOperationException e) {
-            throw new UnreadableException(name + " is no " + schema.getName() + ": " + e.getMessage(), position);
+            throw new UnreadableException(
+                    name + " is not a valid " + schema.getName() + ": " + e.getMessage(), position);
         }
     }
 
@@ -110,14 +115,14 @@ final class BinaryPrinter {
         int index = in.readIndex();
         if (index < 0 || index >= choices.size()) {
             throw new UnreadableException(
-                    name + " names choice " + index + " (expected: 0 to " + (choices.size() - 1) + ")", position);
+                    name + " has union or enum index " + index + "; expected 0 to " + (choices.size() - 1), position);
         }
         return choices.get(index);
     }
 
     private String text(long bytes, Charset charset) throws IOException {
         if (bytes < 0) {
-            throw new IOException("its length is " + bytes);
+            throw new IOException("negative length " + bytes);
         }
         if (bytes > left.available()) {
             throw new EOFException();

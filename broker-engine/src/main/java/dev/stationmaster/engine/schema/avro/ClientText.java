@@ -86,7 +86,7 @@ final class ClientText {
     }
 
     /// A default as the library gives it.
-    private static JsonNode json(Object value) {
+    static JsonNode json(Object value) {
         return switch (value) {
             case Map<?, ?> parts -> {
                 ObjectNode out = JSON.objectNode();

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.schema.avro;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -74,6 +75,28 @@ final class MessageWalk {
             case FIXED -> value.stringValue().length() == schema.getFixedSize() && isBytes(value.stringValue());
             case NULL, BOOLEAN, FLOAT, DOUBLE, STRING -> true;
         };
+    }
+
+    /// A value of a union, without the object that names its type.
+    record Branch(Schema schema, JsonNode value) {}
+
+    /// @param value that is valid for the union
+    Branch branch(Schema union, JsonNode value) {
+        List<Branch> candidates = new ArrayList<>();
+        Schema named = named(union, value);
+        if (named != null) {
+            candidates.add(new Branch(named, value.iterator().next()));
+        }
+        union.getTypes().stream()
+                .filter(type -> isOfKind(type.getType(), value))
+                .forEach(type -> candidates.add(new Branch(type, value)));
+        return candidates.stream()
+                .filter(candidate -> candidates.size() > 1 && fits(candidate.schema(), candidate.value()))
+                .findFirst()
+                .orElse(
+                        candidates.isEmpty()
+                                ? new Branch(Schema.create(Schema.Type.NULL), value)
+                                : candidates.getFirst());
     }
 
     private boolean allFit(Schema schema, JsonNode values) {

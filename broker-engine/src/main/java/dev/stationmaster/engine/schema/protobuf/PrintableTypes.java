@@ -43,6 +43,7 @@ final class PrintableTypes {
     private final Map<String, Descriptor> messages = new HashMap<>();
     private final ExtensionRegistry extensions = ExtensionRegistry.newInstance();
     private final Set<FieldDescriptor> typeKeyFields = new HashSet<>();
+    private final Set<FieldDescriptor> defaultedFields = new HashSet<>();
 
     PrintableTypes(FileDescriptor file) {
         KnownTypes copied = new KnownTypes(copy(file));
@@ -51,6 +52,8 @@ final class PrintableTypes {
             messages.put(name, copy);
             if (DEFERRED.contains(type)) {
                 typeKeyFields.add(copy.findFieldByNumber(1));
+            } else {
+                copy.getFields().stream().filter(PrintableTypes::isDefaulted).forEach(defaultedFields::add);
             }
         });
         for (FieldDescriptor field : copied.extensions().values()) {
@@ -75,6 +78,17 @@ final class PrintableTypes {
     /// The fields that must be printed even when they have their default value.
     Set<FieldDescriptor> typeKeyFields() {
         return typeKeyFields;
+    }
+
+    /// The fields that have a value for a reader even when they are not on the wire.
+    Set<FieldDescriptor> defaultedFields() {
+        return defaultedFields;
+    }
+
+    private static boolean isDefaulted(FieldDescriptor field) {
+        return !field.isRepeated()
+                && field.getContainingOneof() == null
+                && (!field.hasPresence() || field.hasDefaultValue());
     }
 
     private FileDescriptor copy(FileDescriptor file) {

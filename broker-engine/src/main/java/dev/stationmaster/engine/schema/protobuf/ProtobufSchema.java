@@ -59,9 +59,18 @@ final class ProtobufSchema implements MessageSchema {
 
     @Override
     public String readable(byte[] payload) throws UnreadableException {
+        return print(payload, false);
+    }
+
+    @Override
+    public String searchable(byte[] payload) throws UnreadableException {
+        return print(payload, true);
+    }
+
+    private String print(byte[] payload, boolean withEnumNumbers) throws UnreadableException {
         try {
             check(payload);
-            return printer().print(payload);
+            return printer().print(payload, withEnumNumbers);
         } catch (Misfit e) {
             throw new UnreadableException(e.violation().text(), e.position());
         } catch (InvalidProtocolBufferException e) {

@@ -39,10 +39,10 @@ class FieldPathTest {
             value = {
                 "``|0|expected a field, such as amount or order.lines[0].amount",
                 "order.|6|expected a field, such as amount or order.lines[0].amount",
-                "two words|4|expected the end of the field; names with other signs need quotes",
-                "\"open|0|this quote is not closed",
-                "headers.region|0|headers is no field of the payload (expected: body.headers for one of that name)",
-                "body|0|body is no field of the payload (expected: body.body for one of that name)"
+                "two words|4|expected the end of the field; quote names that contain special characters",
+                "\"open|0|missing closing quote",
+                "headers.region|0|headers is a reserved word; use body.headers for a payload field of that name",
+                "body|0|body is a reserved word; use body.body for a payload field of that name"
             })
     void saysWhereAPathIsWrong(String text, int from, String reason) {
         FilterSyntaxException wrong = catchThrowableOfType(FilterSyntaxException.class, () -> FieldPath.parse(text));
