@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.SearchText;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Dead letters as callers name them, in the store's words.
