@@ -3,11 +3,12 @@ package dev.stationmaster.metadata;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import org.slf4j.LoggerFactory;
 
 /// The log of each of our processes: to stderr, since stdout is for the ready line. Logback finds it as a service.
 ///
@@ -20,6 +21,9 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
     /// called before the first logger is made.
     public static void tellMore() {
         System.setProperty(LEVEL, System.getProperty(LEVEL, "info"));
+        // Through the log, which escapes the text of exceptions.
+        Thread.setDefaultUncaughtExceptionHandler((thread, exception) -> LoggerFactory.getLogger(ProcessLog.class)
+                .error("Uncaught exception in thread {}", thread.getName(), exception));
     }
 
     @Override
@@ -27,9 +31,12 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
         if (System.getProperty("logback.configurationFile") != null) {
             return ExecutionStatus.INVOKE_NEXT_IF_ANY;
         }
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        LogLayout layout = new LogLayout();
+        layout.setContext(context);
+        layout.start();
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
         encoder.setContext(context);
-        encoder.setPattern("%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{0} - %msg%n");
+        encoder.setLayout(layout);
         encoder.start();
         ConsoleAppender<ILoggingEvent> stderr = new ConsoleAppender<>();
         stderr.setContext(context);

@@ -64,7 +64,7 @@ public final class TimedStep {
             Thread.currentThread().interrupt();
         }
         if (!ended) {
-            LOG.warn("Timed out {} after {}; no longer waiting for it. Stack trace:\n{}", name, longest, whereItIs());
+            LOG.warn("Timed out {} after {}; no longer waiting for it. Stack trace: {}", name, longest, whereItIs());
             thread.interrupt();
             return false;
         }
@@ -78,7 +78,7 @@ public final class TimedStep {
     private String whereItIs() {
         return Arrays.stream(thread.getStackTrace())
                 .limit(FRAMES_MAX)
-                .map(frame -> "    at " + frame)
-                .collect(Collectors.joining("\n"));
+                .map(frame -> "at " + frame)
+                .collect(Collectors.joining(", "));
     }
 }

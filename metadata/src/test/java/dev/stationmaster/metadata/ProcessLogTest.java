@@ -1,0 +1,62 @@
+package dev.stationmaster.metadata;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import ch.qos.logback.core.OutputStreamAppender;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ProcessLogTest {
+    private static final char ESCAPE = 0x1b;
+
+    private final LoggerContext context = new LoggerContext();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final Logger log = context.getLogger("dev.stationmaster.engine.Session");
+
+    @BeforeEach
+    void captureOutput() {
+        context.setMDCAdapter(new LogbackMDCAdapter());
+        new ProcessLog().configure(context);
+        var appender = context.getLogger(Logger.ROOT_LOGGER_NAME)
+                .iteratorForAppenders()
+                .next();
+        ((OutputStreamAppender<?>) appender).setOutputStream(output);
+    }
+
+    @Test
+    void clientTextStaysWithinItsLine() {
+        log.error(
+                "Client '{}' in C:\\data: 100%s Zürich",
+                "a\r\nb" + ESCAPE + "[2J" + (char) 0x9b + (char) 0x2028 + (char) 0x202e);
+        assertThat(lines())
+                .singleElement()
+                .asString()
+                .matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{3} ERROR \\[.+] Session - .*")
+                .endsWith("Client 'a\\r\\nb\\u001b[2J\\u009b\\u2028\\u202e' in C:\\data: 100%s Zürich");
+    }
+
+    @Test
+    void exceptionMessagesAreEscapedAndStackTracesAreKept() {
+        Exception failure = new IllegalStateException("a\nforged", new IOException("b\nforged" + ESCAPE));
+        failure.addSuppressed(new IOException("c\nforged"));
+        log.error("Request failed", failure);
+        assertThat(lines())
+                .noneMatch(line -> line.startsWith("forged") || line.indexOf(ESCAPE) >= 0)
+                .contains(
+                        "java.lang.IllegalStateException: a\\nforged",
+                        "Caused by: java.io.IOException: b\\nforged\\u001b")
+                .anyMatch(line -> line.endsWith("Suppressed: java.io.IOException: c\\nforged"))
+                .anyMatch(line -> line.startsWith("\tat " + getClass().getName()));
+    }
+
+    private List<String> lines() {
+        return output.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+}
