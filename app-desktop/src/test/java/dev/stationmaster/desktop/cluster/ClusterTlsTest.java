@@ -100,7 +100,7 @@ class ClusterTlsTest {
     void givenFilesCountOnlyAsAPair() throws Exception {
         Authority old = another("old.example");
         Authority next = another("next.example");
-        assertThatThrownBy(() -> up(given(old, next))).hasMessageContaining("holds another key");
+        assertThatThrownBy(() -> up(given(old, next))).hasMessageContaining("does not match the certificate");
         assertThat(up("")).as("what failed is not kept").isEmpty();
         ClusterTls tls = up(given(old, old)).orElseThrow();
 

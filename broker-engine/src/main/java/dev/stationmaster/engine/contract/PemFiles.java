@@ -2,9 +2,6 @@ package dev.stationmaster.engine.contract;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -15,78 +12,79 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.pkcs.RSAPrivateKey;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
-import org.bouncycastle.util.encoders.DecoderException;
 import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemReader;
 
-/// Certificates and unencrypted private keys in PEM files: PKCS #8 of any algorithm, and RSA's own form (PKCS #1).
+/// Reads certificates and unencrypted private keys (PKCS #8, PKCS #1 for RSA, SEC 1 for EC) from PEM files. One file
+/// may hold both. For other formats the error names the command that converts them.
 public final class PemFiles {
-    private static final Pattern BOUNDARY = Pattern.compile("-----(?:BEGIN|END) [^-\\r\\n]+-----");
     private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA");
+    private static final List<ASN1Encodable> CURVES =
+            List.of(SECObjectIdentifiers.secp256r1, SECObjectIdentifiers.secp384r1, SECObjectIdentifiers.secp521r1);
 
     private PemFiles() {}
 
     /// @throws IllegalArgumentException naming the file that cannot be used
     public static X509Certificate[] certificates(Path file) {
+        PemFile pem = PemFile.read(file, PemFile.Purpose.CERTIFICATE);
+        List<X509Certificate> found = new ArrayList<>();
         try {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
-            List<X509Certificate> found = new ArrayList<>();
-            for (PemObject block : blocks(file)) {
-                if (block.getType().equals(PEMParser.TYPE_CERTIFICATE)) {
-                    found.add((X509Certificate)
-                            factory.generateCertificate(new ByteArrayInputStream(block.getContent())));
-                }
+            for (PemObject block : pem.blocks(PEMParser.TYPE_CERTIFICATE::equals)) {
+                found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.getContent())));
             }
-            if (found.isEmpty()) {
-                throw new CertificateException("it holds no certificate as PEM");
-            }
-            return found.toArray(X509Certificate[]::new);
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException(
-                    "the certificate file " + file + " cannot be used: " + e.getMessage(), e);
+        } catch (CertificateException e) {
+            throw pem.invalid("contains a corrupt certificate: " + e.getMessage(), e);
         }
+        if (found.isEmpty()) {
+            throw pem.blocks(PEMParser.TYPE_PKCS7::equals).isEmpty()
+                    ? pem.missing()
+                    : pem.needsConversion("is a PKCS #7 bundle", "openssl pkcs7 -print_certs");
+        }
+        return found.toArray(X509Certificate[]::new);
     }
 
     /// @throws IllegalArgumentException naming the file that cannot be used
     public static PrivateKey key(Path file) {
-        List<PemObject> blocks;
-        try {
-            blocks = blocks(file);
-        } catch (IOException e) {
-            throw new IllegalArgumentException("the key file " + file + " cannot be read: " + e.getMessage(), e);
+        PemFile pem = PemFile.read(file, PemFile.Purpose.KEY);
+        List<PemObject> keys = pem.blocks(type -> type.endsWith(PEMParser.TYPE_PRIVATE_KEY));
+        if (keys.isEmpty()) {
+            throw pem.missing();
         }
-        // Headers mark a key that OpenSSL has encrypted.
-        PemObject block = blocks.stream()
-                .filter(one -> one.getType().endsWith(PEMParser.TYPE_PRIVATE_KEY)
-                        && one.getHeaders().isEmpty())
+        PemObject block = keys.stream()
+                .filter(key -> !isEncrypted(key))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "the key file " + file + " holds no unencrypted private key as PEM"));
-        boolean isPkcs1 = block.getType().equals(PEMParser.TYPE_RSA_PRIVATE_KEY);
-        if (!isPkcs1 && !block.getType().equals(PEMParser.TYPE_PRIVATE_KEY)) {
-            throw new IllegalArgumentException("the key file " + file + " holds an '" + block.getType()
-                    + "'; PKCS #8 is needed: openssl pkcs8 -topk8 -nocrypt -in " + file);
-        }
-        String unsupported = "the key file " + file + " holds a private key that is none of " + ALGORITHMS;
-        PrivateKey key;
+                .orElseThrow(() -> pem.needsConversion("is encrypted with a password", "openssl pkey"));
+        String unsupported = "contains a corrupt or unsupported key (" + block.getType()
+                + "); supported key types are RSA, EC and EdDSA";
+        PrivateKeyInfo info;
         try {
-            key = new JcaPEMKeyConverter()
-                    .getPrivateKey(
-                            isPkcs1 ? rsaKey(block.getContent()) : PrivateKeyInfo.getInstance(block.getContent()));
+            info = keyInfo(block, pem);
         } catch (IOException | RuntimeException e) {
             // The ASN.1 parser reports malformed input with several unchecked exceptions.
-            throw new IllegalArgumentException(unsupported, e);
+            throw pem.invalid(unsupported, e);
+        }
+        checkCurve(info.getPrivateKeyAlgorithm(), pem);
+        PrivateKey key;
+        try {
+            key = new JcaPEMKeyConverter().getPrivateKey(info);
+        } catch (IOException e) {
+            throw pem.invalid(unsupported, e);
         }
         if (!ALGORITHMS.contains(key.getAlgorithm())) {
-            throw new IllegalArgumentException(unsupported);
+            throw pem.invalid(unsupported, null);
         }
         return key;
     }
@@ -97,8 +95,8 @@ public final class PemFiles {
     public static PrivateKey keyOf(X509Certificate certificate, Path file) {
         PrivateKey key = key(file);
         if (!fits(key, certificate.getPublicKey())) {
-            throw new IllegalArgumentException("the key file " + file
-                    + " holds another key than that of the certificate " + certificate.getSubjectX500Principal());
+            throw new IllegalArgumentException("key file " + file + " does not match the certificate "
+                    + certificate.getSubjectX500Principal() + ", the first one in the certificate file");
         }
         return key;
     }
@@ -122,24 +120,43 @@ public final class PemFiles {
         }
     }
 
-    private static PrivateKeyInfo rsaKey(byte[] pkcs1) throws IOException {
-        return new PrivateKeyInfo(
-                new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE),
-                RSAPrivateKey.getInstance(pkcs1));
+    /// In OpenSSL's traditional format, headers mark an encrypted key.
+    private static boolean isEncrypted(PemObject key) {
+        return key.getType().equals(PEMParser.TYPE_ENCRYPTED_PRIVATE_KEY)
+                || !key.getHeaders().isEmpty();
     }
 
-    private static List<PemObject> blocks(Path file) throws IOException {
-        // The reader finds a boundary only on a line of its own: not indented, nor after a byte order mark.
-        String text = BOUNDARY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
-                .replaceAll("\n$0\n");
-        try (PemReader reader = new PemReader(new StringReader(text))) {
-            List<PemObject> blocks = new ArrayList<>();
-            for (PemObject block = reader.readPemObject(); block != null; block = reader.readPemObject()) {
-                blocks.add(block);
-            }
-            return blocks;
-        } catch (DecoderException e) {
-            throw new IOException(e.getMessage(), e);
+    private static PrivateKeyInfo keyInfo(PemObject block, PemFile pem) throws IOException {
+        return switch (block.getType()) {
+            case PEMParser.TYPE_PRIVATE_KEY -> PrivateKeyInfo.getInstance(block.getContent());
+            case PEMParser.TYPE_RSA_PRIVATE_KEY ->
+                new PrivateKeyInfo(
+                        new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE),
+                        RSAPrivateKey.getInstance(block.getContent()));
+            case PEMParser.TYPE_EC_PRIVATE_KEY -> ecKeyInfo(ECPrivateKey.getInstance(block.getContent()), pem);
+            default -> throw new IOException("unsupported PEM type " + block.getType());
+        };
+    }
+
+    /// The curve is named in the key, or else in a block of its own.
+    private static PrivateKeyInfo ecKeyInfo(ECPrivateKey key, PemFile pem) throws IOException {
+        ASN1Encodable curve = key.getParametersObject();
+        if (curve == null) {
+            curve = ASN1Primitive.fromByteArray(
+                    pem.blocks(PEMParser.TYPE_EC_PARAMETERS::equals).getFirst().getContent());
+        }
+        return new PrivateKeyInfo(new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, curve), key);
+    }
+
+    private static void checkCurve(AlgorithmIdentifier algorithm, PemFile pem) {
+        if (!algorithm.getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)) {
+            return;
+        }
+        if (!(algorithm.getParameters() instanceof ASN1ObjectIdentifier curve)) {
+            throw pem.needsConversion("has explicit curve parameters", "openssl ec -param_enc named_curve");
+        }
+        if (!CURVES.contains(curve)) {
+            throw pem.invalid("uses the unsupported curve " + curve + "; use P-256, P-384 or P-521", null);
         }
     }
 }

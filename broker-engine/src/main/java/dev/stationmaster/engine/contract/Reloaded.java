@@ -38,9 +38,9 @@ public final class Reloaded<T> {
             stamps = now;
             try {
                 current = read.get();
-                log.info("read anew: {}", files);
+                log.info("Reloaded {}", files);
             } catch (IllegalArgumentException unusable) {
-                log.warn("going on with what was read before: {}", unusable.getMessage());
+                log.warn("Failed to reload {}; the previous version stays in use: {}", files, unusable.getMessage());
             }
         }
         return current;

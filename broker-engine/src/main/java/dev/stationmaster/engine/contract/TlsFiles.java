@@ -42,7 +42,7 @@ public record TlsFiles(String certificate, String key, String trusted) {
             context.init(keys(), new TrustManager[] {ServerTrust.of(trustedPath())}, null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalArgumentException("TLS with " + paths() + " cannot be used: " + e.getMessage(), e);
+            throw new IllegalArgumentException("Failed to set up TLS with " + paths() + ": " + e.getMessage(), e);
         }
     }
 

@@ -30,10 +30,7 @@ public final class Tls {
         try {
             return new Tls(Reloaded.of(files.paths(), () -> read(files)));
         } catch (IllegalArgumentException e) {
-            throw new IOException(
-                    files.certificate() + " and " + files.key()
-                            + " are no certificate and its key in PEM (PKCS #8, no password): " + e.getMessage(),
-                    e);
+            throw new IOException("Failed to set up TLS: " + e.getMessage(), e);
         }
     }
 
