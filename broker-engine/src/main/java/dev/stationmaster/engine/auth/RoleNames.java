@@ -2,11 +2,14 @@ package dev.stationmaster.engine.auth;
 
 import dev.stationmaster.engine.meta.PartitionNames;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// The names that the patterns of roles are held against. Wildcards of subjects stay in them as signs, which only the
 /// `*` of a role's pattern matches: so a pattern that matches such a name matches all that the wildcards stand for.
 final class RoleNames {
+    static final String SERVICE_PREFIX = "$srv.";
+
     private RoleNames() {}
 
     /// `Shop#EU$2`, a partition, is `shop.eu`; the stream `ORDERS` is `orders`.
@@ -34,6 +37,12 @@ final class RoleNames {
     static @Nullable String ofEvent(String subject) {
         String stream = token(subject, 5);
         return stream.isEmpty() ? null : ofStream(stream);
+    }
+
+    /// `$SRV.PING.Billing.<id>` is `$srv.billing`; `$SRV.PING`, which addresses all services, is `$srv.*`.
+    static String ofService(String subject) {
+        String service = token(subject, 2);
+        return SERVICE_PREFIX + (service.isEmpty() ? "*" : service.toLowerCase(Locale.ROOT));
     }
 
     /// @param index from 0

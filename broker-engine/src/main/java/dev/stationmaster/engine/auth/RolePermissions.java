@@ -22,6 +22,7 @@ public final class RolePermissions implements Permissions {
     private static final String EVENT = "$JS.EVENT.";
     private static final String RESENT = "$memphis_dls_";
     private static final String INBOX_GRANT = "_inbox.";
+    private static final String SERVICES = "$SRV.";
 
     /// Their fronts ask [Access] about what they touch.
     private static final List<String> CALLS = List.of(ACK, "$JS.API.", "$JS.FC.", "$JS.SNAPSHOT.ACK.");
@@ -158,6 +159,9 @@ public final class RolePermissions implements Permissions {
         if (right == Right.READ && subject.startsWith(EVENT)) {
             return RoleNames.ofEvent(subject);
         }
+        if (subject.startsWith(SERVICES)) {
+            return serviceName(right, subject);
+        }
         // What looks like a partition may be a plain subject all the same.
         if (subject.indexOf('$') > 0 && NamePatterns.matchAny(right.denied(user), PartitionNames.external(subject))) {
             return null;
@@ -166,10 +170,26 @@ public final class RolePermissions implements Permissions {
         if (name == null || !subject.startsWith(Inboxes.PREFIX)) {
             return name;
         }
-        List<String> grants = right.allowed(user).stream()
-                .filter(pattern -> pattern.startsWith(INBOX_GRANT))
+        return NamePatterns.matchAny(grants(right, INBOX_GRANT), name) ? name : null;
+    }
+
+    /// Discovery subjects are opened only by patterns that start with `$srv.`, not by `*`. Every service listens to the
+    /// requests that address all services; sending one needs the right on all of them.
+    private @Nullable String serviceName(Right right, String subject) {
+        List<String> grants = grants(right, RoleNames.SERVICE_PREFIX);
+        boolean addressesAll = RoleNames.token(subject, 2).isEmpty();
+        if (addressesAll && right == Right.READ && !subject.endsWith(">")) {
+            return grants.stream().filter(user::mayRead).findFirst().orElse(null);
+        }
+        String name = RoleNames.ofService(subject);
+        boolean reachesDenied = addressesAll && right == Right.WRITE && RoleNames.mayOverlap(user.denyWrite(), name);
+        return NamePatterns.matchAny(grants, name) && !reachesDenied ? name : null;
+    }
+
+    private List<String> grants(Right right, String prefix) {
+        return right.allowed(user).stream()
+                .filter(pattern -> pattern.startsWith(prefix))
                 .toList();
-        return NamePatterns.matchAny(grants, name) ? name : null;
     }
 
     private boolean allows(Right right, @Nullable String name) {

@@ -78,6 +78,32 @@ class RolePermissionsTest {
         assertThat(app.maySubscribe(pattern, "q")).isEqualTo(inQueue);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "*, '', $SRV.PING, false, false",
+        "*, '', $SRV.INFO.Billing, false, false",
+        "$srv.billing, '', $SRV.PING, true, false",
+        "$srv.billing, '', $SRV.STATS.Billing, true, true",
+        "$srv.billing, '', $SRV.INFO.Billing.x7, true, true",
+        "$srv.billing, '', $SRV.INFO.payroll, false, false",
+        "$srv.billing, '', $SRV.>, false, false",
+        "$srv.billing, '', $SRV.PING.*, false, false",
+        "$srv.billing, '', $SYS.REQ.SERVER.PING, false, false",
+        "$srv.billing, *, $SRV.PING, false, false",
+        "$srv.*, '', $SRV.STATS, true, true",
+        "$srv.*, $srv.payroll, $SRV.STATS, true, false",
+        "$srv.*, $srv.payroll, $SRV.STATS.payroll, false, false",
+        "$srv.*, $srv.payroll, $SRV.STATS.billing, true, true"
+    })
+    void serviceDiscoveryNeedsAPatternOfItsOwn(String allow, String deny, String subject, boolean read, boolean write) {
+        List<String> denied = deny.isEmpty() ? List.of() : List.of(deny);
+        var role = new RolePermissions(
+                new UserRef("app", "application", "", true, List.of(allow), List.of(allow), denied, denied), world);
+        assertThat(role.maySubscribe(subject, "")).isEqualTo(read);
+        assertThat(role.mayReceive(subject)).isEqualTo(read);
+        assertThat(role.mayPublish(subject)).isEqualTo(write);
+    }
+
     @Test
     void whatIsDeniedIsLeftOutOfWideSubscriptions() {
         assertThat(app.mayReceive("in.eu")).isTrue();

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class UserAdmin {
     private static final Logger log = LoggerFactory.getLogger(UserAdmin.class);
     private static final Pattern NAME = Pattern.compile("(?!\\.+$)[a-z0-9_.-]{1,60}");
-    private static final Pattern STATIONS = Pattern.compile("[a-z0-9_.*-]{1,120}");
+    private static final Pattern STATIONS = Pattern.compile("(\\$srv\\.)?[a-z0-9_.*-]{1,120}");
     private static final int PATTERNS_MAX = 200;
 
     private final UserStore users;
