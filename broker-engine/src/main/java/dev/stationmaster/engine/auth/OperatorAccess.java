@@ -99,10 +99,13 @@ public final class OperatorAccess implements Authenticator {
         boolean proven = NKey.parse(user.subject(), Kind.USER)
                 .filter(key -> bearer || key.signed(nonce, shown.proof().signature()))
                 .isPresent();
+        Optional<String> refusal = trusted && proven
+                ? JwtRestrictions.refusal(user, known)
+                : Optional.of("it is expired, not signed by the account, or the nonce signature is wrong");
         done.accept(
-                trusted && proven
+                refusal.isEmpty()
                         ? new Verdict.Granted(user.subject(), permissions(user, known), false)
-                        : new Verdict.Denied("the JWT of user '" + user.subject() + "' is not good for this broker"));
+                        : new Verdict.Denied("JWT of user '" + user.subject() + "' rejected: " + refusal.get()));
     }
 
     private static String issuerAccount(SignedClaims user) {
@@ -121,7 +124,7 @@ public final class OperatorAccess implements Authenticator {
     }
 
     private static Permissions permissions(SignedClaims user, SignedClaims account) {
-        JsonNode own = user.nats();
+        JsonNode own = JwtRestrictions.effectiveClaims(user, account);
         JsonNode said = saysSomething(own) ? own : account.nats().path("default_permissions");
         if (!saysSomething(said)) {
             return Permissions.ALL;

@@ -17,6 +17,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Keys and JWTs made by the Java client's own code.
 class KeyLoginTest {
@@ -69,6 +71,46 @@ class KeyLoginTest {
         assertThat(login(access, proof(user, old, NONCE))).isEqualTo("denied");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'revocations': {'USER': 99}             | 'src': []                                 | true
+            'revocations': {'USER': 100}            | 'src': []                                 | false
+            'revocations': {'*': 200}               | 'src': []                                 | false
+            'limits': {}                            | 'bearer_token': true                      | true
+            'limits': {'disallow_bearer': true}     | 'bearer_token': true                      | false
+            'limits': {}                            | 'src': ['10.0.0.0/8']                     | false
+            'limits': {}                            | 'allowed_connection_types': ['WEBSOCKET'] | false
+            """)
+    void restrictionsInJwtsAreNotIgnored(String accountClaims, String userClaims, boolean admitted) throws Exception {
+        NKey operator = NKey.createOperator(null);
+        NKey account = NKey.createAccount(null);
+        NKey user = NKey.createUser(null);
+        String userId = text(user.getPublicKey());
+        String accountJwt = signed(operator, account, accountClaims.replace("USER", userId));
+        OperatorAccess access = access(operator, "", Map.of(text(account.getPublicKey()), accountJwt));
+        assertThat(login(access, proof(user, signed(account, user, userClaims), NONCE)))
+                .isEqualTo(admitted ? userId : "denied");
+    }
+
+    @Test
+    void aScopedSigningKeyDeterminesThePermissions() throws Exception {
+        NKey operator = NKey.createOperator(null);
+        NKey account = NKey.createAccount(null);
+        NKey scoped = NKey.createAccount(null);
+        NKey user = NKey.createUser(null);
+        String accountId = text(account.getPublicKey());
+        String scope =
+                "'signing_keys': [{'kind': 'user_scope', 'key': '%s', 'template': {'pub': {'allow': ['team.>']}}}]"
+                        .formatted(text(scoped.getPublicKey()));
+        String jwt = signed(scoped, user, "'issuer_account': '" + accountId + "'");
+        List<Verdict> verdicts = new ArrayList<>();
+        access(operator, "", Map.of(accountId, signed(operator, account, scope)))
+                .authenticate(new Credentials("", "", "", "", proof(user, jwt, NONCE)), verdicts::add);
+        Permissions permissions = ((Verdict.Granted) verdicts.getFirst()).permissions();
+        assertThat(permissions.mayPublish("team.a")).isTrue();
+        assertThat(permissions.mayPublish("other")).isFalse();
+    }
+
     @Test
     void usersOfTheSystemAccountAreRefused() throws Exception {
         NKey operator = NKey.createOperator(null);
@@ -95,19 +137,26 @@ class KeyLoginTest {
     }
 
     private static String selfSigned(NKey operator) throws Exception {
-        return jwt(operator, text(operator.getPublicKey()), "operator");
+        return jwt(operator, operator, "operator");
     }
 
     private static String accountJwt(NKey operator, NKey account) throws Exception {
-        return jwt(operator, text(account.getPublicKey()), "account");
+        return jwt(operator, account, "account");
     }
 
-    private static String jwt(NKey issuer, String subject, String type) throws Exception {
+    private static String jwt(NKey issuer, NKey subject, String type) throws Exception {
+        return signed(
+                issuer,
+                subject,
+                "'type':'" + type + "','version':2,'limits':{'mem_storage':0,'disk_storage':1000,'streams':3}");
+    }
+
+    /// @param natsClaims members of the `nats` object, with ' for "
+    private static String signed(NKey issuer, NKey subject, String natsClaims) throws Exception {
         String head = base64("{\"typ\":\"JWT\",\"alg\":\"ed25519-nkey\"}".getBytes(StandardCharsets.UTF_8));
-        String limits = "{\"mem_storage\":0,\"disk_storage\":1000,\"streams\":3}";
-        String claims = ("{\"iss\":\"%s\",\"sub\":\"%s\",\"nats\":{\"type\":\"%s\",\"version\":2,\"limits\":" + limits
-                        + "}}")
-                .formatted(text(issuer.getPublicKey()), subject, type);
+        String claims = "{'iss':'%s','sub':'%s','iat':100,'nats':{%s}}"
+                .formatted(text(issuer.getPublicKey()), text(subject.getPublicKey()), natsClaims)
+                .replace('\'', '"');
         String signed = head + "." + base64(claims.getBytes(StandardCharsets.UTF_8));
         return signed + "." + base64(issuer.sign(signed.getBytes(StandardCharsets.US_ASCII)));
     }
