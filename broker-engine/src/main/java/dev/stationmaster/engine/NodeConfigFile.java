@@ -1,5 +1,6 @@
 package dev.stationmaster.engine;
 
+import dev.stationmaster.engine.input.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,14 +18,15 @@ import tools.jackson.databind.json.JsonMapper;
 /// The timeouts are `electionTimeoutMinMillis`, `electionTimeoutMaxMillis` (twice the minimum if absent) and
 /// `loginTimeoutMillis`; each is optional.
 public final class NodeConfigFile {
+    private static final int BYTES_MAX = 1 << 20;
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// @throws IllegalArgumentException naming the file when it is missing, no JSON or contradicts itself
     public static NodeConfig read(Path file) {
         try {
-            return JSON.readValue(Files.readAllBytes(file), Form.class).toConfig();
-        } catch (IOException | JacksonException | NullPointerException | IllegalArgumentException cause) {
-            throw new IllegalArgumentException("node configuration " + file + ": " + cause.getMessage(), cause);
+            return JSON.readValue(TextFiles.read(file, BYTES_MAX), Form.class).toConfig();
+        } catch (JacksonException | NullPointerException | IllegalArgumentException cause) {
+            throw new IllegalArgumentException("Invalid node configuration " + file + ": " + cause.getMessage(), cause);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.auth;
 
+import dev.stationmaster.engine.subject.SubjectPattern;
 import java.util.List;
 
 /// An account of a bare broker's configuration: its users share a space of subjects of their own.
@@ -30,5 +31,13 @@ public record Account(
         users = List.copyOf(users);
         exports = List.copyOf(exports);
         imports = List.copyOf(imports);
+    }
+
+    /// Whether this account exports to the named one everything that it imports.
+    public boolean exportsTo(String importer, Import wanted) {
+        return exports.stream()
+                .anyMatch(export -> export.stream() == wanted.stream()
+                        && SubjectPattern.isSubset(wanted.subject(), export.subject())
+                        && (export.accounts().isEmpty() || export.accounts().contains(importer)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.auth;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Decides who may connect. Thread-safe; no call blocks.
@@ -10,6 +11,11 @@ public interface Authenticator {
     /// Whether clients may log in by signing something: INFO then has a nonce.
     default boolean challenges() {
         return false;
+    }
+
+    /// The user that a client acts as until it sends CONNECT, where credentials are optional.
+    default Optional<Verdict.Granted> guest() {
+        return Optional.empty();
     }
 
     /// Decides, and calls `done` once: on the caller's thread when the answer is known at once, else on another.

@@ -69,6 +69,12 @@ public final class BareAccess implements Authenticator {
     }
 
     @Override
+    public Optional<Verdict.Granted> guest() {
+        return Optional.ofNullable(noAuthUser.isEmpty() ? null : accounts.get(noAuthUser))
+                .map(guest -> new Verdict.Granted(noAuthUser, guest.permissions(), false, spaces.of(noAuthUser)));
+    }
+
+    @Override
     public void authenticate(Credentials shown, Consumer<Verdict> done) {
         if (token.isEmpty() && accounts.isEmpty() && keyHolders.isEmpty()) {
             done.accept(new Verdict.Granted("", Permissions.ALL, false));
@@ -89,11 +95,7 @@ public final class BareAccess implements Authenticator {
                                     ? new Verdict.Granted("", tokenPermissions, false, spaces.of(""))
                                     : new Verdict.Denied("wrong token")));
         } else {
-            Account guest = noAuthUser.isEmpty() ? null : accounts.get(noAuthUser);
-            done.accept(
-                    guest == null
-                            ? new Verdict.Denied("no credentials")
-                            : new Verdict.Granted(noAuthUser, guest.permissions(), false, spaces.of(noAuthUser)));
+            done.accept(guest().map(Verdict.class::cast).orElse(new Verdict.Denied("no credentials")));
         }
     }
 

@@ -101,13 +101,7 @@ public final class SubjectSpaces {
 
     private void checkExported(Account account, Account.Import wanted) {
         Account exporter = accounts.get(wanted.account());
-        boolean exported = exporter != null
-                && exporter.exports().stream()
-                        .anyMatch(export -> export.stream() == wanted.stream()
-                                && SubjectPattern.isSubset(wanted.subject(), export.subject())
-                                && (export.accounts().isEmpty()
-                                        || export.accounts().contains(account.name())));
-        if (!exported) {
+        if (exporter == null || !exporter.exportsTo(account.name(), wanted)) {
             throw new IllegalArgumentException("account '" + account.name() + "' imports '" + wanted.subject()
                     + "' from account '" + wanted.account() + "', which does not export it to that account");
         }

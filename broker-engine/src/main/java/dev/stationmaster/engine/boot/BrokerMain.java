@@ -97,6 +97,8 @@ public final class BrokerMain {
                 file.jetstream().enabled(),
                 file.jetstream().domain(),
                 file.advertise(),
+                file.webSocketHost(),
+                file.monitorHost(),
                 file.tls(),
                 file.webSocketTls(),
                 Optional.of(file.webPages()),
@@ -120,7 +122,8 @@ public final class BrokerMain {
         LameDuckSignal.install(node);
         Map<String, Object> ready = new LinkedHashMap<>();
         ready.put("client", host + ":" + node.clientPort());
-        ready.put("monitor", node.monitorPort() < 0 ? null : host + ":" + node.monitorPort());
+        ready.put(
+                "monitor", node.monitorPort() < 0 ? null : file.monitorHost().orElse(host) + ":" + node.monitorPort());
         if (node.routePort() > 0) {
             ready.put("cluster", file.cluster().orElseThrow().host() + ":" + node.routePort());
         }

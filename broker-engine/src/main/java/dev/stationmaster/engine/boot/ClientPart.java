@@ -73,6 +73,7 @@ final class ClientPart {
         return new ClientServer.Settings(
                 config.clientHost(),
                 config.ports().client(),
+                terms.webSocketHost().orElse(config.clientHost()),
                 config.ports().websocket(),
                 serverId,
                 config.serverName(),
@@ -126,7 +127,7 @@ final class ClientPart {
                         authenticator.required(),
                         Instant.now()),
                 loops);
-        server.start(config.host(), ports.monitor());
+        server.start(terms.monitorHost().orElse(config.host()), ports.monitor());
         monitor = server;
         started.add("monitoring", server);
     }

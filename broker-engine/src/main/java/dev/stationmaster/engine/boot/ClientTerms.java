@@ -20,6 +20,8 @@ import java.util.function.Function;
 ///
 /// @param jetstream whether there are streams; without them a bare broker keeps nothing and opens no group
 /// @param domain of JetStream, `""` for none
+/// @param webSocketHost address of the WebSocket listener; empty: the same as for other clients
+/// @param monitorHost address of the monitoring listener; empty: the node's
 /// @param webPages that may open a WebSocket; empty: those that the cluster allows
 /// @param homes accounts that keep streams, at least one where there are streams
 /// @param folders where their streams are
@@ -35,6 +37,8 @@ record ClientTerms(
         boolean jetstream,
         String domain,
         String advertise,
+        Optional<String> webSocketHost,
+        Optional<String> monitorHost,
         Optional<TlsSettings> tls,
         Optional<TlsSettings> webSocketTls,
         Optional<WebPages> webPages,
@@ -83,6 +87,8 @@ record ClientTerms(
                 true,
                 "",
                 "",
+                Optional.empty(),
+                Optional.empty(),
                 tls,
                 tls,
                 Optional.empty(),

@@ -3,105 +3,113 @@ package dev.stationmaster.engine.config;
 import dev.stationmaster.engine.NodeConfig.Rights;
 import dev.stationmaster.engine.NodeConfig.StaticUser;
 import dev.stationmaster.engine.auth.Account;
+import dev.stationmaster.engine.subject.SubjectPattern;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
 
 /// `accounts: {NAME: {jetstream, users, exports, imports, default_permissions}}`, with exports `{service|stream,
 /// accounts}` and imports `{service|stream: {account, subject}, to|prefix}`.
 final class AccountSection {
-    private static final Set<String> SERVED = Set.of("jetstream", "users", "exports", "imports", "default_permissions");
-    private static final Set<String> NOT_SERVED_YET = Set.of("mappings", "limits");
-    private static final Set<String> EXPORT_SERVED = Set.of("service", "stream", "accounts", "response_type");
-    private static final Set<String> IMPORT_SERVED = Set.of("service", "stream", "to", "prefix");
+    /// An import that is checked once all exports are known.
+    private record PendingImport(Setting setting, String importer, Account.Import wanted) {}
 
-    private final List<String> problems;
-    private final KnownKeys keys;
-    private final UserSection section;
-    private final List<Account> accounts = new ArrayList<>();
-    private final List<StaticUser> users = new ArrayList<>();
+    private final UserSection users;
+    private final Map<String, Account> accounts = new LinkedHashMap<>();
+    private final List<PendingImport> pendingImports = new ArrayList<>();
 
-    AccountSection(List<String> problems, KnownKeys keys, UserSection section) {
-        this.problems = problems;
-        this.keys = keys;
-        this.section = section;
+    private AccountSection(UserSection users) {
+        this.users = users;
     }
 
-    void read(ConfigValues values) {
-        JsonNode json = values.node("accounts");
-        if (values.has("accounts") && !json.isObject()) {
-            values.problem("accounts", "an object");
-            return;
-        }
-        for (Map.Entry<String, JsonNode> each : json.properties()) {
-            account(each.getKey(), each.getValue());
-        }
+    /// @param users receives the users of the accounts
+    static List<Account> read(Setting setting, UserSection users) {
+        AccountSection reader = new AccountSection(users);
+        setting.strictSection().named().forEach(reader::addAccount);
+        reader.pendingImports.forEach(reader::checkExported);
+        return List.copyOf(reader.accounts.values());
     }
 
-    List<Account> accounts() {
-        return accounts;
-    }
-
-    /// The users of all accounts.
-    List<StaticUser> users() {
-        return users;
-    }
-
-    private void account(String name, JsonNode json) {
-        String prefix = "accounts." + name + ".";
-        ConfigValues values = new ConfigValues(prefix, json, problems);
-        keys.check(json, prefix, SERVED, NOT_SERVED_YET);
-        Rights otherwise = section.rights(values, prefix, "default_permissions");
-        List<StaticUser> own = section.users(values, otherwise);
-        users.addAll(own);
-        AccountJetStream streams = AccountJetStream.read(values, keys);
-        accounts.add(new Account(
+    private void addAccount(String name, Setting setting) {
+        Section section = setting.strictSection();
+        section.reject("mappings", "maps", "limits", "nkey");
+        section.ignore("msg_trace", "trace_dest");
+        Rights defaults = PermissionSection.read(section.get("default_permissions"), Rights.ALL);
+        List<StaticUser> members = users.readList(section.get("users"), defaults);
+        AccountJetStream jetStream = AccountJetStream.read(section.get("jetstream"));
+        accounts.put(
                 name,
-                streams.enabled(),
-                streams.limits(),
-                own.stream()
-                        .map(user -> user.nkey().isEmpty() ? user.name() : user.nkey())
-                        .toList(),
-                exports(values, prefix),
-                imports(values, prefix)));
+                new Account(
+                        name,
+                        jetStream.enabled(),
+                        jetStream.limits(),
+                        members.stream().map(UserSection::identity).toList(),
+                        section.get("exports").list().stream()
+                                .map(AccountSection::readExport)
+                                .toList(),
+                        section.get("imports").list().stream()
+                                .map(element -> readImport(name, element))
+                                .toList()));
     }
 
-    private List<Account.Export> exports(ConfigValues values, String outer) {
-        List<Account.Export> exports = new ArrayList<>();
-        for (JsonNode each : values.node("exports")) {
-            String prefix = outer + "exports[" + exports.size() + "].";
-            ConfigValues export = new ConfigValues(prefix, each, problems);
-            keys.check(each, prefix, EXPORT_SERVED, Set.of("latency", "account_token_position"));
-            boolean stream = export.has("stream");
-            String subject = export.text(stream ? "stream" : "service");
-            if (subject.isEmpty()) {
-                problems.add("'" + prefix + "service' or 'stream' is missing");
-            }
-            exports.add(new Account.Export(stream, subject, export.texts("accounts")));
-        }
-        return exports;
+    private static Account.Export readExport(Setting setting) {
+        Section section = setting.strictSection();
+        section.reject("latency", "account_token_position");
+        section.ignore(
+                "response_type",
+                "response",
+                "response_threshold",
+                "threshold",
+                "response_max_time",
+                "response_time",
+                "allow_trace");
+        boolean stream = isStream(setting, section);
+        return new Account.Export(
+                stream,
+                subject(section.get(stream ? "stream" : "service")),
+                section.get("accounts").oneOrMore().stream().map(Setting::text).toList());
     }
 
-    private List<Account.Import> imports(ConfigValues values, String outer) {
-        List<Account.Import> imports = new ArrayList<>();
-        for (JsonNode each : values.node("imports")) {
-            String prefix = outer + "imports[" + imports.size() + "].";
-            ConfigValues wanted = new ConfigValues(prefix, each, problems);
-            keys.check(each, prefix, IMPORT_SERVED, Set.of("share"));
-            boolean stream = wanted.has("stream");
-            String kind = stream ? "stream" : "service";
-            ConfigValues source = new ConfigValues(prefix + kind + ".", wanted.node(kind), problems);
-            String subject = source.text("subject");
-            if (subject.isEmpty() || source.text("account").isEmpty()) {
-                problems.add("'" + prefix + kind + "' needs an account and a subject");
-            }
-            String before = wanted.text("prefix");
-            String to =
-                    wanted.text("to").isEmpty() ? (before.isEmpty() ? "" : before + ".") + subject : wanted.text("to");
-            imports.add(new Account.Import(stream, source.text("account"), subject, to));
+    private Account.Import readImport(String importer, Setting setting) {
+        Section section = setting.strictSection();
+        section.reject("share");
+        section.ignore("allow_trace");
+        boolean stream = isStream(setting, section);
+        Section source = section.get(stream ? "stream" : "service").strictSection();
+        String subject = subject(source.get("subject"));
+        String prefix = section.get("prefix").text();
+        Setting to = section.get("to");
+        String local = to.text().isEmpty() ? (prefix.isEmpty() ? "" : prefix + ".") + subject : subject(to);
+        Account.Import wanted = new Account.Import(stream, source.get("account").text(), subject, local);
+        pendingImports.add(new PendingImport(setting, importer, wanted));
+        return wanted;
+    }
+
+    private static boolean isStream(Setting setting, Section section) {
+        boolean stream = section.get("stream").isPresent();
+        if (stream == section.get("service").isPresent()) {
+            setting.error("requires either 'stream' or 'service'");
         }
-        return imports;
+        return stream;
+    }
+
+    private static String subject(Setting setting) {
+        if (!SubjectPattern.isValidPattern(setting.text())) {
+            setting.mustBe("a valid subject");
+        }
+        return setting.text();
+    }
+
+    private void checkExported(PendingImport pending) {
+        Account.Import wanted = pending.wanted();
+        Account exporter = accounts.get(wanted.account());
+        if (exporter == null) {
+            pending.setting().error("refers to account '" + wanted.account() + "', which is not defined");
+        } else if (SubjectPattern.isValidPattern(wanted.subject()) && !exporter.exportsTo(pending.importer(), wanted)) {
+            pending.setting()
+                    .error("imports '%s', which account '%s' does not export to account '%s'"
+                            .formatted(wanted.subject(), wanted.account(), pending.importer()));
+        }
     }
 }

@@ -20,8 +20,10 @@ import java.util.OptionalInt;
 ///
 /// @param port empty: the flag's or the default
 /// @param monitorPort empty: none unless a flag says so
+/// @param monitorHost empty: the same as for clients
 /// @param store empty: the flag's, or a temporary folder
 /// @param webSocketPort empty: none
+/// @param webSocketHost empty: the same as for other clients
 /// @param webPages that may open a WebSocket
 /// @param sync when a message counts as durable; nats-server's file has no such key
 /// @param tokenRights what clients with the token may do
@@ -35,7 +37,9 @@ public record BareConfig(
         OptionalInt port,
         Optional<String> host,
         OptionalInt monitorPort,
+        Optional<String> monitorHost,
         OptionalInt webSocketPort,
+        Optional<String> webSocketHost,
         Optional<Path> store,
         JetStream jetstream,
         NodeConfig.Sync sync,

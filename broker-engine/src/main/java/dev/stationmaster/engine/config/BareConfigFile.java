@@ -1,217 +1,224 @@
 package dev.stationmaster.engine.config;
 
-import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.config.ConfigValue.Block;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.TextFiles;
+import dev.stationmaster.engine.leaf.LeafSettings;
+import dev.stationmaster.engine.link.RouteSettings;
 import dev.stationmaster.engine.net.TlsSettings;
-import dev.stationmaster.engine.net.WebPages;
 import dev.stationmaster.engine.session.SessionLimits;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads the bare broker's file: JSON with nats-server's names, flat.
+/// Reads the bare broker's configuration file, which has nats-server's keys in nats-server's syntax or in JSON.
 ///
-/// A key that we know and do not serve yet is refused by name; an unknown one is ignored with a warning. All problems
-/// are reported together.
+/// A setting that concerns security is either applied or reported as an error. Other unsupported settings are warnings.
 public final class BareConfigFile {
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final Duration LAME_DUCK_LEAST = Duration.ofSeconds(30);
-    private static final int PAYLOAD_BYTES = 1 << 20;
+    private static final Duration LAME_DUCK_MIN = Duration.ofSeconds(30);
+    private static final int PAYLOAD_BYTES_DEFAULT = 1 << 20;
     private static final int PAYLOAD_BYTES_MAX = 64 << 20;
-
-    private static final Set<String> SERVED = Set.of(
-            "port",
-            "host",
-            "http_port",
-            "store_dir",
-            "jetstream",
-            "sync",
-            "user",
-            "pass",
-            "token",
-            "users",
-            "max_payload",
-            "max_control_line",
-            "max_connections",
-            "ping_interval",
-            "ping_max",
-            "write_deadline",
-            "no_auth_user",
-            "server_name",
-            "client_advertise",
-            "lame_duck_duration",
-            "lame_duck_grace_period",
-            "websocket",
-            "tls",
-            "max_subscriptions",
-            "max_pending",
-            "auth_timeout",
-            "default_permissions",
-            "accounts",
-            "leafnodes",
-            "operator",
-            "resolver",
-            "resolver_preload",
-            "system_account",
-            "cluster");
-
     private static final Pattern ADVERTISED = Pattern.compile("([^\\s:]+|\\[[0-9a-fA-F:.]+]):\\d{1,5}");
 
-    /// All names that nats-server knows for it: one that went unnoticed would let everybody in.
-    private static final List<String> ORIGINS =
-            List.of("allowed_origins", "allowed_origin", "allow_origins", "allow_origin", "origins", "origin");
+    private static final String[] REJECTED = {
+        "https",
+        "https_port",
+        "gateway",
+        "mqtt",
+        "mappings",
+        "maps",
+        "ocsp",
+        "ocsp_cache",
+        "trusted",
+        "trusted_keys",
+        "resolver_tls",
+        "resolver_pinned_accounts",
+        "default_sentinel",
+        "allowed_algorithms",
+        "allowed_clockskew",
+        "proxies",
+        "proxy_protocol",
+        "max_connect_line",
+        "max_sub_tokens",
+        "max_subscription_tokens"
+    };
 
-    private static final Set<String> WEBSOCKET_SERVED = Stream.concat(
-                    Stream.of("port", "host", "no_tls", "tls", "same_origin"), ORIGINS.stream())
-            .collect(Collectors.toUnmodifiableSet());
-
-    private final List<String> problems = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
-    private final KnownKeys keys = new KnownKeys(problems, warnings);
-    private final UserSection users = new UserSection(problems, keys);
+    private static final String[] IGNORED = {
+        "debug",
+        "trace",
+        "trace_verbose",
+        "trace_headers",
+        "max_traced_msg_len",
+        "logtime",
+        "logtime_utc",
+        "logfile",
+        "log_file",
+        "logfile_size_limit",
+        "log_size_limit",
+        "logfile_max_num",
+        "log_max_num",
+        "syslog",
+        "remote_syslog",
+        "pidfile",
+        "pid_file",
+        "ports_file_dir",
+        "prof_port",
+        "prof_block_rate",
+        "http_base_path",
+        "disable_sublist_cache",
+        "no_sublist_cache",
+        "write_timeout",
+        "no_system_account",
+        "no_system",
+        "no_sys_acc",
+        "no_header_support",
+        "connect_error_reports",
+        "reconnect_error_reports",
+        "server_tags",
+        "server_metadata",
+        "feature_flags",
+        "default_js_domain",
+        "no_fast_producer_stall",
+        "max_closed_clients"
+    };
 
     private BareConfigFile() {}
 
-    /// What holds where there is no file.
+    /// The configuration of a broker without a file.
     public static BareConfig defaults() {
-        BareConfigFile reader = new BareConfigFile();
-        JsonNode nothing = JSON.createObjectNode();
-        return reader.read(new ConfigValues("", nothing, reader.problems), nothing);
+        return read(new Block(List.of()), Path.of(""), new Diagnostics());
     }
 
-    /// @throws ConfigException naming the file and everything that is wrong with it
+    /// @throws ConfigException with the file and line of each error
     public static BareConfig read(Path file) {
-        BareConfigFile reader = new BareConfigFile();
-        JsonNode json;
+        return read(file, System.getenv());
+    }
+
+    static BareConfig read(Path file, Map<String, String> environment) {
+        String text;
         try {
-            json = JSON.readTree(Files.readString(file));
-        } catch (IOException e) {
-            throw new ConfigException(file, List.of("cannot be read: " + e.getMessage()));
+            text = TextFiles.read(file, ConfigParser.BYTES_MAX);
+        } catch (InvalidInputException e) {
+            throw new ConfigException(List.of(String.valueOf(e.getMessage())));
+        }
+        if (text.isBlank()) {
+            throw new ConfigException(List.of(file + " is empty; to use the defaults, omit --config"));
+        }
+        Block content = ConfigParser.parse(text, file, environment);
+        Diagnostics diagnostics = new Diagnostics();
+        if (file.toString().toLowerCase(Locale.ROOT).endsWith(".json")) {
+            warnIfNotJson(text, file, diagnostics);
+        }
+        return read(content, file, diagnostics);
+    }
+
+    private static void warnIfNotJson(String text, Path file, Diagnostics diagnostics) {
+        try {
+            JsonMapper.shared().readTree(text);
         } catch (JacksonException e) {
-            throw new ConfigException(file, List.of("is no JSON: " + e.getOriginalMessage()));
+            TokenStreamLocation position = e.getLocation();
+            diagnostics.warn(
+                    new Location(file, position == null ? 1 : position.getLineNr()),
+                    "not valid JSON (check commas, quotes and comments); the file is read as nats-server syntax");
         }
-        if (!json.isObject()) {
-            throw new ConfigException(file, List.of("is no JSON object"));
-        }
-        BareConfig config = reader.read(new ConfigValues("", json, reader.problems), json);
-        if (!reader.problems.isEmpty()) {
-            throw new ConfigException(file, reader.problems);
-        }
-        return config;
     }
 
-    private BareConfig read(ConfigValues values, JsonNode json) {
-        keys.check(json, "", SERVED, Set.of());
-        Optional<TlsSettings> tls = TlsSection.read(values, problems, keys);
-        Optional<TlsSettings> webSocketTls = webSocketTls(values);
-        AccountSection accounts = new AccountSection(problems, keys, users);
-        accounts.read(values);
-        JetStreamSection kept = JetStreamSection.read(values, problems, keys);
+    private static BareConfig read(Block content, Path file, Diagnostics diagnostics) {
+        Section root = Section.root(content, new Location(file, 1), diagnostics);
+        ListenAddress clients = ListenAddress.read(root);
+        ListenAddress monitor = ListenAddress.readMonitor(root);
+        Optional<TlsSettings> tls = TlsSection.read(root);
+        WebSocketSection webSocket = WebSocketSection.read(root);
+        JetStreamSection storage = JetStreamSection.read(root);
+        AuthorizationSection authorization = AuthorizationSection.read(root);
+        SessionLimits limits = limits(
+                root,
+                authorization
+                        .timeout()
+                        .or(() -> tls.map(settings -> settings.timeout().plusSeconds(1))));
+        Optional<RouteSettings> cluster =
+                ClusterSection.read(root, storage.jetstream().enabled());
+        LeafSettings leafs = LeafSection.read(root, authorization);
+        String serverName = root.get("server_name").text();
+        String advertise = advertise(root.get("client_advertise"));
+        Duration lameDuckDuration = lameDuckDuration(root.get("lame_duck_duration"));
+        Duration lameDuckGrace = root.get("lame_duck_grace_period").duration().orElse(Duration.ofSeconds(10));
+        root.reject(REJECTED);
+        root.ignore(IGNORED);
+        root.checkUnknownKeys();
+        diagnostics.throwIfInvalid();
         return new BareConfig(
-                toInt(values.port("port")),
-                Optional.of(values.text("host")).filter(host -> !host.isEmpty()),
-                toInt(values.port("http_port")),
-                webSocketPort(values),
-                kept.store(values),
-                kept.jetstream(),
-                sync(values),
-                users.access(values, accounts.users()),
-                users.rights(values, "", "default_permissions"),
-                accounts.accounts(),
-                users.operator(values),
-                values.text("no_auth_user"),
-                limits(values, tls),
-                values.text("server_name"),
-                advertise(values),
+                clients.port(),
+                clients.host(),
+                monitor.port(),
+                monitor.host(),
+                webSocket.address().port(),
+                webSocket.address().host(),
+                storage.store(),
+                storage.jetstream(),
+                storage.sync(),
+                authorization.access(),
+                authorization.tokenRights(),
+                authorization.accounts(),
+                authorization.operator(),
+                authorization.noAuthUser(),
+                limits,
+                serverName,
+                advertise,
                 tls,
-                webSocketTls,
-                webPages(values, webSocketTls.isPresent()),
-                new ClusterSection(problems, keys).read(values, kept.jetstream().enabled()),
-                values.durationFrom("lame_duck_duration", LAME_DUCK_LEAST).orElse(Duration.ofMinutes(2)),
-                values.duration("lame_duck_grace_period").orElse(Duration.ofSeconds(10)),
-                new LeafSection(problems, keys).read(values),
-                warnings);
-    }
-
-    private OptionalInt webSocketPort(ConfigValues values) {
-        if (!values.has("websocket")) {
-            return OptionalInt.empty();
-        }
-        JsonNode json = values.node("websocket");
-        if (!json.isObject()) {
-            values.problem("websocket", "an object");
-            return OptionalInt.empty();
-        }
-        ConfigValues inner = new ConfigValues("websocket.", json, problems);
-        keys.check(json, "websocket.", WEBSOCKET_SERVED, Set.of());
-        return toInt(inner.port("port"));
-    }
-
-    private Optional<TlsSettings> webSocketTls(ConfigValues values) {
-        JsonNode json = values.node("websocket");
-        return TlsSection.read(new ConfigValues("websocket.", json, problems), problems, keys);
-    }
-
-    private WebPages webPages(ConfigValues values, boolean secured) {
-        ConfigValues inner = new ConfigValues("websocket.", values.node("websocket"), problems);
-        List<PageOrigins.Origin> allowed = new ArrayList<>();
-        for (String key : ORIGINS) {
-            for (String text : inner.texts(key)) {
-                Optional<PageOrigins.Origin> origin = PageOrigins.Origin.of(text);
-                origin.ifPresentOrElse(allowed::add, () -> inner.problem(key, "origins as \"https://shop.example\""));
-            }
-        }
-        return new PageOrigins(secured, inner.flag("same_origin"), allowed);
-    }
-
-    /// A key of our own: nats-server flushes at intervals only.
-    private static NodeConfig.Sync sync(ConfigValues values) {
-        String word = values.text("sync");
-        if (!word.isEmpty() && !word.equals("always") && !word.equals("interval")) {
-            values.problem("sync", "\"always\" or \"interval\"");
-        }
-        return word.equals("interval") ? NodeConfig.Sync.INTERVAL : NodeConfig.Sync.ALWAYS;
+                webSocket.tls(),
+                webSocket.pages(),
+                cluster,
+                lameDuckDuration,
+                lameDuckGrace,
+                leafs,
+                diagnostics.warnings());
     }
 
     /// `host:port` or `""`.
-    private static String advertise(ConfigValues values) {
-        String told = values.text("client_advertise");
-        if (!told.isEmpty() && !ADVERTISED.matcher(told).matches()) {
-            values.problem("client_advertise", "a host and a port, as \"broker.example.org:4222\"");
+    private static String advertise(Setting setting) {
+        if (!setting.text().isEmpty() && !ADVERTISED.matcher(setting.text()).matches()) {
+            setting.mustBe("a host and a port such as \"broker.example.org:4222\"");
         }
-        return told;
+        return setting.text();
     }
 
-    private static SessionLimits limits(ConfigValues values, Optional<TlsSettings> tls) {
-        SessionLimits plain = SessionLimits.ofPayload(values.size("max_payload", 1, PAYLOAD_BYTES_MAX)
+    private static Duration lameDuckDuration(Setting setting) {
+        Duration duration = setting.duration().orElse(Duration.ofMinutes(2));
+        if (duration.compareTo(LAME_DUCK_MIN) < 0) {
+            setting.mustBe("at least " + LAME_DUCK_MIN.toSeconds() + " s");
+        }
+        return duration;
+    }
+
+    private static SessionLimits limits(Section root, Optional<Duration> authTimeout) {
+        SessionLimits defaults = SessionLimits.ofPayload(root.get("max_payload")
+                .size(1, PAYLOAD_BYTES_MAX)
                 .map(Long::intValue)
-                .orElse(PAYLOAD_BYTES));
+                .orElse(PAYLOAD_BYTES_DEFAULT));
         return new SessionLimits(
-                plain.payloadBytesMax(),
-                values.size("max_control_line", 64, 1 << 20).map(Long::intValue).orElse(plain.controlLineBytesMax()),
-                values.number("max_connections", 1, Integer.MAX_VALUE).orElse(plain.connectionsMax()),
-                values.number("max_subscriptions", 0, Integer.MAX_VALUE).orElse(plain.subscriptionsMax()),
-                values.size("max_pending", 1, 1L << 40).orElse(plain.pendingBytesMax()),
-                values.duration("ping_interval").orElse(plain.pingInterval()),
-                values.number("ping_max", 1, 1000).orElse(plain.pingsMax()),
-                values.duration("write_deadline").orElse(plain.writeDeadline()),
-                values.duration("auth_timeout")
-                        .orElse(tls.map(secured -> secured.timeout().plusSeconds(1))
-                                .orElse(plain.authTimeout())));
-    }
-
-    private static OptionalInt toInt(Optional<Integer> value) {
-        return value.isPresent() ? OptionalInt.of(value.get()) : OptionalInt.empty();
+                defaults.payloadBytesMax(),
+                root.get("max_control_line")
+                        .size(64, 1 << 20)
+                        .map(Long::intValue)
+                        .orElse(defaults.controlLineBytesMax()),
+                root.get("max_connections", "max_conn")
+                        .integer(1, Integer.MAX_VALUE)
+                        .orElse(defaults.connectionsMax()),
+                root.get("max_subscriptions", "max_subs")
+                        .integer(0, Integer.MAX_VALUE)
+                        .orElse(defaults.subscriptionsMax()),
+                root.get("max_pending").size(1, 1L << 40).orElse(defaults.pendingBytesMax()),
+                root.get("ping_interval").duration().orElse(defaults.pingInterval()),
+                root.get("ping_max").integer(1, 1000).orElse(defaults.pingsMax()),
+                root.get("write_deadline").duration().orElse(defaults.writeDeadline()),
+                authTimeout.orElse(defaults.authTimeout()));
     }
 }

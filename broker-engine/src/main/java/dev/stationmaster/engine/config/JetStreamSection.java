@@ -1,67 +1,84 @@
 package dev.stationmaster.engine.config;
 
+import dev.stationmaster.engine.NodeConfig.Sync;
 import dev.stationmaster.engine.config.BareConfig.JetStream;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
 
-/// `jetstream: {store_dir, domain, max_mem, max_file}`, or true or false.
-///
-/// @param storeDir `""` when it is not said here
-record JetStreamSection(JetStream jetstream, String storeDir) {
-    private static final Set<String> SERVED = Set.of(
-            "enabled",
-            "store_dir",
-            "storedir",
-            "domain",
-            "max_mem",
-            "max_memory_store",
-            "max_mem_store",
-            "max_file",
-            "max_file_store");
-    private static final Set<String> NOT_SERVED_YET = Set.of("key", "cipher", "limits", "unique_tag");
-    private static final Pattern DOMAIN = Pattern.compile("[^.*>\\s]+");
+/// `jetstream: {store_dir, domain, max_mem, max_file}`, or true or false; and `store_dir` and `sync` at the top level.
+record JetStreamSection(JetStream jetstream, Optional<Path> store, Sync sync) {
+    private static final Pattern DOMAIN = Pattern.compile("[^.*>\\s]*");
     private static final long UNLIMITED = -1;
 
-    static JetStreamSection read(ConfigValues file, List<String> problems, KnownKeys keys) {
-        JsonNode json = file.node("jetstream");
-        if (!json.isObject()) {
-            if (file.has("jetstream") && !json.isBoolean()) {
-                file.problem("jetstream", "true, false or an object");
-            }
-            return new JetStreamSection(new JetStream(json.asBoolean(true), "", UNLIMITED, UNLIMITED), "");
+    static JetStreamSection read(Section root) {
+        Setting setting = root.get("jetstream");
+        Optional<Path> store = root.get("store_dir", "storedir").path();
+        Sync sync = sync(root.getUnlessVariable("sync"));
+        if (!setting.isMap()) {
+            return new JetStreamSection(new JetStream(isEnabled(setting), "", UNLIMITED, UNLIMITED), store, sync);
         }
-        ConfigValues values = new ConfigValues("jetstream.", json, problems);
-        keys.check(json, "jetstream.", SERVED, NOT_SERVED_YET);
-        String domain = values.text("domain");
-        if (!domain.isEmpty() && !DOMAIN.matcher(domain).matches()) {
-            values.problem("domain", "a name without dots, stars, '>' and blanks");
+        Section section = setting.section();
+        section.reject(
+                "key",
+                "ek",
+                "encryption_key",
+                "prev_key",
+                "prev_ek",
+                "prev_encryption_key",
+                "cipher",
+                "tpm",
+                "limits",
+                "unique_tag");
+        section.ignore(
+                "strict",
+                "extension_hint",
+                "max_outstanding_catchup",
+                "max_buffered_size",
+                "max_buffered_msgs",
+                "request_queue_limit",
+                "info_queue_limit",
+                "meta_compact",
+                "meta_compact_size",
+                "meta_compact_sync",
+                "max_concurrent_io");
+        Setting syncInterval = section.get("sync_interval", "sync");
+        if (syncInterval.is("always")) {
+            sync = Sync.ALWAYS;
+        } else if (syncInterval.isPresent()) {
+            syncInterval.warn(
+                    "is ignored unless it is \"always\"; to fsync once a second, set 'sync: interval' at the top level");
+        }
+        Setting domain = section.get("domain");
+        if (!DOMAIN.matcher(domain.text()).matches()) {
+            domain.mustBe("a name without '.', '*', '>' or spaces");
         }
         return new JetStreamSection(
                 new JetStream(
-                        !values.has("enabled") || values.flag("enabled"),
-                        domain,
-                        size(values, "max_mem", "max_memory_store", "max_mem_store"),
-                        size(values, "max_file", "max_file_store")),
-                values.text(values.has("store_dir") ? "store_dir" : "storedir"));
+                        isEnabled(section.get("enabled", "enable")),
+                        domain.text(),
+                        sizeLimit(section.get("max_mem", "max_memory_store", "max_mem_store")),
+                        sizeLimit(section.get("max_file", "max_file_store"))),
+                section.get("store_dir", "storedir", "store").path().or(() -> store),
+                sync);
     }
 
-    /// The first of these names that is there; -1 when none is.
-    static long size(ConfigValues values, String... names) {
-        for (String name : names) {
-            if (values.has(name) && !values.isMinusOne(name)) {
-                return values.size(name, 0, Long.MAX_VALUE).orElse(UNLIMITED);
-            }
+    /// True if the setting is absent.
+    static boolean isEnabled(Setting setting) {
+        return !setting.isPresent()
+                || setting.is("enabled", "enable")
+                || (!setting.is("disabled", "disable") && setting.flag());
+    }
+
+    /// Bytes; -1 for no limit.
+    static long sizeLimit(Setting setting) {
+        return setting.size(UNLIMITED, Long.MAX_VALUE).orElse(UNLIMITED);
+    }
+
+    private static Sync sync(Setting setting) {
+        if (setting.isPresent() && !setting.is("always", "interval")) {
+            setting.mustBe("\"always\" or \"interval\"");
         }
-        return UNLIMITED;
-    }
-
-    /// Where data is kept: said here or for the whole file.
-    Optional<Path> store(ConfigValues file) {
-        String said = storeDir.isEmpty() ? file.text("store_dir") : storeDir;
-        return said.isEmpty() ? Optional.empty() : Optional.of(Path.of(said));
+        return setting.is("interval") ? Sync.INTERVAL : Sync.ALWAYS;
     }
 }

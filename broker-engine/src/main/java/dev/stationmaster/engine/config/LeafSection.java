@@ -11,110 +11,142 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.databind.JsonNode;
 
 /// `leafnodes: {host, port | listen, authorization, remotes, reconnect}`.
 final class LeafSection {
-    private static final Set<String> SERVED =
-            Set.of("host", "net", "port", "listen", "authorization", "remotes", "reconnect");
-    private static final Set<String> NOT_SERVED_YET =
-            Set.of("tls", "advertise", "no_advertise", "compression", "min_version");
-    private static final Set<String> REMOTE_SERVED = Set.of("url", "urls", "account", "deny_imports", "deny_exports");
-    private static final Set<String> REMOTE_NOT_SERVED_YET =
-            Set.of("credentials", "nkey", "tls", "hub", "ws_compression", "ws_no_masking", "jetstream_cluster_migrate");
     private static final Set<String> SCHEMES = Set.of("leaf", "nats-leaf", "nats", "nats-route");
 
-    private final List<String> problems;
-    private final KnownKeys keys;
+    private final AuthorizationSection clients;
 
-    LeafSection(List<String> problems, KnownKeys keys) {
-        this.problems = problems;
-        this.keys = keys;
+    private LeafSection(AuthorizationSection clients) {
+        this.clients = clients;
     }
 
-    LeafSettings read(ConfigValues file) {
-        JsonNode json = file.node("leafnodes");
-        if (!file.has("leafnodes")) {
-            return LeafSettings.NONE;
-        }
-        if (!json.isObject()) {
-            file.problem("leafnodes", "an object");
-            return LeafSettings.NONE;
-        }
-        keys.check(json, "leafnodes.", SERVED, NOT_SERVED_YET);
-        ConfigValues values = new ConfigValues("leafnodes.", json, problems);
-        List<Remote> remotes = new ArrayList<>();
-        for (JsonNode each : values.node("remotes")) {
-            remotes.add(remote("leafnodes.remotes[" + remotes.size() + "].", each));
-        }
+    /// @param clients applies to leaf nodes too, unless they have users of their own
+    static LeafSettings read(Section root, AuthorizationSection clients) {
+        LeafSection reader = new LeafSection(clients);
+        Section section = root.get("leafnodes", "leaf").section();
+        section.reject("tls", "min_version", "minimum_version", "isolate_leafnode_interest", "isolate");
+        section.ignore(
+                "advertise",
+                "leafnode_advertise",
+                "no_advertise",
+                "compression",
+                "dial_timeout",
+                "write_deadline",
+                "write_timeout",
+                "ping_interval",
+                "ping_max");
+        ListenAddress address = ListenAddress.read(section);
+        List<User> users = reader.users(section.get("authorization").strictSection());
         return new LeafSettings(
-                listen(values), remotes, values.duration("reconnect").orElse(Duration.ofSeconds(1)));
+                address.port().isPresent()
+                        ? Optional.of(new Listen(
+                                address.host().orElse("0.0.0.0"), address.port().getAsInt(), users))
+                        : Optional.empty(),
+                section.get("remotes").list().stream().map(reader::remote).toList(),
+                section.get("reconnect", "reconnect_delay", "reconnect_interval")
+                        .duration()
+                        .orElse(Duration.ofSeconds(1)));
     }
 
-    private Optional<Listen> listen(ConfigValues values) {
-        List<User> users = users(values);
-        if (values.has("listen")) {
-            String text = values.node("listen").asString("");
-            int colon = text.lastIndexOf(':');
-            try {
-                String host = colon < 0 ? "" : text.substring(0, colon);
-                int port = Math.max(0, Integer.parseInt(text.substring(colon + 1)));
-                return Optional.of(new Listen(host.isEmpty() ? "0.0.0.0" : host, port, users));
-            } catch (NumberFormatException e) {
-                values.problem("listen", "a host and a port, as \"127.0.0.1:7422\"");
-                return Optional.empty();
-            }
-        }
-        String host = values.text(values.has("host") ? "host" : "net");
-        return values.number("port", -1, 65_535)
-                .map(port -> new Listen(host.isEmpty() ? "0.0.0.0" : host, Math.max(0, port), users));
-    }
-
-    private List<User> users(ConfigValues values) {
-        JsonNode json = values.node("authorization");
-        if (!json.isObject()) {
-            return List.of();
-        }
-        String prefix = "leafnodes.authorization.";
-        keys.check(
-                json,
-                prefix,
-                Set.of("user", "username", "password", "pass", "account", "users", "timeout"),
-                Set.of("nkey", "proxy_required"));
+    private List<User> users(Section section) {
+        section.reject("nkey", "proxy_required");
+        section.ignore("timeout");
+        Setting account = section.get("account");
+        Setting list = section.get("users");
         List<User> users = new ArrayList<>();
-        for (JsonNode each : json.path("users")) {
-            users.add(user(new ConfigValues(prefix + "users[" + users.size() + "].", each, problems)));
+        if (section.get("user", "username").isPresent()
+                || section.get("password", "pass").isPresent()) {
+            users.add(user(section, ""));
         }
-        if (users.isEmpty()) {
-            users.add(user(new ConfigValues(prefix, json, problems)));
+        for (Setting element : list.list()) {
+            Section entry = element.strictSection();
+            entry.reject("proxy_required");
+            users.add(user(entry, account(account)));
+        }
+        if (users.isEmpty() && list.isPresent()) {
+            list.error("is empty; add a user or remove the key");
+        } else if (users.isEmpty() && account.isPresent()) {
+            if (clients.hasCredentials()) {
+                account.error("requires 'user' and 'password'; otherwise any leaf node could join without logging in");
+            }
+            users.add(new User("", "", account(account)));
         }
         return users;
     }
 
-    private static User user(ConfigValues values) {
+    private User user(Section section, String defaultAccount) {
+        Setting name = section.get("user", "username");
+        Setting password = section.get("password", "pass");
+        Setting account = section.get("account");
+        if (name.text().isEmpty()) {
+            name.error("is required");
+        } else if (password.text().isEmpty()) {
+            password.warn("is not set, so any leaf node can log in as '" + name.text() + "'");
+        }
         return new User(
-                values.text(values.has("user") ? "user" : "username"),
-                values.text(values.has("password") ? "password" : "pass"),
-                values.text("account"));
+                name.text(), UserSection.secret(password), account.isPresent() ? account(account) : defaultAccount);
     }
 
-    private Remote remote(String prefix, JsonNode json) {
-        keys.check(json, prefix, REMOTE_SERVED, REMOTE_NOT_SERVED_YET);
-        ConfigValues values = new ConfigValues(prefix, json, problems);
-        List<String> urls = values.texts(values.has("urls") ? "urls" : "url");
+    private String account(Setting setting) {
+        String name = setting.text();
+        if (!name.isEmpty()
+                && !name.equals("$G")
+                && clients.accounts().stream()
+                        .noneMatch(account -> account.name().equals(name))) {
+            setting.mustBe("the name of an account in 'accounts'");
+        }
+        return name;
+    }
+
+    private Remote remote(Setting setting) {
+        Section section = setting.strictSection();
+        section.reject(
+                "credentials",
+                "creds",
+                "nkey",
+                "seed",
+                "tls",
+                "hub",
+                "proxy",
+                "disabled",
+                "isolate_leafnode_interest",
+                "isolate",
+                "request_isolation");
+        section.ignore(
+                "no_randomize",
+                "dont_randomize",
+                "compression",
+                "ws_compress",
+                "ws_compression",
+                "websocket_compress",
+                "websocket_compression",
+                "ws_no_masking",
+                "websocket_no_masking",
+                "jetstream_cluster_migrate",
+                "js_cluster_migrate",
+                "first_info_timeout",
+                "dial_timeout",
+                "ignore_discovered_servers");
+        Setting urls = section.get("url", "urls");
+        if (urls.oneOrMore().isEmpty()) {
+            urls.error("is required");
+        }
         List<Address> addresses = new ArrayList<>();
-        for (String url : urls) {
-            address(url)
+        for (Setting url : urls.oneOrMore()) {
+            address(url.text())
                     .ifPresentOrElse(
                             addresses::add,
-                            () -> problems.add("'" + prefix + "url' is \"" + url
-                                    + "\", but must be as \"leaf://user:password@host:7422\""));
-        }
-        if (urls.isEmpty()) {
-            problems.add("'" + prefix + "url' is missing");
+                            () -> url.error("must be a URL such as \"nats-leaf://user:password@host:7422\""
+                                    + " (TLS and WebSocket are not supported), but is \""
+                                    + ClusterSection.withoutCredentials(url.text()) + "\""));
         }
         return new Remote(
-                addresses, values.text("account"), values.texts("deny_imports"), values.texts("deny_exports"));
+                addresses,
+                account(section.get("account", "local")),
+                PermissionSection.subjects(section.get("deny_imports", "deny_import")),
+                PermissionSection.subjects(section.get("deny_exports", "deny_export")));
     }
 
     private static Optional<Address> address(String url) {

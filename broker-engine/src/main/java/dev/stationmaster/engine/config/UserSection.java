@@ -1,145 +1,90 @@
 package dev.stationmaster.engine.config;
 
-import dev.stationmaster.engine.NodeConfig.Access;
 import dev.stationmaster.engine.NodeConfig.Rights;
 import dev.stationmaster.engine.NodeConfig.StaticUser;
-import dev.stationmaster.engine.config.BareConfig.Operator;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
+import dev.stationmaster.engine.auth.NKey;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import tools.jackson.databind.JsonNode;
+import java.util.regex.Pattern;
 
-/// Who may connect: `user` and `pass`, `token`, `users` with passwords or keys, or an operator's accounts.
+/// Collects the users of all `users` lists. A user is `{user, password, permissions}` or `{nkey, permissions}`.
 final class UserSection {
-    private static final Set<String> USER_SERVED = Set.of("user", "password", "nkey", "permissions");
-    private static final Set<String> PERMISSIONS_SERVED = Set.of("publish", "subscribe", "allow_responses");
-    private static final Set<String> RESPONSES_SERVED = Set.of("max", "expires");
+    private static final Pattern BCRYPT = Pattern.compile("\\$2[abxy]\\$\\d\\d\\$[./A-Za-z0-9]{53}");
 
-    private final List<String> problems;
-    private final KnownKeys keys;
+    private final String noAuthUser;
+    private final List<StaticUser> users = new ArrayList<>();
+    private final Set<String> identities = new HashSet<>();
 
-    UserSection(List<String> problems, KnownKeys keys) {
-        this.problems = problems;
-        this.keys = keys;
+    /// @param noAuthUser needs no password; `""` for none
+    UserSection(String noAuthUser) {
+        this.noAuthUser = noAuthUser;
     }
 
-    /// @param ofAccounts users that the accounts brought
-    Access access(ConfigValues values, List<StaticUser> ofAccounts) {
-        List<StaticUser> users = new ArrayList<>(ofAccounts);
-        Rights otherwise = rights(values, "", "default_permissions");
-        String single = values.text("user");
-        if (!single.isEmpty()) {
-            users.add(new StaticUser(single, values.text("pass"), "", otherwise));
-        } else if (values.has("pass")) {
-            problems.add("'pass' is given without 'user'");
+    /// A password or token, in plain text or as a bcrypt hash; `""` if absent.
+    static String secret(Setting setting) {
+        String secret = setting.text();
+        if (secret.startsWith("$2") && !BCRYPT.matcher(secret).matches()) {
+            setting.error("starts with $2 but is not a valid bcrypt hash of 60 characters");
         }
-        users.addAll(users(values, otherwise));
-        String guest = values.text("no_auth_user");
-        if (!guest.isEmpty() && users.stream().noneMatch(user -> user.name().equals(guest))) {
-            problems.add("'no_auth_user' is '" + guest + "', which is none of the users");
-        }
-        return new Access(false, "", "", values.text("token"), users);
+        return secret;
     }
 
-    /// The list under `users`.
-    ///
-    /// @param otherwise rights of users that name none
-    List<StaticUser> users(ConfigValues values, Rights otherwise) {
-        List<StaticUser> users = new ArrayList<>();
-        JsonNode list = values.node("users");
-        if (values.has("users") && !list.isArray()) {
-            values.problem("users", "a list of objects");
-            return users;
-        }
-        for (JsonNode each : list) {
-            users.add(user(values.path("users") + "[" + users.size() + "].", each, otherwise));
-        }
+    /// The name or public key that identifies the user.
+    static String identity(StaticUser user) {
+        return user.nkey().isEmpty() ? user.name() : user.nkey();
+    }
+
+    List<StaticUser> all() {
         return users;
     }
 
-    private StaticUser user(String prefix, JsonNode json, Rights otherwise) {
-        ConfigValues values = new ConfigValues(prefix, json, problems);
-        keys.check(json, prefix, USER_SERVED, Set.of());
-        String name = values.text("user");
-        String nkey = values.text("nkey");
-        if (name.isEmpty() && nkey.isEmpty()) {
-            problems.add("'" + prefix + "user' is missing");
+    /// Adds the users of a list and returns them.
+    ///
+    /// @param defaults for users without permissions
+    List<StaticUser> readList(Setting list, Rights defaults) {
+        List<StaticUser> added = new ArrayList<>();
+        for (Setting element : list.list()) {
+            Section section = element.strictSection();
+            section.reject("allowed_connection_types", "connection_types", "clients", "proxy_required");
+            Setting name = section.get("user", "username");
+            Setting password = section.get("password", "pass");
+            Setting nkey = section.get("nkey");
+            Rights rights = PermissionSection.read(section.get("permissions", "permission", "authorization"), defaults);
+            if (nkey.text().isEmpty()) {
+                added.add(addWithPassword(name, password, rights));
+            } else if (name.text().isEmpty() && password.text().isEmpty()) {
+                added.add(addWithKey(nkey, rights));
+            } else {
+                nkey.error("cannot be combined with 'user' or 'password'");
+            }
         }
-        return new StaticUser(
-                name,
-                values.text("password"),
-                nkey,
-                values.has("permissions") ? rights(values, prefix, "permissions") : otherwise);
+        return added;
     }
 
-    /// The permissions under that key, all when it is absent.
-    Rights rights(ConfigValues values, String prefix, String key) {
-        if (!values.has(key)) {
-            return Rights.ALL;
+    StaticUser addWithPassword(Setting name, Setting password, Rights rights) {
+        StaticUser user = new StaticUser(name.text(), secret(password), "", rights);
+        if (user.name().isEmpty()) {
+            name.error("is required");
+        } else if (user.password().isEmpty() && !user.name().equals(noAuthUser)) {
+            password.warn("is not set, so anyone can log in as '" + user.name() + "'");
         }
-        String inner = prefix + key + ".";
-        JsonNode permissions = values.node(key);
-        keys.check(permissions, inner, PERMISSIONS_SERVED, Set.of());
-        JsonNode responses = permissions.path("allow_responses");
-        ConfigValues limits = new ConfigValues(inner + "allow_responses.", responses, problems);
-        boolean allowed = responses.isObject() || (responses.isBoolean() && responses.booleanValue());
-        if (responses.isObject()) {
-            keys.check(responses, inner + "allow_responses.", RESPONSES_SERVED, Set.of());
-        }
-        return new Rights(
-                patterns(permissions, inner, "publish", "allow"),
-                patterns(permissions, inner, "publish", "deny"),
-                patterns(permissions, inner, "subscribe", "allow"),
-                patterns(permissions, inner, "subscribe", "deny"),
-                allowed ? limits.number("max", -1, Integer.MAX_VALUE).orElse(1) : 0,
-                limits.duration("expires").orElse(Duration.ZERO));
+        return add(user, name);
     }
 
-    /// `publish: {allow, deny}`; a bare text or list is the allow list.
-    private List<String> patterns(JsonNode permissions, String prefix, String what, String which) {
-        JsonNode node = permissions.path(what);
-        if (node.isString() || node.isArray()) {
-            return which.equals("allow") ? new ConfigValues(prefix, permissions, problems).texts(what) : List.of();
+    private StaticUser addWithKey(Setting nkey, Rights rights) {
+        if (NKey.parse(nkey.text(), NKey.Kind.USER).isEmpty()) {
+            nkey.error("is not a valid public user nkey (56 characters, starting with U)");
         }
-        return new ConfigValues(prefix + what + ".", node, problems).texts(which);
+        return add(new StaticUser("", "", nkey.text(), rights), nkey);
     }
 
-    /// `operator`, a JWT or a file with one, with `resolver: MEMORY` and `resolver_preload`.
-    Optional<Operator> operator(ConfigValues values) {
-        String said = values.text("operator");
-        if (said.isEmpty()) {
-            return Optional.empty();
+    private StaticUser add(StaticUser user, Setting identity) {
+        if (!identities.add(identity(user)) && !identity(user).isEmpty()) {
+            identity.error("repeats a user that is already defined");
         }
-        if (!values.text("resolver").equalsIgnoreCase("MEMORY")) {
-            values.problem("resolver", "\"MEMORY\", the accounts in 'resolver_preload'; others are not there yet");
-        }
-        Map<String, String> accounts = new LinkedHashMap<>();
-        values.node("resolver_preload")
-                .properties()
-                .forEach(each -> accounts.put(each.getKey(), each.getValue().asString("")));
-        return Optional.of(new Operator(jwt(said), values.text("system_account"), accounts));
-    }
-
-    private String jwt(String operator) {
-        if (operator.startsWith("eyJ")) {
-            return operator;
-        }
-        try {
-            return Files.readString(Path.of(operator))
-                    .lines()
-                    .filter(line -> line.startsWith("eyJ"))
-                    .findFirst()
-                    .orElse("");
-        } catch (IOException e) {
-            problems.add("'operator' is '" + operator + "', neither a JWT nor a file that can be read");
-            return "";
-        }
+        users.add(user);
+        return user;
     }
 }

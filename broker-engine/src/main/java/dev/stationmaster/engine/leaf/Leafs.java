@@ -15,10 +15,9 @@ import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.router.SwitchBoard;
 import dev.stationmaster.engine.session.Nonce;
 import dev.stationmaster.engine.subject.SubjectPattern;
+import dev.stationmaster.metadata.PasswordCheck;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +50,7 @@ public final class Leafs implements RemoteDelivery, InterestListener, AutoClosea
     private final Offers offers;
     private final EventLoops loops;
     private final StreamSink streams;
+    private final PasswordCheck passwords = new PasswordCheck();
     private final Map<Integer, LeafSession> joined = new ConcurrentHashMap<>();
     private final Map<String, String> loopProbes = new ConcurrentHashMap<>();
     private final List<LeafDialler> diallers = new ArrayList<>();
@@ -198,18 +198,25 @@ public final class Leafs implements RemoteDelivery, InterestListener, AutoClosea
             authenticator.authenticate(shown, done);
             return;
         }
-        for (LeafSettings.User user : users) {
-            if (user.name().isEmpty()
-                    || (user.name().equals(shown.user()) && same(user.password(), shown.password()))) {
-                done.accept(new Verdict.Granted(user.name(), Permissions.ALL, false, account(user.account())));
-                return;
-            }
+        LeafSettings.User user = users.stream()
+                .filter(known -> known.name().isEmpty() || known.name().equals(shown.user()))
+                .findFirst()
+                .orElse(null);
+        if (user == null) {
+            done.accept(new Verdict.Denied("unknown user '" + shown.user() + "'"));
+            return;
         }
-        done.accept(new Verdict.Denied("wrong user or password of a leaf"));
-    }
-
-    private static boolean same(String one, String other) {
-        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+        Verdict granted = new Verdict.Granted(user.name(), Permissions.ALL, false, account(user.account()));
+        if (user.name().isEmpty()) {
+            done.accept(granted);
+            return;
+        }
+        passwords.check(
+                new PasswordCheck.Caller(shown.address(), user.name()),
+                user.password(),
+                shown.password(),
+                matches -> done.accept(
+                        matches ? granted : new Verdict.Denied("wrong password for user '" + user.name() + "'")));
     }
 
     /// The subject by which a message that went around in a circle would be known.
@@ -326,6 +333,7 @@ public final class Leafs implements RemoteDelivery, InterestListener, AutoClosea
     public void close() {
         diallers.forEach(LeafDialler::close);
         listeners.forEach(Listener::close);
-        joined.values().forEach(session -> session.end("this broker ends"));
+        joined.values().forEach(session -> session.end("the broker is shutting down"));
+        passwords.close();
     }
 }

@@ -48,6 +48,7 @@ public final class ClientServer implements AutoCloseable {
     public record Settings(
             String host,
             int port,
+            String webSocketHost,
             int webSocketPort,
             String serverId,
             String serverName,
@@ -100,7 +101,7 @@ public final class ClientServer implements AutoCloseable {
             return;
         }
         try {
-            webSocket.bind(settings.host(), settings.webSocketPort());
+            webSocket.bind(settings.webSocketHost(), settings.webSocketPort());
         } catch (RuntimeException e) {
             tcp.close();
             throw e;
@@ -188,7 +189,7 @@ public final class ClientServer implements AutoCloseable {
         Addresses known = addresses;
         return info(
                 settings.webSocketTls(),
-                settings.host(),
+                settings.webSocketHost(),
                 webSocketPort(),
                 known.webSocket(),
                 List.of(),

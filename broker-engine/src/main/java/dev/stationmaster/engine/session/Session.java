@@ -128,6 +128,7 @@ public final class Session {
                     .schedule(
                             this::onAuthTimeout, services.limits().authTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } else {
+            services.authenticator().guest().ifPresent(guest -> restrict(guest.permissions(), guest.space()));
             // Who never says CONNECT must not stay for ever.
             keepAlive.start(this);
         }
@@ -483,12 +484,8 @@ public final class Session {
             case Verdict.Granted(String user, Permissions rights, boolean internal, SubjectSpace seen, var _) -> {
                 stage = Stage.OPEN;
                 options = said;
-                permissions = rights;
+                restrict(rights, seen);
                 inboxes = rights.hasOwnInboxes() ? new Inboxes(services.router(), user) : null;
-                space = seen;
-                replyPermits = rights.responses()
-                        .map(allowed -> new ReplyPermits(allowed, services.ticker()))
-                        .orElse(null);
                 identity = new ClientIdentity(
                         clientId,
                         services.node(),
@@ -511,6 +508,14 @@ public final class Session {
                 }
             }
         }
+    }
+
+    private void restrict(Permissions rights, SubjectSpace subjects) {
+        permissions = rights;
+        space = subjects;
+        replyPermits = rights.responses()
+                .map(allowed -> new ReplyPermits(allowed, services.ticker()))
+                .orElse(null);
     }
 
     private void onAuthTimeout() {

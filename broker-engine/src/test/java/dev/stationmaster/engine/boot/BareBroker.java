@@ -17,10 +17,10 @@ record BareBroker(Program.Running running) implements AutoCloseable {
         return start(store, "{}");
     }
 
-    /// @param json the file, with ' for "
-    static BareBroker start(Path store, String json) throws Exception {
+    /// @param config the file, with ' for "
+    static BareBroker start(Path store, String config) throws Exception {
         Files.createDirectories(store);
-        Path file = Files.writeString(store.resolve("broker.json"), json.replace('\'', '"'));
+        Path file = Files.writeString(store.resolve("broker.conf"), config.replace('\'', '"'));
         return new BareBroker(BrokerMain.start(
                 new String[] {
                     "--port", "0", "--monitor-port", "0", "--store", store.toString(), "--config", file.toString()

@@ -19,6 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BareConfigFileTest {
+    private static final String NKEY = "UDXU4RCSJNZOIQHZNWXHXORDPRTGNJAHAHFRGZNEEJCPQTT2M7NLCNF4";
+
     @TempDir
     Path folder;
 
@@ -90,12 +92,12 @@ class BareConfigFileTest {
                 {"accounts": {
                    "A": {"jetstream": "enabled", "users": [{"user": "a", "password": "b"}],
                          "exports": [{"service": "$JS.API.>"}, {"stream": "news.>", "accounts": ["B"]}]},
-                   "B": {"jetstream": true, "users": [{"nkey": "UX"}],
+                   "B": {"jetstream": true, "users": [{"nkey": "%s"}],
                          "imports": [{"service": {"account": "A", "subject": "$JS.API.>"}, "to": "api.>"},
                                      {"stream": {"account": "A", "subject": "news.>"}, "prefix": "a"}]}}}
-                """);
+                """.formatted(NKEY));
         assertThat(config.access().users())
-                .containsExactly(new StaticUser("a", "b", "", Rights.ALL), new StaticUser("", "", "UX", Rights.ALL));
+                .containsExactly(new StaticUser("a", "b", "", Rights.ALL), new StaticUser("", "", NKEY, Rights.ALL));
         assertThat(config.accounts())
                 .containsExactly(
                         new Account(
@@ -109,7 +111,7 @@ class BareConfigFileTest {
                         new Account(
                                 "B",
                                 true,
-                                List.of("UX"),
+                                List.of(NKEY),
                                 List.of(),
                                 List.of(
                                         new Account.Import(false, "A", "$JS.API.>", "api.>"),
@@ -168,9 +170,12 @@ class BareConfigFileTest {
 
     @Test
     void unknownKeysAreIgnoredWithAWarning() throws IOException {
-        assertThat(read("{\"prot\": 1, \"debug\": null, \"websocket\": {\"port\": 1, \"compress\": true}}")
+        assertThat(read("{\"prot\": 1, \"debug\": null, \"websocket\": {\"compress\": true}}")
                         .warnings())
-                .containsExactly("'prot' is unknown and ignored", "'websocket.compress' is unknown and ignored");
+                .extracting(warning -> warning.substring(warning.indexOf("line 1: ")))
+                .containsExactlyInAnyOrder(
+                        "line 1: 'prot' is not a known key and is ignored; did you mean 'port'?",
+                        "line 1: 'websocket.compress' is not supported and is ignored");
     }
 
     @ParameterizedTest
@@ -178,27 +183,28 @@ class BareConfigFileTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"tls\": {}} | 'tls.cert_file' is missing",
-                "{\"tls\": {\"verify_and_map\": true}} | 'tls.verify_and_map' is not there yet",
-                "{\"accounts\": {\"A\": {\"jetstream\": {\"cluster_traffic\": 1}}}} | 'accounts.A.jetstream.cluster_traffic' is not there yet",
-                "{\"operator\": \"eyJ\", \"resolver\": \"URL\"} | 'resolver' is \"URL\"",
-                "{\"cluster\": {\"name\": \"c\"}} | 'server_name' is missing",
-                "{\"server_name\": \"n\", \"cluster\": {}} | 'cluster.name' is missing",
-                "{\"cluster\": {\"tls\": {}}} | 'cluster.tls' is not there yet",
-                "{\"cluster\": {\"routes\": [\"u:secret@\"]}} | 'cluster.routes' has 'u:***@'",
-                "{\"cluster\": {\"listen\": \"here:there\"}} | 'cluster.listen' is \"here:there\"",
-                "{\"cluster\": {\"authorization\": {\"user\": \"u\"}}} | needs both 'user' and 'password'",
-                "{\"websocket\": {\"allowed_origins\": \"*\"}} | 'websocket.allowed_origins' is \"*\", but must be",
-                "{\"port\": 70000} | 'port' is 70000, but must be a whole number between 0 and 65535",
-                "{\"max_payload\": \"8XB\"} | 'max_payload' is \"8XB\"",
-                "{\"ping_interval\": \"soon\"} | 'ping_interval' is \"soon\"",
-                "{\"no_auth_user\": \"x\"} | none of the users",
-                "{\"users\": {}} | 'users' is {}",
-                "{\"users\": [{}]} | 'users[0].user' is missing",
-                "{\"pass\": \"x\"} | without 'user'",
-                "{\"jetstream\": \"yes\"} | 'jetstream' is \"yes\"",
-                "[1] | no JSON object",
-                "{oops | is no JSON"
+                "{\"tls\": {}} | 'tls.cert_file' is required",
+                "{\"tls\": {\"verify_and_map\": true}} | 'tls.verify_and_map' is not supported",
+                "{\"accounts\": {\"A\": {\"jetstream\": {\"max_streams\": -2}}}} | 'accounts.A.jetstream.max_streams' must be",
+                "{\"operator\": \"eyJ\", \"resolver\": \"URL\"} | 'resolver' must be MEMORY",
+                "{\"cluster\": {\"name\": \"c\"}} | requires a unique 'server_name'",
+                "{\"server_name\": \"n\", \"cluster\": {}} | 'cluster.name' is required",
+                "{\"cluster\": {\"tls\": {}}} | 'cluster.tls' is not supported",
+                "{\"cluster\": {\"routes\": [\"u:secret@\"]}} | but is \"***@\"",
+                "{\"cluster\": {\"listen\": \"here:there\"}} | 'cluster.listen' must be a port",
+                "{\"cluster\": {\"authorization\": {\"user\": \"u\"}}} | requires both 'user' and 'password'",
+                "{\"websocket\": {\"allowed_origins\": \"*\"}} | 'websocket.allowed_origins' must be an origin",
+                "{\"port\": 70000} | 'port' must be an integer between -1 and 65535, but is 70000",
+                "{\"max_payload\": \"8XB\"} | between 1 and 67,108,864 bytes, but is \"8XB\"",
+                "{\"ping_interval\": \"soon\"} | 'ping_interval' must be a positive duration",
+                "{\"no_auth_user\": \"x\"} | must be the name of a configured user",
+                "{\"users\": {}} | 'users' must be a list",
+                "{\"users\": [{}]} | 'users[0].user' is required",
+                "{\"pass\": \"x\"} | requires 'user'",
+                "{\"jetstream\": \"maybe\"} | 'jetstream' must be true or false",
+                "[1] | expected a key",
+                "{oops | 'oops' has no value",
+                "`` | is empty"
             })
     void badValuesAreNamedWithWhatIsWanted(String text, String message) {
         assertThatThrownBy(() -> read(text))
@@ -209,7 +215,7 @@ class BareConfigFileTest {
 
     @Test
     void allProblemsAreReportedTogether() {
-        assertThatThrownBy(() -> read("{\"port\": -1, \"tls\": {}, \"ping_max\": 0}"))
+        assertThatThrownBy(() -> read("{\"port\": -2, \"tls\": {}, \"ping_max\": 0}"))
                 .hasMessageContaining("port")
                 .hasMessageContaining("tls")
                 .hasMessageContaining("ping_max");

@@ -67,6 +67,7 @@ final class TestServer implements AutoCloseable {
                 new ClientServer.Settings(
                         "127.0.0.1",
                         0,
+                        "127.0.0.1",
                         0,
                         "NTEST",
                         "test-1",
