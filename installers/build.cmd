@@ -5,7 +5,7 @@ call "%~dp0..\.mvn\find-jdk.cmd" || exit /b 1
 set "GIT_BASH="
 for /f "delims=" %%G in ('git --exec-path') do set "GIT_BASH=%%~fG\..\..\..\bin\bash.exe"
 if not exist "%GIT_BASH%" (
-  echo Git for Windows is needed, on the PATH 1>&2
+  echo Git for Windows is required and must be on the PATH 1>&2
   exit /b 1
 )
 cd /d "%~dp0.."

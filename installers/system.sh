@@ -16,12 +16,12 @@ case $(uname -s) in
     home=$(cygpath -m "$home")
     [ -z "${JAVA_HOME:-}" ] || JAVA_HOME=$(cygpath -m "$JAVA_HOME")
     ;;
-  *) fail "there are no packages for $(uname -s)" ;;
+  *) fail "unsupported operating system: $(uname -s)" ;;
 esac
 case $(uname -m) in
   x86_64) processor=amd64 ;;
   aarch64 | arm64) processor=arm64 ;;
-  *) fail "there are no packages for $(uname -m)" ;;
+  *) fail "unsupported architecture: $(uname -m)" ;;
 esac
 
 version=$(sed -n '/<artifactId>stationmaster</{n;s/.*<version>\([0-9.]*\).*/\1/p;}' "$home/pom.xml")

@@ -76,7 +76,7 @@ build_image() {
 build_rehearsal() {
   rm -f "$app"/*.aot
   rehearse "$runtime" "$app" "$(class_path)" "$native_access" rehearse_shared ||
-    fail "the rehearsal failed: see target/rehearsal"
+    fail "the AOT training run failed; see the logs in target/rehearsal"
   chmod 644 "$app"/*.aot
 }
 

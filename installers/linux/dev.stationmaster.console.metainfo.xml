@@ -7,8 +7,8 @@
   <project_license>Apache-2.0</project_license>
   <description>
     <p>
-      Starts a cluster of one, three or five message brokers on this computer and shows stations, consumer lag, ordering
-      and dead letters. Serves clients written for Memphis.dev and for NATS with JetStream.
+      Runs a message broker cluster of one, three, or five nodes on this computer and shows stations, consumer lag,
+      message ordering, and dead letters. Compatible with Memphis.dev SDKs and NATS JetStream clients.
     </p>
   </description>
   <launchable type="desktop-id">dev.stationmaster.console.desktop</launchable>

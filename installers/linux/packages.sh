@@ -5,8 +5,8 @@ image=$images/stationmaster
 app=$image/lib/app
 runtime=$image/lib/runtime
 kinds=tar
-if command -v dpkg-deb >/dev/null; then kinds="$kinds deb"; else echo "no .deb: dpkg-deb is not installed" >&2; fi
-if command -v rpmbuild >/dev/null; then kinds="$kinds rpm"; else echo "no .rpm: rpmbuild is not installed" >&2; fi
+if command -v dpkg-deb >/dev/null; then kinds="$kinds deb"; else echo "Skipping the .deb package: dpkg-deb is not installed" >&2; fi
+if command -v rpmbuild >/dev/null; then kinds="$kinds rpm"; else echo "Skipping the .rpm package: rpmbuild is not installed" >&2; fi
 
 maintainer=${STATIONMASTER_MAINTAINER:-"The Stationmaster authors <nobody@example.org>"}
 root=$work/root
@@ -20,7 +20,7 @@ lay_out() {
   if command -v icupkg >/dev/null && command -v ld >/dev/null; then
     thin_icu
   else
-    echo "26 MB more: icupkg or ld is not installed" >&2
+    echo "icupkg or ld is not installed; the package will be 26 MB larger" >&2
   fi
 }
 
@@ -82,7 +82,7 @@ build_tar() {
 build_deb() {
   system_files
   cp installers/linux/copyright "$root/usr/share/doc/stationmaster"
-  printf 'stationmaster (%s) unstable; urgency=medium\n\n  * NEWS.gz says what changed.\n\n -- %s  %s\n' \
+  printf 'stationmaster (%s) unstable; urgency=medium\n\n  * See NEWS.gz for the list of changes.\n\n -- %s  %s\n' \
     "$version" "$maintainer" "$(date -R)" | gzip -9n >"$root/usr/share/doc/stationmaster/changelog.gz"
   install -Dm644 installers/linux/lintian-overrides "$root/usr/share/lintian/overrides/stationmaster"
   mkdir "$root/DEBIAN"

@@ -10,7 +10,7 @@ image="$images/Stationmaster Console"
 app=$image/app
 runtime=$image/runtime
 kinds=zip
-if [ -n "${WIX:-}" ]; then kinds="$kinds msi"; else echo "no .msi: WiX 3 is not installed" >&2; fi
+if [ -n "${WIX:-}" ]; then kinds="$kinds msi"; else echo "Skipping the .msi package: WiX 3 is not installed" >&2; fi
 
 lay_out() {
   native_launchers --name "Stationmaster Console" --app-version "$version" --icon installers/windows/icon.ico \

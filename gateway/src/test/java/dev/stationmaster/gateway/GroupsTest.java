@@ -152,9 +152,9 @@ class GroupsTest {
     @Test
     void whatIsWrongWithAResetIsSaid() {
         String groups = "\"groups\":[{\"station\":\"orders\",\"group\":\"billing\"}]";
-        assertRefused(400, "to must be one of", "{" + groups + ",\"to\":\"there\"}");
-        assertRefused(400, "at must be a number", "{" + groups + ",\"to\":\"sequence\"}");
-        assertRefused(400, "groups must name", "{\"to\":\"start\"}");
+        assertRefused(400, "'to' must be one of", "{" + groups + ",\"to\":\"there\"}");
+        assertRefused(400, "'at' must be a non-negative number", "{" + groups + ",\"to\":\"sequence\"}");
+        assertRefused(400, "'groups' must contain between 1 and 100", "{\"to\":\"start\"}");
         assertRefused(404, "no partition 7", "{" + groups + ",\"to\":\"start\",\"partition\":7}");
         assertRefused(404, "no consumer group x", "{" + groups.replace("billing", "x") + ",\"to\":\"start\"}");
         assertRefused(404, "Station y", "{" + groups.replace("orders", "y") + ",\"to\":\"start\"}");

@@ -72,14 +72,15 @@ class StationSettingsTest {
                 "POST|console/stations|{\"name\":\"a\",\"dlsPoison\":{}}|dlsPoison is {} (expected: true or false)",
                 "POST|console/stations|[]|The body is [] (expected: an object)",
                 "POST|console/stations|{\"name\":|The body is not JSON: see line 1, column 9",
-                "POST|console/stations/kept|{}|Nothing is to be changed (expected: retentionType, retentionValue,"
+                "POST|console/stations/kept|{}|No changes specified (expected at least one of: retentionType,"
+                        + " retentionValue,"
                         + " idempotencyWindowMillis, dlsPoison, dlsSchemaverse, dlsStation, addTags or removeTags)",
                 "POST|console/stations/kept|{\"partitions\":3}|partitions of a station can not be changed: keys would"
                         + " lead elsewhere, and the order of their messages would be lost",
                 "POST|console/stations/kept|{\"retentionValue\":\"x\"}|retentionValue is \"x\" (expected: a whole"
                         + " number)",
-                "POST|console/stations/kept|{\"addTags\":[\"\"]}|addTags has \"\" (expected: tags of 1 to 20"
-                        + " characters)",
+                "POST|console/stations/kept|{\"addTags\":[\"\"]}|Invalid tag \"\" in addTags: must be 1 to 20"
+                        + " characters",
                 "POST|console/schemas|{\"name\":\"a\",\"rule\":\"most\"}|rule is \"most\" (expected: none, backward,"
                         + " forward, full)",
                 "POST|console/nodes/4294967297/kill|{}"

@@ -50,7 +50,7 @@ class UsersApiTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            users               | {"name":"a","password":"memphis"}         | 7 bytes (expected: 8 to 256)
+            users               | {"name":"a","password":"memphis"}         | 8 to 256 bytes long, but is 7
             users               | {"name":"$sm"}                            | 1 to 60 of a-z
             users               | {"name":"a","kind":"root"}                | application or management
             users               | {"name":"APP"}                            | already exists

@@ -42,7 +42,7 @@ public final class AuditWriter implements AutoCloseable {
             }
         }
         if (!tryWrite(entries)) {
-            log.warn("the audit log waits for the metadata");
+            log.warn("The database is unavailable; audit log entries are queued and will be retried");
             synchronized (waiting) {
                 delay(entries);
             }
@@ -96,14 +96,15 @@ public final class AuditWriter implements AutoCloseable {
             if (e.kind() == MetadataException.Kind.UNAVAILABLE) {
                 return false;
             }
-            log.error("the audit log takes no rows", e);
+            log.error("Failed to write to the audit log", e);
             giveUp(entries);
             return true;
         }
     }
 
     private static void giveUp(List<AuditEntry> entries) {
-        entries.forEach(entry -> log.error("not in the audit log: {} by {}", entry.message(), entry.user()));
+        entries.forEach(
+                entry -> log.error("Audit log entry was not stored: {} (user {})", entry.message(), entry.user()));
     }
 
     /// What still waits is tried once more; that is awaited for a second at most.

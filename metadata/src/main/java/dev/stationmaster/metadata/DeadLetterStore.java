@@ -140,7 +140,8 @@ public interface DeadLetterStore {
     record Filter(DeadLetterChoice which, @Nullable Place below, int limit, int payloadBytesMax) {
         public Filter {
             if (limit < 1 || limit > 10_000) {
-                throw new IllegalArgumentException("dead-letter limit " + limit + " (expected: 1..10,000)");
+                throw new IllegalArgumentException(
+                        "The dead letter limit must be between 1 and 10,000, but is " + limit);
             }
         }
 

@@ -38,7 +38,7 @@ public interface EmbeddedDatabase {
     record Config(Path dataDirectory, Path binariesDirectory, int port, String password, Path logFile) {
         public Config {
             if (port < 1 || port > 65_535) {
-                throw new IllegalArgumentException("database port " + port + " (expected: 1..65,535)");
+                throw new IllegalArgumentException("The database port must be between 1 and 65535, but is " + port);
             }
         }
     }

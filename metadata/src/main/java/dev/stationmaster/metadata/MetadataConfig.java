@@ -8,10 +8,12 @@ public record MetadataConfig(String jdbcUrl, String user, String password, int p
 
     public MetadataConfig {
         if (!jdbcUrl.startsWith("jdbc:postgresql:")) {
-            throw new IllegalArgumentException("metadata URL '" + jdbcUrl + "' does not start with jdbc:postgresql:");
+            throw new IllegalArgumentException(
+                    "The database URL must start with jdbc:postgresql: (for example, jdbc:postgresql://host:5432/database)");
         }
         if (poolSizeMax < 1 || poolSizeMax > 20) {
-            throw new IllegalArgumentException("metadata pool of " + poolSizeMax + " connections (expected: 1..20)");
+            throw new IllegalArgumentException(
+                    "The database pool size must be between 1 and 20, but is " + poolSizeMax);
         }
     }
 

@@ -226,7 +226,7 @@ public final class PasswordCheck implements AutoCloseable {
         try {
             done.accept(verdict);
         } catch (RuntimeException gone) {
-            log.warn("the answer to a login found nobody: {}", gone.toString());
+            log.warn("Failed to deliver the result of a login: {}", gone.toString());
         }
     }
 
@@ -239,7 +239,7 @@ public final class PasswordCheck implements AutoCloseable {
             }
             return HexFormat.of().formatHex(mac.doFinal());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HmacSHA256", e);
+            throw new IllegalStateException("HmacSHA256 is not available in this JDK", e);
         }
     }
 
@@ -247,7 +247,7 @@ public final class PasswordCheck implements AutoCloseable {
         try {
             return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this JDK", e);
         }
     }
 }

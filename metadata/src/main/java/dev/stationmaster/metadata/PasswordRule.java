@@ -25,7 +25,7 @@ public final class PasswordRule {
         return bytes >= BYTES_MIN && bytes <= BYTES_MAX
                 ? Optional.empty()
                 : Optional.of(
-                        "the password has " + bytes + " bytes (expected: " + BYTES_MIN + " to " + BYTES_MAX + ")");
+                        "the password must be " + BYTES_MIN + " to " + BYTES_MAX + " bytes long, but is " + bytes);
     }
 
     /// One that nobody can guess.

@@ -18,7 +18,7 @@ public record Release(String version, String commit, String built) {
     /// That of this process.
     public static Release current() {
         try (InputStream in = Release.class.getResourceAsStream("/" + RESOURCE)) {
-            return read(Objects.requireNonNull(in, "this build lacks " + RESOURCE));
+            return read(Objects.requireNonNull(in, "This build is missing the resource " + RESOURCE));
         } catch (IOException cause) {
             throw new UncheckedIOException(cause);
         }

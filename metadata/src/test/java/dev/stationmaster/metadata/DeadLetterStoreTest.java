@@ -222,7 +222,7 @@ class DeadLetterStoreTest {
         assertThat(letters.list(new Filter(schema, null, 10, 0)))
                 .extracting(DeadLetter::reason)
                 .containsExactly("bad");
-        assertThatThrownBy(() -> Filter.ofAll(0, 0)).hasMessageContaining("1..10,000");
+        assertThatThrownBy(() -> Filter.ofAll(0, 0)).hasMessageContaining("between 1 and 10,000");
     }
 
     @Test

@@ -259,7 +259,7 @@ class SupervisorTest {
     void whoOwnsTheFolderSetsRootsPasswordWhetherItRunsOrNot() {
         start(1);
         assertThatThrownBy(() -> RootPassword.reset(data(), "short"))
-                .hasMessageContaining("5 bytes (expected: 8 to 256)");
+                .hasMessageContaining("must be 8 to 256 bytes long, but is 5");
         assertThat(RootPassword.reset(data(), "while it runs")).isTrue();
         supervisors.getLast().stop();
         start(1);

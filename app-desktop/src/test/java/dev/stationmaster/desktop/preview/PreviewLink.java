@@ -207,11 +207,11 @@ public class PreviewLink implements ConsoleLink {
                 wounded || repairing ? "degraded" : "healthy",
                 wounded
                         ? "All stations are available, with reduced redundancy. Node 3 is down. If another node"
-                                + " fails, these stations may stop: orders, payments, emails and 2 more."
+                                + " fails, these stations may become unavailable: orders, payments, emails and 2 more."
                         : repairing
                                 ? "All stations are available, with reduced redundancy. Node 3 is degraded: "
                                         + SNAPSHOT.reason().orElseThrow()
-                                        + ". If another node fails, these stations may stop: orders, emails, clicks."
+                                        + ". If another node fails, these stations may become unavailable: orders, emails, clicks."
                                 : "All nodes serve.",
                 null,
                 list,
@@ -295,8 +295,7 @@ public class PreviewLink implements ConsoleLink {
         rows.add(row("clicks", 1, 1, 0L, 0L, 0.0, 0.0, 1, 0L, "counter", 0, 0L, "kept 1 h", ""));
         rows.add(row(
                 "inventory", 4, 3, 12_882L, 3_100_000L, 0.6, 0.6, 2, 3L, "stock", 0, 0L, "last 100 000", "item v1"));
-        rows.add(row(
-                "stream:EVENTS", 1, 3, 9_120L, 4_100_000L, 2.0, 2.0, 1, 1L, "projector", 0, 0L, "kept for good", ""));
+        rows.add(row("stream:EVENTS", 1, 3, 9_120L, 4_100_000L, 2.0, 2.0, 1, 1L, "projector", 0, 0L, "unlimited", ""));
         rows.add(row("hello", 1, 1, 1L, 96L, 0.0, 0.0, 0, null, "", 0, 0L, "kept 1 h", ""));
         return new StationsView(rows, 300, List.of(), null);
     }

@@ -55,7 +55,7 @@ public final class ConsumerConfigCodec {
     }
 
     public static ConsumerConfig read(DataInput in) throws IOException {
-        Fields.requireVersion(in, VERSION, "a consumer configuration");
+        Fields.requireVersion(in, VERSION, "consumer configuration");
         return new ConsumerConfig(
                 Fields.readText(in),
                 in.readBoolean(),

@@ -49,7 +49,7 @@ public record ConsumerPosition(long delivered, SequenceSet unsettled, long settl
         try {
             return read(new DataInputStream(new ByteArrayInputStream(bytes)));
         } catch (IOException | RuntimeException broken) {
-            throw new IllegalArgumentException("no position of a consumer", broken);
+            throw new IllegalArgumentException("Invalid consumer position", broken);
         }
     }
 }

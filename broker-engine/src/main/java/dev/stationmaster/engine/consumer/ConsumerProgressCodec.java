@@ -48,7 +48,7 @@ public final class ConsumerProgressCodec {
     }
 
     public static ConsumerProgress read(DataInput in) throws IOException {
-        Fields.requireVersion(in, VERSION, "a consumer's progress");
+        Fields.requireVersion(in, VERSION, "consumer progress record");
         long deliveredStream = Fields.readCount(in);
         long deliveredConsumer = Fields.readCount(in);
         List<Range> settled = new ArrayList<>();

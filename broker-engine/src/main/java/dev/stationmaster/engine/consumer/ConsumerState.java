@@ -413,7 +413,7 @@ public final class ConsumerState {
     }
 
     public static ConsumerState read(DataInput in) throws IOException {
-        Fields.requireVersion(in, VERSION, "a consumer's state");
+        Fields.requireVersion(in, VERSION, "consumer state");
         ConsumerConfig config = ConsumerConfigCodec.read(in);
         long created = in.readLong();
         long start = Fields.readCount(in);

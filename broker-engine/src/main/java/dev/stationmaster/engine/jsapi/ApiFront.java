@@ -120,7 +120,7 @@ public final class ApiFront implements Router.ApiHandler {
                 refuse(parsed, watched, refusal.error());
             } catch (RuntimeException e) {
                 // A request that we cannot take must not end the connection that it came on.
-                LOG.error("request {} failed", subject, e);
+                LOG.error("JetStream API request {} failed", subject, e);
                 refuse(parsed, watched, JetStreamErrors.JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE);
             }
         }

@@ -50,7 +50,7 @@ record CallRights(String user, RolePermissions role, Router router) {
             case STREAM_RESTORE -> Optional.of("restore streams");
             // A leader leads the streams of others too.
             case STREAM_PEER_REMOVE, STREAM_LEADER_STEPDOWN, CONSUMER_LEADER_STEPDOWN, META_LEADER_STEPDOWN ->
-                Optional.of("move leaders or copies");
+                Optional.of("move leaders or replicas");
         };
         if (lacking.isPresent()) {
             throw new ApiRefusal(FORBIDDEN.about("user " + user + " may not " + lacking.get()));
@@ -85,7 +85,7 @@ record CallRights(String user, RolePermissions role, Router router) {
                 ? onStream(Right.READ, source.name())
                         .or(() -> first(
                                 source.transforms().stream().map(transform -> onDestination(transform.destination()))))
-                : Optional.of("copy external streams");
+                : Optional.of("mirror or source external streams");
     }
 
     private Optional<String> onDelivery(@Nullable RequestBody body) {

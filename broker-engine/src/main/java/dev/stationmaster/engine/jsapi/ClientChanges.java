@@ -44,7 +44,7 @@ public record ClientChanges(Consumer<AuditEntry> log, InstantSource clock) {
         if (!wish.isEmpty()) {
             String station = stream == null ? "" : PartitionNames.external(stream.station());
             String action = subject.call().response().replace('_', '-');
-            tell(from, station, action, subject.stream(), "Asked to " + wish + " stream " + subject.stream());
+            tell(from, station, action, subject.stream(), "Requested to " + wish + " stream " + subject.stream());
         }
     }
 
@@ -58,14 +58,14 @@ public record ClientChanges(Consumer<AuditEntry> log, InstantSource clock) {
 
     private static String changing(ApiSubject subject, byte[] body) {
         return switch (subject.call()) {
-            case STREAM_UPDATE -> "change";
-            case STREAM_DELETE -> "remove";
+            case STREAM_UPDATE -> "update";
+            case STREAM_DELETE -> "delete";
             case STREAM_PURGE -> "purge";
-            case STREAM_MSG_DELETE -> "delete a message of";
-            case STREAM_LEADER_STEPDOWN, CONSUMER_LEADER_STEPDOWN -> "elect another leader for";
+            case STREAM_MSG_DELETE -> "delete a message from";
+            case STREAM_LEADER_STEPDOWN, CONSUMER_LEADER_STEPDOWN -> "elect a new leader for";
             case CONSUMER_CREATE, CONSUMER_DURABLE_CREATE ->
-                isDurable(body) ? "create or change consumer " + subject.consumer() + " of" : "";
-            case CONSUMER_DELETE -> "remove consumer " + subject.consumer() + " of";
+                isDurable(body) ? "create or update consumer " + subject.consumer() + " of" : "";
+            case CONSUMER_DELETE -> "delete consumer " + subject.consumer() + " of";
             default -> "";
         };
     }

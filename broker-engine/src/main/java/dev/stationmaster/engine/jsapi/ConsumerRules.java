@@ -67,7 +67,8 @@ public final class ConsumerRules {
         refuseIf(
                 draft.direct && stream.retention() == Retention.INTEREST,
                 JetStreamErrors.CONSUMER_CREATE_FAILED.with(
-                        "err", "copying streams of interest retention is not supported by this broker"));
+                        "err",
+                        "mirroring or sourcing a stream with interest retention is not supported by this broker"));
         checkLimits(draft, stream.consumerLimits());
         checkWorkQueue(draft, stream);
     }

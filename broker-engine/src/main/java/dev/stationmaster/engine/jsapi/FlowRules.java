@@ -123,7 +123,7 @@ final class FlowRules {
         String destination = republish.destination();
         StreamRules.refuseIf(
                 destination.startsWith("$SM.") || destination.startsWith("_SM."),
-                "stream configuration for republish destination '" + destination + "' belongs to the broker itself");
+                "stream configuration for republish destination '" + destination + "' is reserved for the broker");
         boolean pattern = SubjectPattern.isValidPattern(destination);
         StreamRules.refuseIf(
                 pattern

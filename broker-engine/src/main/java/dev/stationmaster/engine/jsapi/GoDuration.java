@@ -38,7 +38,7 @@ public final class GoDuration {
                 return NANOS[i];
             }
         }
-        throw new NumberFormatException("unit '" + name + "' is none of ns, us, ms, s, m, h");
+        throw new NumberFormatException("unknown unit '" + name + "' (expected: ns, us, ms, s, m, or h)");
     }
 
     public static String format(long nanos) {

@@ -97,7 +97,8 @@ final class OriginRules {
             StreamConfig origin = known.get(name);
             StreamRules.refuseIf(
                     origin != null && origin.retention() == Retention.INTEREST,
-                    "copying stream '" + name + "' of interest retention is not supported by this broker");
+                    "mirroring or sourcing stream '" + name
+                            + "' with interest retention is not supported by this broker");
         }
         for (StreamSource source : config.sources()) {
             StreamConfig origin = source.external() == null ? known.get(source.name()) : null;

@@ -57,7 +57,7 @@ public final class RestoreCalls {
         }
         if (underWay.size() >= AT_ONCE_MAX) {
             throw new ApiRefusal(JetStreamErrors.RESTORE_FAILED.with(
-                    "err", underWay.size() + " streams are being restored, the most at once"));
+                    "err", "the limit of " + AT_ONCE_MAX + " concurrent restores has been reached"));
         }
         String id = Long.toString(ThreadLocalRandom.current().nextLong(1L << 50), 36);
         String chunks = SUBJECT + wanted.name() + "." + id;
@@ -69,7 +69,7 @@ public final class RestoreCalls {
                     wanted.name(),
                     new RestoreInbox(router, restorer, wanted, from, chunks, folder.resolve(id), this::onEnd));
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("an archive of stream {} cannot be kept in {}", wanted.name(), folder, e);
+            LOG.warn("Failed to create a temporary file for restoring stream {} in {}", wanted.name(), folder, e);
             throw new ApiRefusal(JetStreamErrors.JETSTREAM_UNABLE_TO_OPEN_TEMP_STORAGE_FOR_RESTORE);
         }
         restorer.begin(wanted.name(), from);

@@ -64,7 +64,10 @@ final class RestoreInbox implements Subscriber {
             answers.refuse(
                     message.reply(),
                     "stream_create",
-                    JetStreamErrors.RESTORE_FAILED.with("err", "more than " + WAITING_MAX + " chunks wait"));
+                    JetStreamErrors.RESTORE_FAILED.with(
+                            "err",
+                            "more than " + WAITING_MAX
+                                    + " chunks are queued; wait for each chunk's reply before sending the next"));
         }
     }
 
@@ -78,7 +81,7 @@ final class RestoreInbox implements Subscriber {
                 answer = restorer.restore(config, file, last.reply(), from);
             }
         } catch (IOException e) {
-            LOG.warn("stream {} is not restored", config.name(), e);
+            LOG.warn("Failed to restore stream {}", config.name(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -94,7 +97,7 @@ final class RestoreInbox implements Subscriber {
         while (true) {
             Message chunk = waiting.poll(SILENCE_SECONDS, TimeUnit.SECONDS);
             if (chunk == null) {
-                LOG.warn("stream {} is not restored: no chunk came for {} s", config.name(), SILENCE_SECONDS);
+                LOG.warn("Failed to restore stream {}: no chunk received for {} s", config.name(), SILENCE_SECONDS);
                 return null;
             }
             if (chunk.payload().length == 0) {
@@ -109,7 +112,7 @@ final class RestoreInbox implements Subscriber {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            LOG.warn("{} was not removed: {}", file, e.toString());
+            LOG.warn("Failed to delete {}: {}", file, e.toString());
         }
     }
 }

@@ -103,10 +103,10 @@ public final class StreamRestorer {
             complete(config.name(), from, began, Files.size(archive));
             return () -> inquiries.tell(stream.group(), LeaderSubjects.CREATED + stream.name(), reply, new byte[0]);
         } catch (Failure failure) {
-            LOG.warn("stream {} is not restored: {}", config.name(), failure.error.description());
+            LOG.warn("Failed to restore stream {}: {}", config.name(), failure.error.description());
             return () -> answers.refuse(reply, "stream_create", failure.error);
         } catch (IOException e) {
-            LOG.warn("stream {} is not restored: {}", config.name(), e.toString());
+            LOG.warn("Failed to restore stream {}: {}", config.name(), e.toString());
             JetStreamError error = JetStreamErrors.RESTORE_FAILED.with("err", String.valueOf(e.getMessage()));
             return () -> answers.refuse(reply, "stream_create", error);
         }
@@ -117,7 +117,7 @@ public final class StreamRestorer {
         try {
             answer(meta.deleteStream(stream));
         } catch (Failure failure) {
-            LOG.warn("what was restored of stream {} stays: {}", stream, failure.error.description());
+            LOG.warn("Failed to delete the partially restored stream {}: {}", stream, failure.error.description());
         }
     }
 
@@ -126,15 +126,14 @@ public final class StreamRestorer {
             StreamArchive.Reader reader = new StreamArchive.Reader(in);
             long last = reader.head().lastSequence();
             if (last > StreamState.SEQUENCE_MAX) {
-                throw new IOException(
-                        "its last sequence " + last + " is above the maximum " + StreamState.SEQUENCE_MAX);
+                throw new IOException("last sequence " + last + " exceeds the maximum of " + StreamState.SEQUENCE_MAX);
             }
             StoredMessage message = reader.next();
             while (message != null) {
                 message = reader.next();
             }
             if (in.read() >= 0) {
-                throw new IOException("the archive goes on after its end");
+                throw new IOException("unexpected data after the end of the archive");
             }
         }
     }

@@ -27,7 +27,7 @@ final class StreamRules {
     /// Names of station partitions and of the product's own streams belong to it alone.
     static void refuseReserved(String name) {
         if (isReserved(name)) {
-            throw invalid("stream name '" + name + "' belongs to a station or to the broker itself");
+            throw invalid("stream name '" + name + "' is reserved for station partitions and internal streams");
         }
     }
 

@@ -85,25 +85,26 @@ public record StationRequest(String name, String username, StationRef.Settings s
         StationRef.Settings after = change.applyTo(before);
         String type = after.retentionType();
         if (!RETENTION.contains(type)) {
-            return "retentionType is \"" + type + "\" (expected: message_age_sec, messages or bytes)";
+            return "Invalid retentionType \"" + type + "\" (expected: message_age_sec, messages, or bytes)";
         }
         boolean isAckBased = type.equals("ack_based");
         if (isAckBased && !before.retentionType().equals(type)) {
-            return "retentionType can not become ack_based: what all groups have acknowledged would be gone at once";
+            return "retentionType cannot be changed to ack_based, because that would immediately delete all"
+                    + " acknowledged messages";
         }
         boolean isByAge = type.equals("message_age_sec");
         long valueMax = isByAge ? AGE_SECONDS_MAX : Long.MAX_VALUE;
         if (!isAckBased && (after.retentionValue() < 1 || after.retentionValue() > valueMax)) {
-            return "retentionValue is " + after.retentionValue() + " (expected: 1 to " + valueMax + ")";
+            return "retentionValue must be between 1 and " + valueMax + ", but is " + after.retentionValue();
         }
         long window = after.idempotencyWindowMillis();
         if (window < WINDOW_MIN_MILLIS || window > WINDOW_MAX_MILLIS) {
-            return "idempotencyWindowMillis is " + window + " (expected: " + WINDOW_MIN_MILLIS + " to "
-                    + WINDOW_MAX_MILLIS + ")";
+            return "idempotencyWindowMillis must be between " + WINDOW_MIN_MILLIS + " and " + WINDOW_MAX_MILLIS
+                    + ", but is " + window;
         }
         return isByAge && after.retentionValue() * 1000 < window
-                ? "idempotencyWindowMillis is " + window + " (expected: at most " + after.retentionValue() * 1000
-                        + ", the age that messages reach)"
+                ? "idempotencyWindowMillis must not exceed the retention period of " + after.retentionValue() * 1000
+                        + " ms, but is " + window
                 : "";
     }
 
@@ -119,11 +120,11 @@ public record StationRequest(String name, String username, StationRef.Settings s
             return "idempotency window can not exceed 24 hours";
         }
         if (settings.tieredStorage()) {
-            return "tiered storage is not there yet: tiered_storage_enabled has to be false";
+            return "tiered storage is not supported: tiered_storage_enabled must be false";
         }
         if (settings.retentionType().equals("message_age_sec") && settings.retentionValue() > AGE_SECONDS_MAX) {
-            return "a retention of " + settings.retentionValue() + " seconds is too long (max: " + AGE_SECONDS_MAX
-                    + ")";
+            return "retention of " + settings.retentionValue() + " seconds exceeds the limit of " + AGE_SECONDS_MAX
+                    + " seconds";
         }
         if (settings.retentionType().equals("message_age_sec")
                 && settings.retentionValue() * 1000 < settings.idempotencyWindowMillis()) {
@@ -133,7 +134,7 @@ public record StationRequest(String name, String username, StationRef.Settings s
             return "";
         }
         return settings.dlsStation().equals(name)
-                ? "dls station of " + name + " can not be the station itself"
+                ? "station " + name + " cannot be its own dead-letter station"
                 : StationNames.problem("Station", settings.dlsStation());
     }
 }

@@ -48,7 +48,7 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
     private final Worker worker;
     private volatile boolean away;
 
-    /// @param lasting whether to try again while the database is away
+    /// @param lasting whether to try again while the database is unavailable
     private record Change(String what, Consumer<MetadataStores> work, boolean lasting) {}
 
     public ClientRoster(MetadataStores stores, int node) {
@@ -59,7 +59,7 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
 
     /// Marks what this node held before it stopped as inactive, and begins to write.
     public void start() {
-        enqueue("rows of node " + node, all -> {
+        enqueue("the clients of node " + node, all -> {
             all.producers().deactivateNode(node);
             all.consumers().deactivateNode(node);
         });
@@ -70,7 +70,8 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
         enqueue("producer " + producer.client().name(), all -> all.producers().add(producer));
     }
 
-    /// Returns when the row is written, so that other nodes know the member; while the database is away or slow, it
+    /// Returns when the row is written, so that other nodes know the member; while the database is unavailable or slow,
+    /// it
     /// follows later.
     void add(ConsumerMember member) {
         CountDownLatch written = new CountDownLatch(1);
@@ -81,7 +82,7 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
         try {
             if (!away && !written.await(WRITTEN_MILLIS, TimeUnit.MILLISECONDS)) {
                 LOG.debug(
-                        "consumer {} joins before its row is written",
+                        "Consumer {} joined before it was recorded in the database",
                         member.client().name());
             }
         } catch (InterruptedException e) {
@@ -143,12 +144,12 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
             return;
         }
         Set<String> open = Set.copyOf(connections.keySet());
-        enqueue("rows of node " + node, all -> {
+        enqueue("the clients of node " + node, all -> {
             try {
                 all.producers().confirm(open, node);
                 all.consumers().confirm(open, node);
             } catch (MetadataException e) {
-                LOG.debug("clients' rows are confirmed the next time: {}", e.getMessage());
+                LOG.debug("Failed to refresh client records; will retry: {}", e.getMessage());
             }
         });
     }
@@ -159,7 +160,7 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
 
     /// Asks something after everything queued so far is written.
     ///
-    /// @throws MetadataException when the database is away or does not answer in time
+    /// @throws MetadataException when the database is unavailable or does not answer in time
     <T> T call(String what, Duration patience, Function<MetadataStores, T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         Consumer<MetadataStores> work = all -> {
@@ -173,7 +174,7 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
             }
         };
         if (away || !queue.offer(new Change(what, work, false))) {
-            throw unavailable(what, new IllegalStateException("the database is away"));
+            throw unavailable(what, new IllegalStateException("the database is unavailable"));
         }
         try {
             return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
@@ -187,12 +188,12 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
 
     private static MetadataException unavailable(String what, Exception cause) {
         return new MetadataException(
-                MetadataException.Kind.UNAVAILABLE, what + ": the metadata is not available", cause);
+                MetadataException.Kind.UNAVAILABLE, "the database is unavailable (while updating " + what + ")", cause);
     }
 
     private void enqueue(String what, Consumer<MetadataStores> work) {
         if (!queue.offer(new Change(what, work, true))) {
-            LOG.warn("change of {} is lost: {} changes wait for the metadata", what, QUEUE_MAX);
+            LOG.warn("Dropped the database update for {}: the write queue is full ({} entries)", what, QUEUE_MAX);
         }
     }
 
@@ -208,11 +209,11 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
                 return;
             } catch (MetadataException e) {
                 if (e.kind() == MetadataException.Kind.FAILED || !change.lasting()) {
-                    LOG.warn("change of {} is lost: {}", change.what(), e.getMessage());
+                    LOG.warn("Dropped the database update for {}: {}", change.what(), e.getMessage());
                     return;
                 }
                 if (!away) {
-                    LOG.warn("clients' rows wait for the metadata: {}", e.getMessage());
+                    LOG.warn("Failed to update client records; will retry: {}", e.getMessage());
                 }
                 away = true;
                 worker.rest(pause);

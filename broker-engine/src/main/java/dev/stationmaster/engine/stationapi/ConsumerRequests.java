@@ -106,7 +106,7 @@ final class ConsumerRequests {
 
     private static String ackProblem(long millis) {
         return millis > ACK_MILLIS_MAX
-                ? "a max ack time of " + millis + " ms is too long (max: " + ACK_MILLIS_MAX + ")"
+                ? "max ack time of " + millis + " ms exceeds the limit of " + ACK_MILLIS_MAX + " ms"
                 : "";
     }
 
@@ -141,7 +141,7 @@ final class ConsumerRequests {
             schema = schemas.update(station.settings().schema());
         } catch (MetadataException e) {
             return Reply.plain(Problem.unavailable(
-                    "schema " + station.settings().schema() + " of the station can not be read: " + e.getMessage()));
+                    "failed to load the station's schema " + station.settings().schema() + ": " + e.getMessage()));
         }
         Wish wish = new Wish(
                 PartitionNames.internal(member.group()),
@@ -202,7 +202,7 @@ final class ConsumerRequests {
     }
 
     private static Problem notNow(ClientForm form, MetadataException cause) {
-        return Problem.unavailable("consumer " + form.name() + " can not be removed now: " + cause.getMessage());
+        return Problem.unavailable("failed to remove consumer " + form.name() + ": " + cause.getMessage());
     }
 
     private Optional<ConsumerMember> leave(MetadataStores stores, ClientForm form) {
@@ -230,7 +230,7 @@ final class ConsumerRequests {
         }
         return switch (durables.end(ending)) {
             case GroupDurables.End.Gone _ -> {
-                tell(from, "group-remove", "Removed", group, station);
+                tell(from, "group-remove", "Deleted", group, station);
                 roster.call("group " + group, PATIENCE, stores -> forget(stores, station.name(), group));
                 yield "";
             }
@@ -240,7 +240,7 @@ final class ConsumerRequests {
     }
 
     private void tell(ClientIdentity from, String action, String verb, String group, StationRef station) {
-        String message = verb + " group " + group + " of station " + station.name();
+        String message = verb + " consumer group " + group + " on station " + station.name();
         stations.changes().tellOfStation(from, action, station.name(), message);
     }
 

@@ -242,7 +242,7 @@ final class GroupDurables {
         } catch (CompletionException e) {
             return e.getCause() instanceof ApiRefusal refusal
                     ? refusal.error().description()
-                    : "the leader of a partition did not answer within " + PATIENCE.toMillis() + " ms";
+                    : "a partition leader did not respond within " + PATIENCE.toMillis() + " ms";
         }
     }
 

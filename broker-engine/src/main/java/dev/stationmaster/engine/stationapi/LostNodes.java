@@ -43,7 +43,8 @@ public final class LostNodes {
                 }
             }
         } catch (MetadataException away) {
-            log.debug("the clients of nodes {} cannot be marked for now: {}", nodes, away.getMessage());
+            log.debug(
+                    "Failed to mark the clients of nodes {} as disconnected; will retry: {}", nodes, away.getMessage());
         }
     }
 }

@@ -81,7 +81,7 @@ final class ProducerRequests {
             schema = schemas.update(station.settings().schema());
         } catch (MetadataException e) {
             return failure(Problem.unavailable(
-                    "schema " + station.settings().schema() + " of the station can not be read: " + e.getMessage()));
+                    "failed to load the station's schema " + station.settings().schema() + ": " + e.getMessage()));
         }
         roster.add(Producer.of(form.row(station, node)));
         roster.tie(form.connectionId(), from);

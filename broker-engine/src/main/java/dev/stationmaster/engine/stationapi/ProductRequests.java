@@ -61,7 +61,7 @@ final class ProductRequests {
                 body.has("enforced") ? body.flag("enforced") : null,
                 null);
         if (station.name().equals(change.dlsStation())) {
-            return Problem.refused("dls station of " + station.name() + " can not be the station itself");
+            return Problem.refused("station " + station.name() + " cannot be its own dead-letter station");
         }
         String dls = change.dlsStation();
         if (dls != null && !dls.isEmpty() && stations.find(dls) == null) {
@@ -69,7 +69,7 @@ final class ProductRequests {
         }
         if (Boolean.TRUE.equals(change.enforced())
                 && change.applyTo(station.settings()).schema().isEmpty()) {
-            return Problem.refused("station " + station.name() + " has no schema that could be enforced");
+            return Problem.refused("station " + station.name() + " has no schema to enforce; attach one first");
         }
         String problem = StationRequest.changeProblem(station.settings(), change);
         if (!problem.isEmpty() || body.flag("dryRun")) {
@@ -113,7 +113,7 @@ final class ProductRequests {
             answer.set("failed", ids(outcomes, Resend.Outcome.FAILED));
             return answer.put("error", "");
         } catch (MetadataException e) {
-            return answer("dead letters can not be read now: " + e.getMessage()).put("code", e.code());
+            return answer("failed to read dead letters: " + e.getMessage()).put("code", e.code());
         }
     }
 

@@ -70,7 +70,9 @@ public final class ResentAcks implements AutoCloseable {
     /// Nobody waits for an answer.
     void accept(Message message, ClientIdentity from) {
         if (waiting.size() >= WAITING_MAX) {
-            LOG.warn("acknowledgement of a resent dead letter ignored: too many wait for the metadata");
+            LOG.warn(
+                    "Ignored the ack of a resent dead letter: the database write queue is full ({} entries)",
+                    WAITING_MAX);
             return;
         }
         try {
@@ -79,7 +81,7 @@ public final class ResentAcks implements AutoCloseable {
             Mark mark = new Mark(Long.parseLong(body.text("id")), PartitionNames.external(body.string("cg_name")));
             waiting.add(new Ack(mark, from));
         } catch (NumberFormatException | ApiRefusal unreadable) {
-            LOG.info("acknowledgement of a resent dead letter ignored: {}", unreadable.getMessage());
+            LOG.info("Ignored a malformed ack of a resent dead letter: {}", unreadable.getMessage());
         }
     }
 
@@ -100,7 +102,7 @@ public final class ResentAcks implements AutoCloseable {
             return List.of();
         } catch (MetadataException e) {
             LOG.warn(
-                    "{} acknowledgements of resent dead letters wait for the metadata: {}",
+                    "Failed to record {} acks of resent dead letters; will retry: {}",
                     batch.size() + waiting.size(),
                     e.getMessage());
             return batch;
@@ -123,7 +125,7 @@ public final class ResentAcks implements AutoCloseable {
                 counting.add(ack.mark);
             } else {
                 LOG.info(
-                        "acknowledgement of dead letter {} ignored: client '{}' is no member of group {} of station {}",
+                        "Ignored the ack of dead letter {}: client '{}' is not a member of group {} of station {}",
                         ack.mark.id(),
                         ack.from.name(),
                         group.name,

@@ -76,13 +76,13 @@ final class SchemaRequests {
                     SchemaReferences.of(stores.schemas(), kind.get(), name)));
             problem = store(name, kind.get(), text, schema, creator);
             if (problem.isEmpty()) {
-                stations.changes().tell(from, "schema-edit", name, "Changed schema " + name);
+                stations.changes().tell(from, "schema-edit", name, "Saved schema " + name);
             }
             return Problem.refused(problem);
         } catch (SchemaFault fault) {
             return Problem.refused(told(kind.get(), fault));
         } catch (MetadataException e) {
-            return Problem.unavailable("schema " + name + " can not be stored now: " + e.getMessage());
+            return Problem.unavailable("failed to store schema " + name + ": " + e.getMessage());
         }
     }
 
@@ -91,7 +91,7 @@ final class SchemaRequests {
             return "your schema content is invalid";
         }
         if (kind.isEmpty()) {
-            return "schema type can be one of the following protobuf/json/graphql/avro";
+            return "schema type must be one of: protobuf, json, graphql, avro";
         }
         int bytes = text.getBytes(StandardCharsets.UTF_8).length;
         return bytes > SchemaText.BYTES_MAX

@@ -33,7 +33,8 @@ public final class StationApi {
     private static final Logger LOG = LoggerFactory.getLogger(StationApi.class);
     private static final int AT_ONCE_MAX = 1_000;
     private static final int WAITING_KILOBYTES_MAX = 64 * 1024;
-    private static final String BARE = "stations need the metadata, and this broker runs without it";
+    private static final String BARE =
+            "stations are not available on a standalone broker; start a cluster with 'stationmaster up'";
     private static final List<String> INTAKES =
             List.of("$memphis_nacked_dls", "$memphis_schemaverse_dls", "$memphis_notifications");
     private static final String RESENT_ACKS = "$memphis_pm_acks";
@@ -147,7 +148,8 @@ public final class StationApi {
                     }
                 });
             } else {
-                Problem busy = Problem.unavailable("too many station requests wait at this node; try again later");
+                Problem busy =
+                        Problem.unavailable("too many station requests are queued on this node; try again later");
                 answers.sendText(request.reply(), text(refusal(subject, busy), isOfProduct(subject)));
             }
         });
@@ -165,13 +167,12 @@ public final class StationApi {
             } catch (ApiRefusal refusal) {
                 reply = refusal(
                         subject,
-                        Problem.refused(
-                                "request can not be read: " + refusal.error().description()));
+                        Problem.refused("invalid request: " + refusal.error().description()));
             }
             answers.sendText(request.reply(), text(reply, codes));
         } catch (RuntimeException e) {
             // The client retries; the next one must not meet a dead thread.
-            LOG.error("{} failed", subject, e);
+            LOG.error("Request {} failed", subject, e);
         } finally {
             running.release();
         }
@@ -197,7 +198,7 @@ public final class StationApi {
     }
 
     private static Problem onlyRoot(String subject) {
-        return Problem.notAllowed("only root may ask " + subject);
+        return Problem.notAllowed("only the root user may send requests to " + subject);
     }
 
     private static boolean isOurs(ClientIdentity from) {

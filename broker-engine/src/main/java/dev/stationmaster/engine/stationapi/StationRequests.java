@@ -64,7 +64,7 @@ final class StationRequests {
                     ? Problem.NONE
                     : Problem.refused("Schema " + schema + " does not exist");
         } catch (MetadataException e) {
-            return Problem.unavailable("schema " + schema + " can not be looked up now: " + e.getMessage());
+            return Problem.unavailable("failed to look up schema " + schema + ": " + e.getMessage());
         }
     }
 

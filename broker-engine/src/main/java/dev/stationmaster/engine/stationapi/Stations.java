@@ -115,7 +115,7 @@ final class Stations {
         return switch (await(meta.deleteStation(name))) {
             case Result.Done<StationRef> _ -> {
                 roster.removeStation(name);
-                changes.tell(from, "station-remove", name, "Removed station " + name);
+                changes.tell(from, "station-remove", name, "Deleted station " + name);
                 yield Problem.NONE;
             }
             case Result.Failed<StationRef> failed -> Problem.of(failed.error());
@@ -172,11 +172,11 @@ final class Stations {
         String name = before.name();
         if (!before.settings().schema().equals(after.schema())) {
             String message = after.schema().isEmpty()
-                    ? "Took the schema off station " + name
-                    : "Changed the schema of station " + name + ": " + after.schema();
+                    ? "Detached the schema from station " + name
+                    : "Attached schema " + after.schema() + " to station " + name;
             changes.tellOfStation(from, "station-schema", name, message);
         } else if (!before.settings().equals(after)) {
-            changes.tellOfStation(from, "station-edit", name, "Changed station " + name);
+            changes.tellOfStation(from, "station-edit", name, "Updated station " + name);
         }
     }
 

@@ -213,7 +213,7 @@ class BareMirrorsTest {
                         .name("copy")
                         .addSource(Source.builder().sourceName("interest").build())
                         .build()))
-                .hasMessageContaining("copying stream 'interest' of interest retention is not supported");
+                .hasMessageContaining("sourcing stream 'interest' with interest retention is not supported");
     }
 
     @Test

@@ -81,8 +81,8 @@ class JetStreamApiTest {
                 "STREAM.CREATE.T | {\"name\":\"T\",\"subject_transform\":{\"src\":\"a.*\",\"dest\":\"b.$2\"}} | 10156 | stream transform: invalid mapping destination: wildcard index out of range in $2: [2] of 1",
                 "STREAM.CREATE.T | {\"name\":\"T\",\"subjects\":[\"$JS.API.x\"]} | 10052 | subjects that overlap with"
                         + " jetstream api require no-ack to be true",
-                "STREAM.CREATE.a$1 | {\"name\":\"a$1\"} | 10052 | stream name 'a$1' belongs to a station or to the broker"
-                        + " itself",
+                "STREAM.CREATE.a$1 | {\"name\":\"a$1\"} | 10052 | stream name 'a$1' is reserved for station partitions"
+                        + " and internal streams",
                 "STREAM.UPDATE.S | {\"name\":\"S\",\"storage\":\"memory\",\"subjects\":[\"s.>\"]} | 10052 | stream"
                         + " configuration update can not change storage type",
                 "STREAM.UPDATE.X | {\"name\":\"X\"} | 10059 | stream not found",
@@ -302,6 +302,6 @@ class JetStreamApiTest {
                         .get("error")
                         .get("description")
                         .asString())
-                .contains("belongs to a station");
+                .contains("is reserved for station partitions");
     }
 }

@@ -432,13 +432,13 @@ class ClientRequestsTest {
                 .extracting(AuditEntry::message)
                 .containsExactly(
                         "Created station orders.x",
-                        "Created group g of station orders.x",
-                        "Removed group g of station orders.x",
-                        "Changed schema s",
-                        "Changed the schema of station orders.x: s",
-                        "Took the schema off station orders.x",
-                        "Asked to purge stream orders#x$1",
-                        "Removed station orders.x");
+                        "Created consumer group g on station orders.x",
+                        "Deleted consumer group g on station orders.x",
+                        "Saved schema s",
+                        "Attached schema s to station orders.x",
+                        "Detached the schema from station orders.x",
+                        "Requested to purge stream orders#x$1",
+                        "Deleted station orders.x");
     }
 
     @Test

@@ -84,8 +84,7 @@ class SchemaRequestsTest {
         assertThat(make("j", "json", "{\n\"type\": \"objekt\"}")).startsWith("your json schema is invalid: line 2: ");
         assertThat(make("g", "graphql", "type A {\n  b: C\n}")).startsWith("your GraphQL schema is invalid: line 2: ");
         assertThat(make("p", "protobuf", " ")).isEqualTo("your schema content is invalid");
-        assertThat(make("x", "xml", "<a/>"))
-                .isEqualTo("schema type can be one of the following protobuf/json/graphql/avro");
+        assertThat(make("x", "xml", "<a/>")).isEqualTo("schema type must be one of: protobuf, json, graphql, avro");
         assertThat(make("long", "json", "{\"title\":\"" + "a".repeat(250_000) + "\"}"))
                 .isEqualTo("your schema content is invalid: it has 250012 bytes (max: 250000)");
         assertThat(world.stores.schemas().all()).isEmpty();
@@ -167,7 +166,7 @@ class SchemaRequestsTest {
         make("r", "avro", AVRO.formatted("string"));
         schemaOfNewProducer();
         assertThat(world.ask("$SM.API.STATION.UPDATE", "{\"name\":\"orders\",\"enforced\":true}"))
-                .contains("station orders has no schema that could be enforced");
+                .contains("station orders has no schema to enforce");
         assertThat(world.ask(
                         "$memphis_schema_attachments",
                         "{\"name\":\"parcel\",\"station_name\":\"orders\",\"username\":\"root\",\"enforced\":true}"))

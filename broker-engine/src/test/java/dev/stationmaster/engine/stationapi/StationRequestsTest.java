@@ -80,10 +80,10 @@ class StationRequestsTest {
                         + " cannot be greater than the station retention",
                 "\"name\":\"a\",\"replicas\":3 | station can not be created, probably since replicas count is larger"
                         + " than the cluster size",
-                "\"name\":\"a\",\"retention_type\":\"message_age_sec\",\"retention_value\":18446744074 | a retention of"
-                        + " 18446744074 seconds is too long (max: 3153600000)",
-                "\"name\":\"a\",\"tiered_storage_enabled\":true | tiered storage is not there yet:"
-                        + " tiered_storage_enabled has to be false",
+                "\"name\":\"a\",\"retention_type\":\"message_age_sec\",\"retention_value\":18446744074 | retention of"
+                        + " 18446744074 seconds exceeds the limit of 3153600000 seconds",
+                "\"name\":\"a\",\"tiered_storage_enabled\":true | tiered storage is not supported:"
+                        + " tiered_storage_enabled must be false",
                 "\"name\":\"a\",\"dls_station\":\"-\" | Station name can not start or end with non alphanumeric"
                         + " character",
             })
@@ -189,16 +189,16 @@ class StationRequestsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "\"retentionType\":\"forever\"|retentionType is \"forever\" (expected: message_age_sec, messages or"
+                "\"retentionType\":\"forever\"|Invalid retentionType \"forever\" (expected: message_age_sec, messages, or"
                         + " bytes)",
-                "\"retentionType\":\"ack_based\"|retentionType can not become ack_based: what all groups have"
-                        + " acknowledged would be gone at once",
-                "\"retentionType\":\"bytes\"|retentionValue is 0 (expected: 1 to 9223372036854775807)",
+                "\"retentionType\":\"ack_based\"|retentionType cannot be changed to ack_based, because that would"
+                        + " immediately delete all acknowledged messages",
+                "\"retentionType\":\"bytes\"|retentionValue must be between 1 and 9223372036854775807, but is 0",
                 "\"retentionType\":\"message_age_sec\",\"retentionValue\":3153600001"
-                        + "|retentionValue is 3153600001 (expected: 1 to 3153600000)",
-                "\"idempotencyWindowMillis\":99|idempotencyWindowMillis is 99 (expected: 100 to 86400000)",
+                        + "|retentionValue must be between 1 and 3153600000, but is 3153600001",
+                "\"idempotencyWindowMillis\":99|idempotencyWindowMillis must be between 100 and 86400000, but is 99",
                 "\"retentionType\":\"message_age_sec\",\"retentionValue\":60"
-                        + "|idempotencyWindowMillis is 120000 (expected: at most 60000, the age that messages reach)",
+                        + "|idempotencyWindowMillis must not exceed the retention period of 60000 ms, but is 120000",
                 "\"retentionType\":\"messages\",\"retentionValue\":10,\"dryRun\":true|",
             })
     void aChangeThatIsRefusedOrOnlyTriedChangesNothing(String fields, String text) {

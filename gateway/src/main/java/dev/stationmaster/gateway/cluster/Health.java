@@ -31,7 +31,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
         }
         return fresh
                 ? new Assessment(nodes, groups, stations).health()
-                : silence("unknown", "No broker responds. Nothing is known about nodes and stations.");
+                : silence("unknown", "No broker is responding. The state of nodes and stations is unknown.");
     }
 
     private static Health silence(String state, String sentence) {
@@ -64,7 +64,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
             if (halted.stream().anyMatch(group -> group.id().equals("meta"))) {
                 return degraded(
                         Trouble.of(TroubleKind.NO_CHANGES, List.of(), missing),
-                        "Stations cannot be created, changed or deleted without a quorum. " + remedy(missing));
+                        "Stations cannot be created, updated, or deleted without a quorum. " + remedy(missing));
             }
             return Optional.empty();
         }
@@ -99,7 +99,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                     : degraded(
                             trouble,
                             "A disk is full. New messages for " + names(trouble)
-                                    + " are refused until you free space or purge messages. Consumers are not affected.");
+                                    + " are rejected until you free space or purge messages. Consumers are not affected.");
         }
 
         /// Nodes are down, or replicas are behind or damaged, but every station has a quorum.
@@ -124,7 +124,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
             Trouble trouble = Trouble.of(kind, stationsOn(atRisk), affected);
             String outlook;
             if (!trouble.stations().isEmpty()) {
-                outlook = "If another node fails, these stations may stop: " + names(trouble) + ".";
+                outlook = "If another node fails, these stations may become unavailable: " + names(trouble) + ".";
             } else if (!atRisk.isEmpty()) {
                 outlook = "If another node fails, some Raft groups may lose their quorum.";
             } else {
@@ -159,7 +159,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                 case "healthy" -> name + " is not in sync.";
                 case "degraded" -> name + " is degraded: " + reason + ".";
                 case "starting" -> name + " is starting.";
-                case "unknown", "unreachable" -> name + " does not respond.";
+                case "unknown", "unreachable" -> name + " is not responding.";
                 case "stopped", "killed", "restarting" -> name + " is down.";
                 default -> name + " is down: " + reason + ".";
             };

@@ -110,8 +110,8 @@ final class Nodes {
         }
         if (!node.up()) {
             return process != null
-                    ? new State("unknown", "its process is running, but it does not respond to the other nodes")
-                    : new State("unreachable", "it does not respond to the other nodes");
+                    ? new State("unknown", "its process is running, but it is not responding to the other nodes")
+                    : new State("unreachable", "it is not responding to the other nodes");
         }
         return cluster.problem(node)
                 .map(reason -> new State("degraded", reason))
@@ -134,12 +134,12 @@ final class Nodes {
 
     private static String reason(SupervisorStatus.Node process) {
         return switch (process.state()) {
-            case "stopped" -> "it was stopped on request";
-            case "killed" -> "it was killed on request";
+            case "stopped" -> "it was stopped by a user";
+            case "killed" -> "it was killed by a user";
             case "crashed" ->
-                "its process ended with code "
+                "its process exited with code "
                         + (process.lastExit() == null ? -1 : process.lastExit().code());
-            case "restarting" -> "its process ended and is being restarted";
+            case "restarting" -> "its process exited and is being restarted";
             case "starting" -> "its process is starting";
             default -> process.reason();
         };

@@ -60,7 +60,7 @@ public final class GroupAdmin implements TakesBack {
         List<GroupCalls> groups = groups(request);
         ConsumerReset.To to = TARGETS.get(request.to() == null ? "" : request.to());
         if (to == null) {
-            throw Refusal.invalid("to must be one of start, newest, sequence, time, back");
+            throw Refusal.invalid("Field 'to' must be one of: start, newest, sequence, time, back");
         }
         boolean needsNumber = to != ConsumerReset.To.START && to != ConsumerReset.To.END;
         long at = request.at() == null ? -1 : request.at();
@@ -68,7 +68,7 @@ public final class GroupAdmin implements TakesBack {
             at = Math.clamp(at, 0, TIME_MILLIS_MAX);
         }
         if (needsNumber && at < 0) {
-            throw Refusal.invalid("at must be a number from 0 where a group goes to a " + request.to());
+            throw Refusal.invalid("Field 'at' must be a non-negative number when 'to' is '" + request.to() + "'");
         }
         int only = request.partition() == null ? 0 : request.partition();
         // What it would do also says whether it can be done to all of them.
@@ -90,7 +90,8 @@ public final class GroupAdmin implements TakesBack {
     private List<GroupCalls> groups(GroupReset request) {
         List<GroupReset.Name> names = request.groups() == null ? List.of() : request.groups();
         if (names.isEmpty() || names.size() > GROUPS_MAX) {
-            throw Refusal.invalid("groups must name 1.." + GROUPS_MAX + " groups, each with its station");
+            throw Refusal.invalid("Field 'groups' must contain between 1 and " + GROUPS_MAX
+                    + " consumer groups, but has " + names.size());
         }
         return names.stream()
                 .map(name ->
@@ -255,7 +256,7 @@ public final class GroupAdmin implements TakesBack {
                     : new Refusal(
                             Refusal.Kind.REFUSED,
                             "SM-GROUP-REFUSED",
-                            error.path("description").asString("the brokers refused it"));
+                            error.path("description").asString("The broker rejected the request"));
         }
         return reply;
     }

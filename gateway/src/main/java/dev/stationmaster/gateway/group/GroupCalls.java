@@ -64,7 +64,7 @@ record GroupCalls(BrokerLink link, StationsReply.Station station, String group, 
             return reply.get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof BrokerException broken && broken.kind() == BrokerException.Kind.TIMEOUT) {
-                throw unavailable(partition, "has no leader that answers");
+                throw unavailable(partition, "the leader did not respond");
             }
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         }
@@ -75,13 +75,14 @@ record GroupCalls(BrokerLink link, StationsReply.Station station, String group, 
             case DONE -> {}
             case UNKNOWN_STREAM -> throw Refusal.unknownStation(station.name());
             case UNKNOWN_CONSUMER -> throw unknownGroup(station.name(), group);
-            case FAILED -> throw unavailable(partition.partition(), "could not do it now");
+            case FAILED -> throw unavailable(partition.partition(), "the leader could not complete the request");
             case INVALID ->
                 throw new Refusal(
                         Refusal.Kind.REFUSED,
                         "SM-GROUP-REFUSED",
-                        "Group " + group + " of station " + station.name() + " cannot be changed like this");
-            case NOT_ALLOWED -> throw new IllegalStateException("the brokers do not let the gateway ask");
+                        "This operation is not supported for consumer group " + group + " of station "
+                                + station.name());
+            case NOT_ALLOWED -> throw new IllegalStateException("The broker denied the gateway's request");
         }
     }
 
@@ -98,6 +99,6 @@ record GroupCalls(BrokerLink link, StationsReply.Station station, String group, 
         return new Refusal(
                 Refusal.Kind.UNAVAILABLE,
                 "SM-PARTITION-UNAVAILABLE",
-                "Partition " + partition + " of station " + station.name() + " " + why + "; try again in a moment");
+                "Partition " + partition + " of station " + station.name() + " is unavailable: " + why + "; try again");
     }
 }

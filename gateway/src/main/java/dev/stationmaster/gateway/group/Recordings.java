@@ -59,9 +59,9 @@ public final class Recordings implements AutoCloseable {
                     }
                     gather();
                 } catch (MetadataException e) {
-                    log.debug("which deliveries are always recorded is not known now: {}", e.toString());
+                    log.debug("Failed to read the delivery recording settings: {}", e.toString());
                 } catch (RuntimeException e) {
-                    log.warn("deliveries are not recorded: {}", e.toString());
+                    log.warn("Failed to record deliveries: {}", e.toString());
                 }
                 TimeUnit.SECONDS.sleep(1);
             }
@@ -110,7 +110,7 @@ public final class Recordings implements AutoCloseable {
         boolean isKnown = Arrays.stream(OrderView.Recording.values())
                 .anyMatch(mode -> word(mode).equals(word));
         if (!isKnown) {
-            throw Refusal.invalid("recording is '" + word + "' (expected: off, watched or always)");
+            throw Refusal.invalid("Invalid recording mode '" + word + "' (expected: off, watched, or always)");
         }
         settings.put(SETTING + station, word);
         readSettings();

@@ -52,6 +52,6 @@ public enum Figure {
                 return figure;
             }
         }
-        throw new IllegalArgumentException("figure " + code + " is unknown");
+        throw new IllegalArgumentException("Unknown metric code " + code + " in the metrics history");
     }
 }

@@ -34,7 +34,8 @@ public final class History implements AutoCloseable {
         try {
             return new History(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException("the history in " + directory + " cannot be opened: " + e.getMessage(), e);
+            throw new UncheckedIOException(
+                    "Failed to open the metrics history in " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -82,7 +83,7 @@ public final class History implements AutoCloseable {
             failing = false;
         } catch (IOException e) {
             if (!failing) {
-                log.warn("history is not kept: {}", e.toString());
+                log.warn("Failed to write the metrics history: {}", e.toString());
             }
             failing = true;
         }
@@ -109,7 +110,7 @@ public final class History implements AutoCloseable {
             try {
                 level.close();
             } catch (IOException e) {
-                log.debug("closing the history: {}", e.toString());
+                log.debug("Failed to close the metrics history: {}", e.toString());
             }
         }
     }

@@ -147,7 +147,7 @@ final class Level implements AutoCloseable {
             } catch (NoSuchFileException _) {
                 // It grew too old since we listed it.
             } catch (IOException e) {
-                throw new UncheckedIOException("history cannot be read", e);
+                throw new UncheckedIOException("Failed to read the metrics history", e);
             }
         }
         return lines;

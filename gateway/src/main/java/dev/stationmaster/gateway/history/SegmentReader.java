@@ -109,7 +109,7 @@ final class SegmentReader {
             try {
                 names.add(new Series(Figure.of(in.readUnsignedByte()), in.readUTF(), in.readUTF()));
             } catch (EOFException e) {
-                throw new IOException("a record of names ends within a name", e);
+                throw new IOException("Truncated name record in the metrics history", e);
             }
         }
         return names;

@@ -58,7 +58,7 @@ record Overdue(BrokerLink link, StationAdmin stations) {
                     Refusal.Kind.UNAVAILABLE,
                     "SM-PARTITION-UNAVAILABLE",
                     "Partition " + partition.partition() + " of station " + station.name()
-                            + " can not be read now; try again in a moment");
+                            + " is unavailable; try again");
         }
         return page.messages().isEmpty()
                 ? page.next()

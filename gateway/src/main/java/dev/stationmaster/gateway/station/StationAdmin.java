@@ -139,7 +139,7 @@ public final class StationAdmin {
                 : new Refusal(
                         Refusal.Kind.REFUSED,
                         StationError.REFUSED.code(),
-                        error.path("description").asString("The brokers refused to change station " + station));
+                        error.path("description").asString("The broker rejected the change to station " + station));
     }
 
     /// Changes the settings that are named, or with `dryRun` only looks whether they can be.
@@ -148,7 +148,7 @@ public final class StationAdmin {
     public void update(StationsReply.Station station, StationChange change) {
         if (StationsReply.isStream(station.name())) {
             throw Refusal.invalid(station.internalName()
-                    + " is a stream that a NATS client made; its settings are changed over NATS");
+                    + " is a JetStream stream, not a station; update its settings with a NATS client");
         }
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
         body.put("name", station.name());

@@ -29,7 +29,7 @@ public final class StationEditor {
     /// @throws Refusal `UNKNOWN`; `INVALID` or `REFUSED` with the field, its value and what is expected
     public StationChange.Done change(String name, StationChange change) {
         if (change.changesNothing()) {
-            throw Refusal.invalid("Nothing is to be changed (expected: retentionType, retentionValue,"
+            throw Refusal.invalid("No changes specified (expected at least one of: retentionType, retentionValue,"
                     + " idempotencyWindowMillis, dlsPoison, dlsSchemaverse, dlsStation, addTags or removeTags)");
         }
         List<String> added = tags("addTags", change.addTags());
@@ -57,7 +57,8 @@ public final class StationEditor {
     public static String tag(String field, String given) {
         String name = given.strip().toLowerCase(Locale.ROOT);
         if (name.isEmpty() || name.length() > TAG_MAX) {
-            throw Refusal.invalid(field + " has \"" + name + "\" (expected: tags of 1 to " + TAG_MAX + " characters)");
+            throw Refusal.invalid(
+                    "Invalid tag \"" + name + "\" in " + field + ": must be 1 to " + TAG_MAX + " characters");
         }
         return name;
     }

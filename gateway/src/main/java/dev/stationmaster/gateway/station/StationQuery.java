@@ -58,9 +58,7 @@ public final class StationQuery {
         Picture picture = watch.look();
         if (!picture.isKnown()) {
             throw new Refusal(
-                    Refusal.Kind.UNAVAILABLE,
-                    "SM-BROKERS-UNAVAILABLE",
-                    "No broker has answered yet; try again in a moment");
+                    Refusal.Kind.UNAVAILABLE, "SM-BROKERS-UNAVAILABLE", "No broker has responded yet; try again");
         }
         Optional<StationFigures> known = picture.station(name);
         if (known.isPresent()) {

@@ -19,7 +19,7 @@ public final class Words {
             case "messages" -> String.format(Locale.ROOT, "newest %,d per partition", value);
             case "bytes" -> String.format(Locale.ROOT, "newest %s per partition", bytes(value));
             case "ack_based" -> "until acked";
-            case "" -> "kept for good";
+            case "" -> "unlimited";
             default -> "kept " + seconds(value);
         };
     }

@@ -26,7 +26,7 @@ public final class Undos {
             throw new Refusal(
                     Refusal.Kind.UNKNOWN,
                     "SM-UNDO-UNKNOWN",
-                    "There is nothing to take back any more: it was done already, or is more than an hour ago");
+                    "Nothing to undo: the change was already undone or is more than an hour old");
         }
         try {
             return new UndoneView(way.get().takeBack(undo.orElseThrow()));

@@ -119,7 +119,7 @@ class HealthTest {
         assertThat(with(2).state()).isEqualTo("degraded");
         assertThat(with(2).sentence())
                 .isEqualTo("All stations are available, with reduced redundancy. Node 2 is down. If another node"
-                        + " fails, these stations may stop: orders.");
+                        + " fails, these stations may become unavailable: orders.");
     }
 
     @Test
@@ -181,7 +181,7 @@ class HealthTest {
                 .endsWith("tolerate the failure of one more node.");
         assertThat(withReplicas("in-sync", "in-sync", "in-sync", "behind", "unknown")
                         .sentence())
-                .endsWith("these stations may stop: orders.");
+                .endsWith("these stations may become unavailable: orders.");
     }
 
     @Test

@@ -51,8 +51,8 @@ final class Binaries {
                 }
                 throw new EmbeddedDatabaseException(
                         "SM-DATABASE-PLATFORM",
-                        "no PostgreSQL is bundled for this system (" + archive.substring(1)
-                                + " is missing); name one with --postgres jdbc:postgresql://host/database");
+                        "PostgreSQL is not bundled for this platform (" + archive.substring(1)
+                                + " is missing); use an external database with --postgres jdbc:postgresql://host/database");
             }
             String content = archive + " " + in.available();
             if (isUnpacked(content)) {
@@ -74,7 +74,7 @@ final class Binaries {
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
                     "SM-DATABASE-UNPACK",
-                    "cannot unpack PostgreSQL into " + directory + ": " + cause.getMessage(),
+                    "Failed to extract PostgreSQL to " + directory + ": " + cause.getMessage(),
                     cause);
         }
     }
@@ -147,7 +147,7 @@ final class Binaries {
     private static void write(TarReader tar, TarReader.Entry entry, Path target) throws IOException {
         Path path = target.resolve(entry.name()).normalize();
         if (!path.startsWith(target)) {
-            throw new IOException("archive entry " + entry.name() + " is outside its directory");
+            throw new IOException("archive entry " + entry.name() + " is outside the target directory");
         }
         switch (entry.kind()) {
             case DIRECTORY -> Files.createDirectories(path);

@@ -32,9 +32,9 @@ final class CommandPrefix {
         }
         throw new EmbeddedDatabaseException(
                 "SM-DATABASE-ROOT",
-                "PostgreSQL does not run as " + (root ? "root" : "a user without a name")
-                        + ", and this system allows no user namespace for it (`unshare -U` failed); run stationmaster"
-                        + " as an ordinary user, or name another database with --postgres"
+                "PostgreSQL cannot run as " + (root ? "root" : "a user that has no passwd entry")
+                        + ", and user namespaces are not available (`unshare -U` failed); run stationmaster"
+                        + " as an ordinary user, or use an external database with --postgres"
                         + " jdbc:postgresql://host/database");
     }
 

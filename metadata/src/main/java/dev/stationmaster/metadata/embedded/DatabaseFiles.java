@@ -40,7 +40,9 @@ final class DatabaseFiles {
             FileReplacement.replace(aside, data);
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
-                    "SM-DATABASE-INIT", "cannot make a database in " + data + ": " + cause.getMessage(), cause);
+                    "SM-DATABASE-INIT",
+                    "Failed to initialize the database in " + data + ": " + cause.getMessage(),
+                    cause);
         } finally {
             passwordFile.toFile().delete();
         }

@@ -75,7 +75,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
             if (!stillHeldByDeadServer(output) || System.nanoTime() > giveUp) {
                 throw new EmbeddedDatabaseException(
                         "SM-DATABASE-START",
-                        "PostgreSQL did not start: " + Program.reason(output) + " (log: " + config.logFile() + ")");
+                        "PostgreSQL failed to start: " + Program.reason(output) + " (log: " + config.logFile() + ")");
             }
             pause(200);
         }
@@ -95,7 +95,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         Optional<ProcessHandle> process =
                 PostmasterFile.read(config.dataDirectory()).flatMap(file -> file.process(config.dataDirectory()));
         process.ifPresent(left -> {
-            LOG.warn("ending PostgreSQL (pid {}) that was left running on {}", left.pid(), config.dataDirectory());
+            LOG.warn("Stopping an orphaned PostgreSQL (pid {}) that is using {}", left.pid(), config.dataDirectory());
             end(left, LEFT_OVER_PATIENCE);
         });
         return process.isPresent();
@@ -105,7 +105,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
     public Running running() {
         Running server = running;
         if (server == null) {
-            throw new IllegalStateException("PostgreSQL was never started on " + config.dataDirectory());
+            throw new IllegalStateException("PostgreSQL has not been started in " + config.dataDirectory());
         }
         return server;
     }
@@ -131,7 +131,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
             Files.write(settings, ServerSettings.lines(config.port()));
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
-                    "SM-DATABASE-START", "cannot write " + settings + ": " + cause.getMessage(), cause);
+                    "SM-DATABASE-START", "Failed to write " + settings + ": " + cause.getMessage(), cause);
         }
         Running control = run(List.of(
                 binaries.program("pg_ctl").toString(),
@@ -161,7 +161,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
             return new Running(process.toHandle(), exit);
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
-                    "SM-DATABASE-START", "cannot run " + command.getFirst() + ": " + cause.getMessage(), cause);
+                    "SM-DATABASE-START", "Failed to run " + command.getFirst() + ": " + cause.getMessage(), cause);
         }
     }
 
@@ -197,7 +197,8 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
             if (!Files.isSameFile(Path.of(directory), config.dataDirectory())) {
                 throw new EmbeddedDatabaseException(
                         "SM-DATABASE-FOREIGN",
-                        "port " + config.port() + " belongs to a PostgreSQL on " + directory + ", not to ours");
+                        "Port " + config.port() + " is in use by another PostgreSQL server (data directory " + directory
+                                + ")");
             }
             String present = "select count(*)::text from pg_database where datname = '" + DATABASE + "'";
             if (text(statement, present).equals("0")) {
@@ -207,7 +208,8 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
             stop(Duration.ofSeconds(5));
             throw new EmbeddedDatabaseException(
                     "SM-DATABASE-LOGIN",
-                    "PostgreSQL on " + config.dataDirectory() + " started but refuses our login: " + cause.getMessage(),
+                    "Failed to log in to the embedded PostgreSQL in " + config.dataDirectory() + ": "
+                            + cause.getMessage(),
                     cause);
         }
     }
@@ -224,7 +226,10 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         if (ended(process, patience)) {
             return;
         }
-        LOG.warn("PostgreSQL (pid {}) did not end within {}; ending it hard", process.pid(), patience);
+        LOG.warn(
+                "PostgreSQL (pid {}) did not stop within {} s; forcing a shutdown",
+                process.pid(),
+                patience.toSeconds());
         tell(process, "QUIT");
         if (!ended(process, Duration.ofSeconds(5))) {
             process.destroyForcibly();
@@ -240,7 +245,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
                     List.of(binaries.program("pg_ctl").toString(), "kill", signal, String.valueOf(process.pid())));
             Program.run(command, Duration.ofSeconds(10));
         } catch (EmbeddedDatabaseException | IOException cause) {
-            LOG.warn("cannot send {} to PostgreSQL (pid {}): {}", signal, process.pid(), cause.getMessage());
+            LOG.warn("Failed to send {} to PostgreSQL (pid {}): {}", signal, process.pid(), cause.getMessage());
             process.destroy();
         }
     }
@@ -284,7 +289,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
             TimeUnit.MILLISECONDS.sleep(millis);
         } catch (InterruptedException cause) {
             Thread.currentThread().interrupt();
-            throw new EmbeddedDatabaseException("SM-DATABASE-START", "interrupted while PostgreSQL was starting");
+            throw new EmbeddedDatabaseException("SM-DATABASE-START", "Interrupted while PostgreSQL was starting");
         }
     }
 }

@@ -48,7 +48,7 @@ record PostmasterFile(long pid, Instant startedAt, String state) {
             Files.writeString(file, NOBODY + text.substring(text.indexOf('\n')), StandardCharsets.ISO_8859_1);
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
-                    "SM-DATABASE-START", "cannot write " + file + ": " + cause.getMessage(), cause);
+                    "SM-DATABASE-START", "Failed to write " + file + ": " + cause.getMessage(), cause);
         }
     }
 

@@ -25,7 +25,7 @@ final class Program {
         try {
             if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                throw new IOException(command.getFirst() + " did not end within " + patience.toSeconds() + " s");
+                throw new IOException(command.getFirst() + " did not finish within " + patience.toSeconds() + " s");
             }
         } catch (InterruptedException cause) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -48,7 +48,7 @@ final class Program {
                 .filter(line -> line.contains("FATAL") || line.contains("PANIC") || line.contains("error:"))
                 .findFirst()
                 .or(() -> lines.isEmpty() ? Optional.empty() : Optional.of(lines.getLast()))
-                .orElse("it said nothing");
+                .orElse("no output");
     }
 
     private static String read(Process process) {

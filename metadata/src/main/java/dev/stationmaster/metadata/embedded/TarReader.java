@@ -41,7 +41,7 @@ final class TarReader {
             return Optional.empty();
         }
         if (header.length < BLOCK) {
-            throw new EOFException("tar header of " + header.length + " bytes (expected: " + BLOCK + ")");
+            throw new EOFException("truncated tar header: " + header.length + " of " + BLOCK + " bytes");
         }
         String prefix = text(header, 345, 155);
         String name = prefix.isEmpty() ? text(header, 0, 100) : prefix + "/" + text(header, 0, 100);
@@ -68,7 +68,7 @@ final class TarReader {
                 }
                 int count = in.read(bytes, offset, (int) Math.min(length, unread));
                 if (count < 0) {
-                    throw new EOFException("tar file ends " + unread + " bytes before the end of an entry");
+                    throw new EOFException("truncated tar entry: " + unread + " bytes are missing");
                 }
                 unread -= count;
                 return count;
@@ -82,7 +82,7 @@ final class TarReader {
             case '2' -> Kind.SYMBOLIC_LINK;
             case '5' -> Kind.DIRECTORY;
             default ->
-                throw new IOException("tar entry " + name + " is of type '" + (char) type
+                throw new IOException("tar entry " + name + " has unsupported type '" + (char) type
                         + "' (expected: file, directory or symbolic link)");
         };
     }

@@ -233,7 +233,7 @@ class EmbeddedPostgresTest {
             taken.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), config.port()));
             assertThatThrownBy(database::start)
                     .isInstanceOf(EmbeddedDatabaseException.class)
-                    .hasMessageContaining("did not start")
+                    .hasMessageContaining("failed to start")
                     .hasMessageContaining(config.logFile().toString());
         }
     }
