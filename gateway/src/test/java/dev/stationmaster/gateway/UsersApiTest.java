@@ -83,7 +83,7 @@ class UsersApiTest {
         assertThat(call(root, "POST", path, body.formatted("ü".repeat(128))).statusCode())
                 .isEqualTo(200);
         assertThat(call(root, "POST", path, body.formatted("ü".repeat(129))).body())
-                .contains("258 bytes");
+                .contains("but is 258");
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.stationmaster.engine.deadletter;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
-import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
@@ -95,7 +94,7 @@ public final class Resend {
     }
 
     private boolean resend(DeadLetter letter, String group) {
-        String station = PartitionNames.internal(letter.station());
+        String station = letter.station().replace('.', '#');
         String member = group.replace('.', '#');
         byte[] headers = headers(letter, group);
         boolean current = deliver(PREFIX + station + "." + member, headers, letter.payload());

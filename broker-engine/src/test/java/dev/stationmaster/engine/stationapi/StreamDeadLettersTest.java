@@ -79,7 +79,7 @@ class StreamDeadLettersTest {
         stream("EVENTS", ",\"metadata\":{\"stationmaster.dead-letters\":\"keep\"}");
         fail("EVENTS");
         await().atMost(PATIENCE).until(() -> letters().size() == 2);
-        world.router.deaf.addAll(List.of("$memphis_dls_stream:events.bill", "$memphis_dls_stream:events_bill"));
+        world.router.deaf.addAll(List.of("$memphis_dls_stream:EVENTS.Bill", "$memphis_dls_stream:EVENTS_Bill"));
         long id = letters().getFirst().id();
         assertThat(world.json("$SM.API.DLS.RESEND", "{\"ids\":[" + id + "],\"since\":1}")
                         .get("noMember")
