@@ -5,7 +5,7 @@ for %%D in ("%JAVA_HOME%" "%ProgramFiles%\Eclipse Adoptium\jdk-25*" "%ProgramFil
     if exist "%%~J\bin\javac.exe" findstr /b /c:"JAVA_VERSION=\"25" "%%~J\release" >nul 2>nul && set "JAVA_HOME=%%~J" && goto found
   )
 )
-echo JDK 25 is needed and none was found: install Temurin 25 from https://adoptium.net, or set JAVA_HOME 1>&2
+echo JDK 25 not found. Install Temurin 25 from https://adoptium.net, or set JAVA_HOME 1>&2
 exit /b 1
 :found
 set "MAVEN=mvn"

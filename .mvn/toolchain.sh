@@ -35,7 +35,7 @@ find_jdk() {
 
 # One line for a person, and one JSON line where the caller asked for JSON. Arguments: those of the command.
 say_no_jdk() {
-  text="JDK 25 or newer is needed and none was found (JAVA_HOME, PATH and the usual folders): install Temurin 25 from https://adoptium.net, or set JAVA_HOME"
+  text="JDK 25 or newer not found in JAVA_HOME, PATH or the standard locations. Install Temurin 25 from https://adoptium.net, or set JAVA_HOME"
   for word in "$@"; do
     [ "$word" = --json ] && printf '{"event":"error","code":"SM-JDK-MISSING","message":"%s"}\n' "$text"
   done

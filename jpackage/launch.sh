@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034
-# Sourced by the launchers of a checkout and of a package: sets `memory` by the command's first word, and the environment.
+# Sourced by the launchers of a checkout and of a package: sets `memory` by the command's first word, `terminal`, and the environment.
 case ${1:-} in
   broker | node) memory="-Xmx512m -XX:MaxDirectMemorySize=256m -XX:+ExitOnOutOfMemoryError" ;;
   # The supervisor stays as long as its cluster; a command ends at once.
@@ -13,6 +13,11 @@ esac
 # In a locale without letters beyond ASCII, Java would damage what it is told and could not open some folders.
 case $(locale charmap 2>/dev/null) in
   ANSI_X3.4-1968 | US-ASCII | 646) export LC_ALL=C.UTF-8 ;;
+  # Minimal systems have no `locale` program.
+  '') case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac ;;
 esac
+# Payloads are escaped on a terminal. Java detects one only when standard input is a terminal too.
+terminal=
+if [ -t 1 ]; then terminal=-Dstationmaster.stdout.terminal=true; fi
 # SIGUSR2 sends a broker's clients elsewhere: the JVM gets another signal to stop its threads with.
 export _JAVA_SR_SIGNUM=30

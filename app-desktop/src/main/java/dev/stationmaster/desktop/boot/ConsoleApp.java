@@ -39,14 +39,14 @@ public final class ConsoleApp extends Application {
             first = claimed.isPresent();
             only = claimed.orElse(null);
         } catch (IOException unknown) {
-            LOG.warn("other consoles of this user cannot be found: {}", unknown.getMessage());
+            LOG.warn("Failed to check whether another console is open: {}", unknown.getMessage());
         }
     }
 
     @Override
     public void start(Stage stage) {
         if (!first) {
-            System.out.println("Stationmaster is open already; its window comes to the front.");
+            System.out.println("The console is already open; bringing its window to the front.");
             Platform.exit();
             return;
         }

@@ -21,7 +21,7 @@ public final class Launcher {
             // Else Java starts processes by a helper among its files, and that of an upgraded runtime refuses it.
             System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
         }
-        if (List.of(words).contains("--json")) {
+        if (CommandLineMain.wantsJson(words)) {
             // What programs read is UTF-8; what people read is in the encoding of their terminal.
             System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
         }
@@ -34,10 +34,10 @@ public final class Launcher {
             ConsoleMain.main(new String[0]);
             return 0;
         } catch (RuntimeException | LinkageError cause) {
-            LoggerFactory.getLogger(Launcher.class).debug("the console did not open", cause);
-            System.err.println("stationmaster: the console cannot open a window here ("
+            LoggerFactory.getLogger(Launcher.class).debug("Failed to open the console", cause);
+            System.err.println("stationmaster: The console cannot open a window ("
                     + String.valueOf(cause.getMessage()).replaceFirst("\\.$", "")
-                    + "); `stationmaster up` starts a cluster without one");
+                    + "). To start a cluster without the console, run: stationmaster up");
             return 1;
         }
     }

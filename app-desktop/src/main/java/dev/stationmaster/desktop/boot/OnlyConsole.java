@@ -76,7 +76,7 @@ final class OnlyConsole implements AutoCloseable {
             calls.close();
             file.close();
         } catch (IOException cause) {
-            LOG.warn("{} was not removed: {}", calls.path(), cause.getMessage());
+            LOG.warn("Failed to remove {}: {}", calls.path(), cause.getMessage());
         }
     }
 
@@ -85,7 +85,7 @@ final class OnlyConsole implements AutoCloseable {
             calls.admit(caller);
             action.run();
         } catch (IOException stranger) {
-            LOG.debug("a call was not taken: {}", stranger.getMessage());
+            LOG.debug("Rejected a connection to the console socket: {}", stranger.getMessage());
         }
     }
 
@@ -105,7 +105,7 @@ final class OnlyConsole implements AutoCloseable {
                 return;
             } catch (IOException early) {
                 if (System.nanoTime() > giveUp) {
-                    throw new IOException("the console that runs does not answer: " + early.getMessage(), early);
+                    throw new IOException("The running console did not respond: " + early.getMessage(), early);
                 }
             }
             try {

@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.contract.ActivityView;
 import java.time.Instant;
@@ -15,7 +14,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "audit",
         mixinStandardHelpOptions = true,
-        description = "Who changed what and from where, newest first. --all --json exports it, an entry a line.")
+        description = "Show the audit log, newest first. To export it as JSON Lines, use --all --json.")
 final class AuditCommand implements Callable<Integer> {
     private static final int PAGE = 1_000;
     private static final String FORM = "%-20s  %-16s %-15s %s%n";
@@ -23,24 +22,25 @@ final class AuditCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Option(names = "--limit", paramLabel = "N", description = "Entries at most (default: 100).")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of entries (default: 100).")
     private long limit = 100;
 
-    @Option(names = "--all", description = "All that are kept.")
+    @Option(names = "--all", description = "Show all retained entries.")
     private boolean all;
 
-    @Option(names = "--by", paramLabel = "USER", description = "Only what this user did, also if he was removed since.")
+    @Option(
+            names = "--by",
+            paramLabel = "USER",
+            description = "Show only entries by this user, even if the user has been deleted.")
     private @Nullable String by;
 
     @Override
     public Integer call() {
-        if (limit < 1) {
-            throw ClusterException.wrongUsage("--limit " + limit + " (expected: 1 or more)");
-        }
+        TypedValues.requireAtLeast("--limit", limit, 1);
         try (ApiClient api = remote.connect()) {
             ActivityView first = page(api, Long.MAX_VALUE);
             if (!remote.json()) {
-                System.out.printf(FORM, "WHEN", "WHO", "FROM", "WHAT");
+                Output.stdout().printf(FORM, "TIME", "USER", "ADDRESS", "ACTION");
             }
             long left = all ? Long.MAX_VALUE : limit;
             for (ActivityView page = first; page != null; ) {
@@ -66,12 +66,16 @@ final class AuditCommand implements Callable<Integer> {
 
     private void print(ActivityView.Entry entry) {
         if (remote.json()) {
-            System.out.println(CommandLineMain.JSON.writeValueAsString(entry));
+            Output.stdout().printJson(entry);
         } else {
-            // Callers choose the names in a sentence, and must not forge a line by them.
-            String message = entry.message().replaceAll("\\p{Cc}", " ");
-            System.out.printf(
-                    FORM, Instant.ofEpochSecond(entry.atMillis() / 1000), entry.user(), entry.address(), message);
+
+            Output.stdout()
+                    .printf(
+                            FORM,
+                            Instant.ofEpochSecond(entry.atMillis() / 1000),
+                            entry.user(),
+                            entry.address(),
+                            entry.message());
         }
     }
 }

@@ -7,6 +7,7 @@ import io.nats.client.Options;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        description = "Publishes to a stream of its own, consumes from it, or both at once; prints rates and delays."
-                + " Or makes streams one by one. What it made is deleted afterwards.")
+        description = "Measure throughput and latency on temporary streams, which are deleted afterward.")
 final class BenchCommand implements Callable<Integer> {
     private static final int MESSAGES_MAX = 100_000_000;
     private static final int BYTES_MAX = 8 * 1024 * 1024;
@@ -38,49 +38,61 @@ final class BenchCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(paramLabel = "publish|consume|both|streams", description = "What is measured.")
+    @Parameters(
+            paramLabel = "publish|consume|both|streams",
+            description = "Workload: publish, consume, both at once, or create streams one at a time.")
     private Mode mode = Mode.BOTH;
 
-    @Option(names = "--messages", paramLabel = "N", description = "How many (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--messages", paramLabel = "N", description = "Number of messages (default: ${DEFAULT-VALUE}).")
     private int messages = 100_000;
 
-    @Option(names = "--size", paramLabel = "B", description = "Bytes of each (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--size",
+            paramLabel = "SIZE",
+            converter = TypedValues.Bytes.class,
+            description = "Payload size, such as 256 or 4KiB (default: ${DEFAULT-VALUE}).")
     private int size = 1_024;
 
     @Option(
             names = "--window",
-            paramLabel = "W",
-            description = "How many may wait for their acknowledgement (default: ${DEFAULT-VALUE}).")
+            paramLabel = "N",
+            description = "Maximum number of unacknowledged publishes (default: ${DEFAULT-VALUE}).")
     private int window = 1_000;
 
     @Option(
             names = "--streams",
             paramLabel = "N",
-            description = "How many streams are made in the mode streams (default: ${DEFAULT-VALUE}).")
+            description = "Number of streams for the streams workload (default: ${DEFAULT-VALUE}).")
     private int streams = 1_000;
 
-    @Option(names = "--replicas", paramLabel = "R", description = "1, 3 or 5 (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description = "Replicas per stream: 1, 3 or 5 (default: ${DEFAULT-VALUE}).")
     private int replicas = 1;
 
     @Option(
             names = "--servers",
             paramLabel = "URL",
-            description = "Other servers, such as nats://127.0.0.1:4222; several with commas between them.")
+            description = "Comma-separated NATS servers to use instead of the cluster, such as nats://127.0.0.1:4222.")
     private @Nullable String servers;
 
     @Override
     public Integer call() throws Exception {
-        require("--messages", messages, 1, MESSAGES_MAX);
-        require("--size", size, BenchLoad.STAMP_BYTES, BYTES_MAX);
-        require("--window", window, 1, WINDOW_MAX);
+        TypedValues.requireRange("--messages", messages, 1, MESSAGES_MAX);
+        TypedValues.requireRange("--size", size, BenchLoad.STAMP_BYTES, BYTES_MAX);
+        TypedValues.requireRange("--window", window, 1, WINDOW_MAX);
         if ((long) window * size > IN_FLIGHT_BYTES_MAX) {
-            throw ClusterException.wrongUsage("--window " + window + " messages of --size " + size
-                    + " bytes exceed the " + IN_FLIGHT_BYTES_MAX + " bytes that may be in flight");
+            throw ClusterException.wrongUsage(String.format(
+                    Locale.ROOT,
+                    "--window times --size is %,d bytes, which exceeds the limit of %,d bytes in flight",
+                    (long) window * size,
+                    IN_FLIGHT_BYTES_MAX));
         }
         if (!List.of(1, 3, 5).contains(replicas)) {
-            throw ClusterException.wrongUsage("--replicas " + replicas + " (expected: 1, 3 or 5)");
+            throw ClusterException.wrongUsage("--replicas must be 1, 3 or 5, but is " + replicas);
         }
-        require("--streams", streams, 1, STREAMS_MAX);
+        TypedValues.requireRange("--streams", streams, 1, STREAMS_MAX);
         if (mode == Mode.STREAMS) {
             try (StationClient client = connect();
                     BenchStreams made = new BenchStreams(client.connection(), replicas)) {
@@ -102,7 +114,7 @@ final class BenchCommand implements Callable<Integer> {
                     BenchLoad.Both both = load.both();
                     say(both.published(), both.consumed());
                 }
-                case STREAMS -> throw new IllegalStateException("is measured without a load");
+                case STREAMS -> throw new IllegalStateException("The streams workload does not use BenchLoad");
             }
         }
         return 0;
@@ -123,36 +135,30 @@ final class BenchCommand implements Callable<Integer> {
         try {
             return StationClient.plain(options.build());
         } catch (IOException cause) {
-            throw ClusterException.failed("SM-BROKER", "no server of " + named + " answers: " + cause.getMessage());
+            throw ClusterException.failed("SM-BROKER", "Failed to connect to " + named + ": " + cause.getMessage());
         } catch (IllegalArgumentException wrong) {
-            throw ClusterException.wrongUsage("--servers " + named + ": " + wrong.getMessage());
-        }
-    }
-
-    private static void require(String name, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw ClusterException.wrongUsage(String.format("%s %d (expected: %,d to %,d)", name, value, least, most));
+            throw ClusterException.wrongUsage("Invalid --servers '" + named + "': " + wrong.getMessage());
         }
     }
 
     private void say(BenchLoad.@Nullable Result published, BenchLoad.@Nullable Result consumed) {
         if (remote.json()) {
             Map<String, Object> reply = new LinkedHashMap<>();
-            reply.put("mode", mode.name().toLowerCase(java.util.Locale.ROOT));
+            reply.put("mode", mode.name().toLowerCase(Locale.ROOT));
             reply.put("messages", messages);
             reply.put("size", size);
             reply.put("window", window);
             reply.put("replicas", replicas);
             reply.put("published", published);
             reply.put("consumed", consumed);
-            System.out.println(CommandLineMain.JSON.writeValueAsString(reply));
+            Output.stdout().printJson(reply);
             return;
         }
         if (published != null) {
-            System.out.println(line("published", published, "acknowledged"));
+            Output.stdout().println(line("published", published, "ack"));
         }
         if (consumed != null) {
-            System.out.println(line("consumed", consumed, "delivered"));
+            Output.stdout().println(line("consumed", consumed, "end-to-end"));
         }
     }
 
@@ -163,12 +169,13 @@ final class BenchCommand implements Callable<Integer> {
             reply.put("streams", streams);
             reply.put("replicas", replicas);
             reply.put("created", result);
-            System.out.println(CommandLineMain.JSON.writeValueAsString(reply));
+            Output.stdout().printJson(reply);
             return;
         }
-        System.out.printf(
-                "created   %,d streams one by one: %.2f ms (p50), %.2f ms (p99)%n",
-                streams, result.p50Millis(), result.p99Millis());
+        Output.stdout()
+                .printf(
+                        "created   %,d streams: latency %.2f ms (p50), %.2f ms (p99)%n",
+                        streams, result.p50Millis(), result.p99Millis());
     }
 
     private String line(String what, BenchLoad.Result result, String after) {
@@ -179,7 +186,7 @@ final class BenchCommand implements Callable<Integer> {
                 ? rate
                 : rate
                         + String.format(
-                                ", %s after %.2f ms (p50), %.2f ms (p99)",
+                                ", %s latency %.2f ms (p50), %.2f ms (p99)",
                                 after, result.p50Millis(), result.p99Millis());
     }
 }

@@ -77,7 +77,8 @@ final class BenchLoad implements AutoCloseable {
                             .maxAckPending(ACKS_PENDING_MAX)
                             .build());
         } catch (JetStreamApiException refused) {
-            throw ClusterException.failed("SM-BROKER", "the broker refused a stream: " + refused.getMessage());
+            throw ClusterException.failed(
+                    "SM-BROKER", "Failed to create the benchmark stream: " + refused.getMessage());
         }
         return new BenchLoad(publishing, consuming, stream, messages, size, window);
     }
@@ -108,10 +109,8 @@ final class BenchLoad implements AutoCloseable {
         if (fault != null || !all) {
             throw ClusterException.failed(
                     "SM-BROKER",
-                    "a message was not stored: "
-                            + (fault == null
-                                    ? "no acknowledgement within " + PATIENCE.toSeconds() + " s"
-                                    : fault.getMessage()));
+                    "Failed to publish a message: "
+                            + (fault == null ? "no ack within " + PATIENCE.toSeconds() + " s" : fault.getMessage()));
         }
         return result(start, delays);
     }
@@ -132,7 +131,8 @@ final class BenchLoad implements AutoCloseable {
                 if (message == null) {
                     throw ClusterException.failed(
                             "SM-BROKER",
-                            i + " of " + messages + " messages came, then none for " + PATIENCE.toSeconds() + " s");
+                            "Timed out after " + PATIENCE.toSeconds() + " s waiting for a message; received " + i
+                                    + " of " + messages);
                 }
                 if (measures) {
                     delays.add(
@@ -195,7 +195,7 @@ final class BenchLoad implements AutoCloseable {
             publishing.jetStreamManagement().deleteStream(stream);
         } catch (JetStreamApiException refused) {
             throw ClusterException.failed(
-                    "SM-BROKER", "stream " + stream + " was not deleted: " + refused.getMessage());
+                    "SM-BROKER", "Failed to delete stream " + stream + ": " + refused.getMessage());
         }
     }
 

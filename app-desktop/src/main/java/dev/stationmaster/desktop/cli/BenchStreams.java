@@ -49,7 +49,8 @@ final class BenchStreams implements AutoCloseable {
                 made = i + 1;
                 use(stream, management);
             } catch (JetStreamApiException refused) {
-                throw ClusterException.failed("SM-BROKER", "stream " + stream + ": " + refused.getMessage());
+                throw ClusterException.failed(
+                        "SM-BROKER", "Benchmark failed on stream " + stream + ": " + refused.getMessage());
             }
         }
         Arrays.sort(nanos);
@@ -69,7 +70,7 @@ final class BenchStreams implements AutoCloseable {
         if (message == null) {
             throw ClusterException.failed(
                     "SM-BROKER",
-                    "the message of stream " + stream + " did not come within " + PATIENCE.toSeconds() + " s");
+                    "Timed out after " + PATIENCE.toSeconds() + " s waiting for a message from stream " + stream);
         }
         message.ack();
     }
@@ -83,7 +84,7 @@ final class BenchStreams implements AutoCloseable {
             }
         } catch (JetStreamApiException refused) {
             throw ClusterException.failed(
-                    "SM-BROKER", "not all streams " + prefix + "… were deleted: " + refused.getMessage());
+                    "SM-BROKER", "Failed to delete the streams " + prefix + "*: " + refused.getMessage());
         }
     }
 }

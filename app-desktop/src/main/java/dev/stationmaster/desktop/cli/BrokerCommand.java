@@ -12,30 +12,33 @@ import picocli.CommandLine.Option;
 @Command(
         name = "broker",
         mixinStandardHelpOptions = true,
-        description = "One bare broker: NATS and JetStream, no metadata, stations or gateway.")
+        description = "Run a standalone NATS and JetStream broker, without stations, gateway or database.")
 final class BrokerCommand implements Callable<Integer> {
-    @Option(names = "--port", paramLabel = "P", description = "Client port (default 4222).")
+    @Option(names = "--port", paramLabel = "PORT", description = "Client port (default: 4222).")
     private @Nullable Integer port;
 
     @Option(
             names = "--store",
             paramLabel = "DIR",
-            description = "Where streams are kept (default: a temporary folder).")
+            description = "Directory for stream data (default: a temporary directory).")
     private @Nullable Path store;
 
-    @Option(names = "--monitor-port", paramLabel = "P", description = "Port of /varz and /healthz.")
+    @Option(names = "--monitor-port", paramLabel = "PORT", description = "HTTP port for /varz and /healthz.")
     private @Nullable Integer monitorPort;
 
-    @Option(names = "--sync", paramLabel = "always|interval", description = "When a message counts as durable.")
+    @Option(
+            names = "--sync",
+            paramLabel = "always|interval",
+            description = "When to fsync: before each ack (always), or periodically (interval).")
     private @Nullable String sync;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "JSON with nats-server's names; a flag wins over it.")
+            description = "Configuration file with nats-server's settings. Options override it.")
     private @Nullable Path config;
 
-    @Option(names = "--json", description = "Print JSON for programs.")
+    @Option(names = "--json", description = "Print results and errors as JSON.")
     private boolean json;
 
     @Override

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.LinkException;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Refusal;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -12,9 +13,8 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `stationmaster` with words: parses them, runs one command, turns every failure into one clear line and an exit
@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
         name = "stationmaster",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
-        description = "Message brokers with durable, replicated stations. Without a word it opens the console.",
+        description = "A message broker with durable, replicated stations. Run without arguments to open the console.",
         subcommands = {
             UpCommand.class,
             DownCommand.class,
@@ -51,15 +51,11 @@ import tools.jackson.databind.json.JsonMapper;
             SampleCommand.class,
             CheckCommand.class
         })
-public final class CommandLineMain implements Runnable {
+public final class CommandLineMain extends CommandGroup {
     static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// Words of the contract that are not built yet.
     private static final List<String> PLANNED = List.of("scale", "drill", "scenario", "doctor", "diagnostics");
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before anything is run
-    private CommandSpec spec;
 
     /// @return the exit code
     public static int run(String[] words, PrintStream out, PrintStream err) {
@@ -67,7 +63,8 @@ public final class CommandLineMain implements Runnable {
         String word = String.join(" ", Arrays.asList(words).subList(0, Math.min(2, words.length)));
         if (PLANNED.stream().anyMatch(planned -> word.equals(planned) || word.startsWith(planned + " "))) {
             return fail(
-                    ClusterException.failed("SM-NOT-THERE-YET", "`stationmaster " + word + "` is not there yet"),
+                    ClusterException.failed(
+                            "SM-NOT-THERE-YET", "Command '" + word + "' is not available in this release"),
                     json,
                     out,
                     err);
@@ -75,30 +72,35 @@ public final class CommandLineMain implements Runnable {
         if (Arrays.stream(words).anyMatch(CommandLineMain::isDamaged)) {
             return fail(unknownLetters(), json, out, err);
         }
-        CommandLine line = new CommandLine(new CommandLineMain());
+        CommandLine line = commandLine();
         line.setOut(new PrintWriter(out, true, out.charset()));
         line.setErr(new PrintWriter(err, true, err.charset()));
-        line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.registerConverter(Path.class, new PathWord());
+
         line.setParameterExceptionHandler((cause, arguments) -> wrongUsage(cause, json, out, err));
         line.setExecutionExceptionHandler((cause, command, result) -> failed(cause, json, out, err));
         return line.execute(words);
     }
 
+    /// All commands, configured for parsing.
+    static CommandLine commandLine() {
+        CommandLine line = new CommandLine(new CommandLineMain())
+                .setExpandAtFiles(false)
+                .setPosixClusteredShortOptionsAllowed(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(Path.class, new PathWord());
+        CommandHelp.install(line);
+        return line;
+    }
+
     /// What a program reads on stdout instead of an answer.
     record ErrorLine(String event, String code, String message) {}
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "a word is missing");
-    }
 
     /// One line for a person on stderr, or one of JSON on stdout.
     static int fail(ClusterException cause, boolean json, PrintStream out, PrintStream err) {
         if (json) {
-            out.println(JSON.writeValueAsString(new ErrorLine("error", cause.code(), cause.text())));
+            new Output(out, false).printJson(new ErrorLine("error", cause.code(), cause.text()));
         } else {
-            err.println("stationmaster: " + cause.text());
+            new Output(err, false).printNotice(cause.text());
         }
         out.flush();
         return cause.exitCode();
@@ -112,9 +114,8 @@ public final class CommandLineMain implements Runnable {
     private static ClusterException unknownLetters() {
         return ClusterException.failed(
                 "SM-LOCALE",
-                "a word holds letters that the locale does not know (its encoding: "
-                        + System.getProperty("sun.jnu.encoding")
-                        + "); set LC_ALL=C.UTF-8, or another locale with UTF-8");
+                "An argument is not valid in the locale's encoding (" + System.getProperty("sun.jnu.encoding")
+                        + "). Use UTF-8 text and a UTF-8 locale, such as LC_ALL=C.UTF-8");
     }
 
     private static int failed(Exception cause, boolean json, PrintStream out, PrintStream err) {
@@ -132,25 +133,46 @@ public final class CommandLineMain implements Runnable {
         if (cause instanceof Refusal refusal) {
             return fail(ClusterException.failed(refusal.code(), refusal.text()), json, out, err);
         }
+        if (cause instanceof InvalidInputException invalid) {
+            return fail(
+                    ClusterException.failed("SM-REQUEST-INVALID", String.valueOf(invalid.getMessage())),
+                    json,
+                    out,
+                    err);
+        }
         if (cause instanceof InvalidPathException path && isDamaged(path.getInput())) {
             return fail(unknownLetters(), json, out, err);
         }
-        org.slf4j.LoggerFactory.getLogger(CommandLineMain.class).debug("a command failed", cause);
+        org.slf4j.LoggerFactory.getLogger(CommandLineMain.class).debug("Command failed", cause);
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         return fail(ClusterException.failed("SM-FAILED", message), json, out, err);
     }
 
     private static int wrongUsage(ParameterException cause, boolean json, PrintStream out, PrintStream err) {
-        Throwable reason = cause.getCause() instanceof ClusterException known ? known : cause;
-        String message = String.valueOf(reason.getMessage());
-        fail(ClusterException.wrongUsage(message), json, out, err);
+        fail(ClusterException.wrongUsage(usageMessage(cause)), json, out, err);
         if (!json) {
-            err.println("Try: " + cause.getCommandLine().getCommandSpec().qualifiedName() + " --help");
+            err.println("Run '" + cause.getCommandLine().getCommandSpec().qualifiedName() + " --help' for usage.");
         }
         return ExitCode.USAGE;
     }
 
-    private static boolean wantsJson(String[] words) {
-        return Arrays.asList(words).contains("--json");
+    private static String usageMessage(ParameterException cause) {
+        if (cause instanceof UnmatchedArgumentException unmatched
+                && !unmatched.isUnknownOption()
+                && !unmatched.getUnmatched().isEmpty()) {
+            String argument = unmatched.getUnmatched().getFirst();
+            return cause.getCommandLine().getSubcommands().isEmpty()
+                    ? "Unexpected argument '" + argument + "'"
+                    : "Unknown subcommand '" + argument + "'. " + expected(cause.getCommandLine());
+        }
+        Throwable reason = cause.getCause() instanceof ClusterException known ? known : cause;
+        return String.valueOf(reason.getMessage()).replaceFirst("^Error: ", "");
+    }
+
+    /// Whether `--json` is among the options, which end at `--`.
+    public static boolean wantsJson(String[] arguments) {
+        return Arrays.stream(arguments)
+                .takeWhile(argument -> !argument.equals("--"))
+                .anyMatch("--json"::equals);
     }
 }

@@ -1,14 +1,11 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.StationClient;
 import io.nats.client.JetStream;
 import io.nats.client.JetStreamSubscription;
 import io.nats.client.Message;
 import io.nats.client.PullSubscribeOptions;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -25,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "consume",
         mixinStandardHelpOptions = true,
-        description = "Takes and acknowledges messages as a member of a consumer group, one line each.")
+        description = "Consume and acknowledge messages as a member of a consumer group, one per line.")
 final class ConsumeCommand implements Callable<Integer> {
     private static final String MEMBER = "stationmaster-cli";
     private static final int BATCH_MAX = 256;
@@ -35,28 +32,30 @@ final class ConsumeCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(paramLabel = "STATION")
+    @Parameters(paramLabel = "STATION", description = "Station name.")
     private String station = "";
 
-    @Option(names = "--group", paramLabel = "G", description = "Consumer group (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--group", paramLabel = "GROUP", description = "Consumer group (default: ${DEFAULT-VALUE}).")
     private String group = MEMBER;
 
-    @Option(names = "--count", paramLabel = "N", description = "End after N messages (default: when none come).")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after this many messages (default: no limit).")
     private long count = Long.MAX_VALUE;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", description = "End when none came for so long (default: 3).")
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            converter = TypedValues.Seconds.class,
+            description = "Exit after this long without a message. A plain number is in seconds (default: 3s).")
     private double wait = 3;
 
-    @Option(names = "--new", description = "A new group begins with messages that come from now on.")
+    @Option(names = "--new", description = "If the group is new, skip the messages that are already stored.")
     private boolean fromNewest;
 
-    private final OutputStream out = new BufferedOutputStream(System.out, 1 << 16);
+    private final Output out = Output.stdout();
 
     @Override
     public Integer call() throws Exception {
-        if (count < 1) {
-            throw ClusterException.wrongUsage("--count " + count + " (expected: 1 or more)");
-        }
+        TypedValues.requireAtLeast("--count", count, 1);
         try (StationClient client = remote.brokers()) {
             List<Integer> partitions =
                     client.createMember(station, MEMBER, group, fromNewest, StationClient.Redelivery.after(ACK_WAIT));
@@ -102,15 +101,15 @@ final class ConsumeCommand implements Callable<Integer> {
     ///
     /// @return false when nobody reads our output any more
     private boolean handOver(List<Message> messages) throws IOException {
-        for (Message message : messages) {
-            out.write(remote.json() ? json(message) : message.getData());
-            out.write('\n');
+        if (remote.json()) {
+            messages.forEach(message -> out.printJson(json(message)));
+        } else {
+            out.printPayloads(messages.stream().map(Message::getData).toList());
         }
-        out.flush();
-        return !System.out.checkError();
+        return !out.isClosed();
     }
 
-    private static byte[] json(Message message) {
+    private static Map<String, Object> json(Message message) {
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("stream", message.metaData().getStream());
         line.put("sequence", message.metaData().streamSequence());
@@ -121,6 +120,6 @@ final class ConsumeCommand implements Callable<Integer> {
         }
         line.put("headers", headers);
         line.put("payload", Base64.getEncoder().encodeToString(message.getData()));
-        return CommandLineMain.JSON.writeValueAsBytes(line);
+        return line;
     }
 }

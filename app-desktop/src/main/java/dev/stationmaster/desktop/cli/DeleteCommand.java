@@ -5,7 +5,6 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -17,14 +16,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         mixinStandardHelpOptions = true,
-        description = "Deletes single messages of a station for good; the others keep their sequences.")
+        description = "Permanently delete individual messages. The remaining messages keep their sequences.")
 final class DeleteCommand implements Callable<Integer> {
     private static final int NAMED_MAX = 10;
 
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "STATION")
+    @Parameters(index = "0", paramLabel = "STATION", description = "Station name.")
     private String station = "";
 
     @Parameters(
@@ -32,42 +31,40 @@ final class DeleteCommand implements Callable<Integer> {
             arity = "1..*",
             paramLabel = "PARTITION/SEQUENCE",
             converter = MessageWord.class,
-            description = "Which ones, as 2/12388.")
+            description = "Messages to delete, such as 2/12388.")
     private List<MessagePlace> messages = List.of();
 
-    @Option(names = "--yes", description = "Do it.")
+    @Option(names = "--yes", description = "Confirm the deletion.")
     private boolean yes;
 
-    @Option(names = "--dry-run", description = "Only say what would be done.")
+    @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
     private boolean dryRun;
 
     @Override
     public Integer call() {
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage("deleting " + messages.size() + " messages of station " + station
-                    + " cannot be undone; add --yes to do it, or --dry-run");
+            throw ClusterException.wrongUsage("Deleting " + TypedValues.formatCount(messages.size(), "message")
+                    + " from station " + station + " cannot be undone. Add --yes to confirm, or --dry-run to preview");
         }
         if (dryRun) {
-            System.out.println(
-                    remote.json()
-                            ? CommandLineMain.JSON.writeValueAsString(new DeleteMessages(messages))
-                            : "Station " + station + " would lose " + named(messages) + ".");
+            remote.report(
+                    new DeleteMessages(messages), "Would delete " + named(messages) + " from station " + station + ".");
             return 0;
         }
         try (ApiClient api = remote.connect()) {
             DeleteMessages.Done done = api.deleteMessages(station, messages);
-            System.out.println(remote.json() ? CommandLineMain.JSON.writeValueAsString(done) : text(done));
+            remote.report(done, text(done));
             return done.left().isEmpty() ? 0 : 1;
         }
     }
 
     private String text(DeleteMessages.Done done) {
-        String text = String.format(Locale.ROOT, "Deleted %,d messages of station %s", done.deleted(), station);
+        String text = "Deleted " + TypedValues.formatCount(done.deleted(), "message") + " from station " + station;
         if (!done.gone().isEmpty()) {
-            text += "; gone already: " + named(done.gone());
+            text += "; not found: " + named(done.gone());
         }
         if (!done.left().isEmpty()) {
-            text += "; still there, since their partition does not answer now: " + named(done.left());
+            text += "; not deleted because their partition is unavailable: " + named(done.left());
         }
         return text + ".";
     }

@@ -1,12 +1,13 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /// Stops a running cluster; nothing running is fine.
-@Command(name = "down", mixinStandardHelpOptions = true, description = "Stops the cluster cleanly.")
+@Command(name = "down", mixinStandardHelpOptions = true, description = "Stop the local cluster gracefully.")
 final class DownCommand implements Callable<Integer> {
     @Mixin
     private final Common common = new Common();
@@ -14,11 +15,8 @@ final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean ran = LocalSupervisor.stop(common.data());
-        if (common.json()) {
-            System.out.println("{\"stopped\":" + ran + "}");
-        } else {
-            System.out.println(ran ? "Stopped." : "Nothing runs on " + common.data() + ".");
-        }
+        common.report(
+                Map.of("stopped", ran), ran ? "Cluster stopped." : "No cluster is running in " + common.data() + ".");
         return 0;
     }
 }

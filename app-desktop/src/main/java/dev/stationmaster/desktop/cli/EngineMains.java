@@ -29,7 +29,7 @@ final class EngineMains {
         try {
             main = Class.forName(name).getMethod("main", String[].class);
         } catch (ClassNotFoundException | NoSuchMethodException absent) {
-            throw ClusterException.failed("SM-NOT-THERE-YET", "this build has no " + name + " yet");
+            throw ClusterException.failed("SM-NOT-THERE-YET", "This build does not include " + name);
         }
         try {
             main.invoke(null, (Object) words.toArray(String[]::new));

@@ -8,12 +8,10 @@ import dev.stationmaster.desktop.link.ExportSpan;
 import dev.stationmaster.gateway.contract.ExportView;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.StationsView;
-import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,20 +24,14 @@ import picocli.CommandLine.Parameters;
         name = "export",
         mixinStandardHelpOptions = true,
         description = {
-            "Writes stored messages to a file, from old to new, up to the one that is the last when it begins. Nothing is"
-                    + " consumed.",
-            "Until it is whole, FILE has .part behind its name: whatever ends the export early, there is no FILE.",
+            "Export stored messages to a file, oldest first, without consuming them.",
+            "Messages stored after the export starts are not included. FILE is written as FILE.part and renamed when complete.",
             "",
-            "jsonl, a JSON object a line, loses nothing:",
-            "  partition, sequence",
-            "  stored     UTC, to the nanosecond",
-            "  subject",
-            "  headers    [{\"name\":…,\"value\":…}, …] in their order, repetitions included",
-            "  text       the payload where it is UTF-8, else",
-            "  payload    its bytes as base64",
-            "csv has the same as columns, the headers as JSON in one of them.",
-            "raw makes a folder of payloads alone, a file PARTITION-SEQUENCE for each.",
-            ""
+            "Formats:",
+            "  jsonl  One JSON object per line, lossless. Fields: partition, sequence, stored (UTC), subject,",
+            "         headers (a list of name and value), and text (UTF-8) or payload (Base64).",
+            "  csv    The same fields as columns, with the headers as JSON.",
+            "  raw    A directory with one file per payload, named PARTITION-SEQUENCE."
         })
 final class ExportCommand implements Callable<Integer> {
     private record Exported(long messages, String file, List<MessagePlace> damaged) {}
@@ -47,34 +39,42 @@ final class ExportCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "STATION")
+    @Parameters(index = "0", paramLabel = "STATION", description = "Station name.")
     private String station = "";
 
-    @Option(names = "--to", paramLabel = "FILE", required = true, description = "Where to; a folder for raw.")
+    @Option(
+            names = "--to",
+            paramLabel = "FILE",
+            required = true,
+            description = "Output file, or directory for the raw format.")
     private Path to = Path.of("");
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "${COMPLETION-CANDIDATES} (default: csv for a FILE that ends so, else jsonl).")
+            description = "Output format: jsonl, csv or raw (default: csv if FILE ends in .csv, otherwise jsonl).")
     private @Nullable ExportFormat format;
 
-    @Option(names = "--where", paramLabel = "FILTER", description = "Only messages that match, as in search.")
+    @Option(
+            names = "--where",
+            paramLabel = "FILTER",
+            description = "Export only messages that match this filter; see 'search' for the syntax.")
     private @Nullable String filter;
 
     @Option(
             names = "--from",
-            paramLabel = "WHERE",
-            description = "oldest, a sequence, or a time such as 15m (default: ${DEFAULT-VALUE}).")
+            paramLabel = "POSITION",
+            description = "First message: oldest, a sequence, or a time such as 15m, 2026-12-24 or "
+                    + "2026-12-24T18:00:00Z (default: ${DEFAULT-VALUE}).")
     private String from = "oldest";
 
     @Option(
             names = "--until",
-            paramLabel = "WHERE",
-            description = "The last one: newest, a sequence, or a time (default: ${DEFAULT-VALUE}).")
+            paramLabel = "POSITION",
+            description = "Last message: newest, a sequence, or a time (default: ${DEFAULT-VALUE}).")
     private String until = "newest";
 
-    @Option(names = "--partition", paramLabel = "P", description = "Only this one (default: all).")
+    @Option(names = "--partition", paramLabel = "N", description = "Export only this partition (default: all).")
     private int partition;
 
     @Option(
@@ -82,36 +82,31 @@ final class ExportCommand implements Callable<Integer> {
             paramLabel = "PARTITION/SEQUENCE",
             split = ",",
             converter = MessageWord.class,
-            description = "These messages alone, as 2/12388,2/12390.")
+            description = "Export only these messages, such as 2/12388,2/12390.")
     private @Nullable List<MessagePlace> only;
 
-    @Option(names = "--yes", description = "Replace a FILE that is there.")
+    @Option(names = "--yes", description = "Overwrite FILE if it exists.")
     private boolean yes;
 
     @Override
     public Integer call() throws InterruptedException {
         if (!yes && Files.isRegularFile(to)) {
-            throw ClusterException.wrongUsage(to + " is there already; add --yes to replace it");
+            throw ClusterException.wrongUsage(to + " already exists. Add --yes to overwrite it");
         }
         List<ExportSpan> spans = spans();
         try (ApiClient api = remote.connect()) {
             StationExport export =
                     new StationExport(span -> api.get(span.path(), ExportView.class), ExportCommand::tell);
             StationExport.Done done = export.run(spans, format == null ? ExportFormat.of(to) : format, to);
-            tell("");
-            System.out.println(
-                    remote.json()
-                            ? CommandLineMain.JSON.writeValueAsString(
-                                    new Exported(done.messages(), to.toString(), done.damaged()))
-                            : String.format(
-                                    Locale.ROOT,
-                                    "%,d messages of station %s are in %s.",
-                                    done.messages(),
-                                    station,
-                                    to));
+            Output.stderr().printProgress("");
+            remote.report(
+                    new Exported(done.messages(), to.toString(), done.damaged()),
+                    "Exported " + TypedValues.formatCount(done.messages(), "message") + " from station " + station
+                            + " to " + to + ".");
             if (!done.damaged().isEmpty()) {
-                System.err.println("stationmaster: damaged on the disk of their node, and therefore missing: "
-                        + DeleteCommand.named(done.damaged()));
+                Output.stderr()
+                        .printNotice("These messages are damaged on disk and were not exported: "
+                                + DeleteCommand.named(done.damaged()));
                 return 1;
             }
             return 0;
@@ -121,7 +116,12 @@ final class ExportCommand implements Callable<Integer> {
     private List<ExportSpan> spans() {
         String where = filter == null ? "" : MessageOutput.canonical(filter, StationsView.isStream(station));
         if (only == null) {
-            return List.of(new ExportSpan(station, partition, Moment.place(from), Moment.place(until), where));
+            return List.of(new ExportSpan(
+                    station,
+                    partition,
+                    TypedValues.position("--from", from),
+                    TypedValues.position("--until", until),
+                    where));
         }
         if (partition != 0 || !from.equals("oldest") || !until.equals("newest")) {
             throw ClusterException.wrongUsage("--only cannot be combined with --from, --until or --partition");
@@ -132,13 +132,6 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private static void tell(double part, long messages) {
-        tell(String.format(Locale.ROOT, "%,d messages, %.0f %%", messages, 100 * part));
-    }
-
-    /// On one line, where somebody sees it.
-    private static void tell(String text) {
-        if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
-            System.err.printf("\r%-40s%s", text, text.isEmpty() ? "\r" : "");
-        }
+        Output.stderr().printProgress(String.format(Locale.ROOT, "%d messages, %.0f%%", messages, 100 * part));
     }
 }

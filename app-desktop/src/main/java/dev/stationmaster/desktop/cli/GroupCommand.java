@@ -8,36 +8,31 @@ import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
-import java.io.PrintStream;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /// Consumer groups: how far behind they are, and what can be done about it.
-@Command(
-        name = "group",
-        mixinStandardHelpOptions = true,
-        description = "Lists, shows, resets, pauses and removes consumer groups.")
-final class GroupCommand implements Runnable {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandSpec spec;
+@Command(name = "group", mixinStandardHelpOptions = true, description = "Manage consumer groups.")
+final class GroupCommand extends CommandGroup {
 
     /// Which group of which station.
     static final class Which {
-        @Parameters(paramLabel = "GROUP")
+        @Parameters(paramLabel = "GROUP", description = "Consumer group name.")
         @SuppressWarnings("NullAway.Init") // picocli sets it
         private String group;
 
-        @Option(names = "--station", paramLabel = "NAME", required = true, description = "The station it reads.")
+        @Option(
+                names = "--station",
+                paramLabel = "NAME",
+                required = true,
+                description = "Station that the group consumes.")
         @SuppressWarnings("NullAway.Init") // picocli sets it
         private String station;
 
@@ -45,34 +40,35 @@ final class GroupCommand implements Runnable {
             return "groups/" + ApiClient.encoded(station) + "/" + ApiClient.encoded(group);
         }
 
-        @Override
-        public String toString() {
-            return "Group " + group + " of station " + station;
+        String describe() {
+            return "group " + group + " on station " + station;
         }
     }
 
     /// Where to put it; one of them.
     static final class Target {
-        @Option(names = "--start", description = "Everything again.")
+        @Option(names = "--start", description = "Redeliver all stored messages.")
         private boolean start;
 
-        @Option(names = "--newest", description = "Only what comes from now on.")
+        @Option(names = "--newest", description = "Skip all stored messages.")
         private boolean newest;
 
-        @Option(names = "--sequence", paramLabel = "N", description = "This message comes next.")
+        @Option(names = "--sequence", paramLabel = "N", description = "Continue at this sequence.")
         private @Nullable Long sequence;
 
-        @Option(names = "--back", paramLabel = "N", description = "So many messages once more.")
+        @Option(names = "--back", paramLabel = "N", description = "Go back this many messages.")
         private @Nullable Long back;
 
         @Option(
                 names = "--time",
                 paramLabel = "TIME",
-                description = "What was stored since: 15m, 2h, 3d, or 2026-12-24T18:00:00Z.")
+                description = "Continue at a time such as 15m, 2026-12-24 or 2026-12-24T18:00:00Z.")
         private @Nullable String time;
 
         GroupReset of(String station, List<String> groups, @Nullable Integer partition, boolean dryRun) {
-            Long at = sequence != null ? sequence : back != null ? back : time != null ? (Long) Moment.of(time) : null;
+            Long at = sequence != null
+                    ? sequence
+                    : back != null ? back : time != null ? (Long) TypedValues.epochMillis("--time", time) : null;
             String to = start
                     ? "start"
                     : newest ? "newest" : sequence != null ? "sequence" : back != null ? "back" : "time";
@@ -88,37 +84,38 @@ final class GroupCommand implements Runnable {
         }
     }
 
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(), "a word is missing (expected: ls, info, reset, undo, pause, resume, edit or rm)");
-    }
-
-    @Command(name = "ls", mixinStandardHelpOptions = true, description = "Lists consumer groups, the worst first.")
+    @Command(
+            name = "ls",
+            mixinStandardHelpOptions = true,
+            description = "List consumer groups, those with problems first.")
     int list(
             @Mixin Remote remote,
-            @Option(names = "--station", paramLabel = "NAME", description = "Of this station alone.") @Nullable
+            @Option(names = "--station", paramLabel = "NAME", description = "List only the groups of this station.")
+                    @Nullable
                     String station) {
         try (ApiClient api = remote.connect()) {
             String of = station == null ? "" : "&station=" + ApiClient.encoded(station);
             JsonNode groups = api.call("GET", "groups?limit=10000" + of, null);
             if (remote.json()) {
-                System.out.println(groups);
+                Output.stdout().printJson(groups);
             } else {
-                print(CommandLineMain.JSON.treeToValue(groups, GroupsView.class), System.out);
+                print(CommandLineMain.JSON.treeToValue(groups, GroupsView.class), Output.stdout());
             }
         }
         return 0;
     }
 
-    @Command(name = "info", mixinStandardHelpOptions = true, description = "Shows a group: partitions and members.")
+    @Command(
+            name = "info",
+            mixinStandardHelpOptions = true,
+            description = "Show the settings, partitions and members of a consumer group.")
     int info(@Mixin Remote remote, @Mixin Which which) {
         try (ApiClient api = remote.connect()) {
             JsonNode group = api.call("GET", which.path(), null);
             if (remote.json()) {
-                System.out.println(group);
+                Output.stdout().printJson(group);
             } else {
-                print(CommandLineMain.JSON.treeToValue(group, GroupView.class), System.out);
+                print(CommandLineMain.JSON.treeToValue(group, GroupView.class), Output.stdout());
             }
         }
         return 0;
@@ -127,60 +124,76 @@ final class GroupCommand implements Runnable {
     @Command(
             name = "reset",
             mixinStandardHelpOptions = true,
-            description = "Puts groups elsewhere in their station; `group undo` takes it back.")
+            description = "Move consumer groups to another position. 'group undo' reverts this within one hour.")
     int reset(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "GROUP", arity = "1..*") List<String> groups,
-            @Option(names = "--station", paramLabel = "NAME", required = true, description = "The station they read.")
+            @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Consumer group name.") List<String> groups,
+            @Option(
+                            names = "--station",
+                            paramLabel = "NAME",
+                            required = true,
+                            description = "Station that the groups consume.")
                     String station,
             @ArgGroup(multiplicity = "1") Target target,
-            @Option(names = "--partition", paramLabel = "N", description = "Only this one.") @Nullable
+            @Option(names = "--partition", paramLabel = "N", description = "Reset only this partition (default: all).")
+                    @Nullable
                     Integer partition,
-            @Option(names = "--dry-run", description = "Only say what it would do.") boolean dryRun) {
+            @Option(names = "--dry-run", description = "Show the effect, without resetting.") boolean dryRun) {
+        GroupReset reset = target.of(station, groups, partition, dryRun);
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "groups/reset", target.of(station, groups, partition, dryRun));
+            JsonNode reply = api.call("POST", "groups/reset", reset);
             if (remote.json()) {
-                System.out.println(reply);
+                Output.stdout().printJson(reply);
                 return 0;
             }
             GroupReset.Done done = CommandLineMain.JSON.treeToValue(reply, GroupReset.Done.class);
-            String would = dryRun ? " would be" : "";
-            System.out.println(done.again() + " messages" + (dryRun ? would : " are") + " delivered again, "
-                    + done.skipped() + (dryRun ? would : " are") + " skipped.");
+            String verb = dryRun ? " would be " : " will be ";
+            Output.stdout()
+                    .println(TypedValues.formatCount(done.again(), "message") + verb + "redelivered and "
+                            + done.skipped() + " skipped.");
             if (done.undo() != null) {
-                System.out.println("`stationmaster group undo " + done.undo() + "` takes it back, for an hour.");
+                Output.stdout().println(Undo.hint(remote, "group", done.undo()));
             }
         }
         return 0;
     }
 
-    @Command(name = "undo", mixinStandardHelpOptions = true, description = "Takes a reset back.")
-    int undo(@Mixin Remote remote, @Parameters(paramLabel = "NUMBER") long undo) {
-        try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "undo/" + undo, null);
-            System.out.println(
-                    remote.json() ? reply : "Took back " + reply.path("what").asString("") + ".");
-        }
-        return 0;
+    @Command(name = "undo", mixinStandardHelpOptions = true, description = "Undo a reset made within the last hour.")
+    int undo(
+            @Mixin Remote remote,
+            @Parameters(paramLabel = "UNDO_ID", description = "ID printed by 'group reset'.") long undo) {
+        return Undo.run(remote, undo);
     }
 
-    @Command(name = "pause", mixinStandardHelpOptions = true, description = "Delivers nothing to a group for a while.")
+    @Command(name = "pause", mixinStandardHelpOptions = true, description = "Pause delivery to a consumer group.")
     int pause(
             @Mixin Remote remote,
             @Mixin Which which,
-            @Option(names = "--for", paramLabel = "SPAN", description = "Until it goes on by itself: 90s, 15m, 2h.")
+            @Option(
+                            names = "--for",
+                            paramLabel = "DURATION",
+                            description =
+                                    "Resume automatically after this long, such as 90s or 2h (default: until resumed).")
                     @Nullable
                     String span) {
-        Long until = span == null ? null : (Long) (System.currentTimeMillis() + Moment.span(span));
-        return change(remote, which, new GroupChange(true, until, null), " is paused.");
+        Long until = span == null ? null : (Long) pausedUntilMillis(span);
+        return change(remote, which, new GroupChange(true, until, null), "Paused " + which.describe() + ".");
     }
 
-    @Command(name = "resume", mixinStandardHelpOptions = true, description = "Lets a paused group go on.")
+    private static long pausedUntilMillis(String duration) {
+        long now = System.currentTimeMillis();
+        return now + Math.min(TypedValues.duration("--for", duration, ChronoUnit.MILLIS), Long.MAX_VALUE - now);
+    }
+
+    @Command(
+            name = "resume",
+            mixinStandardHelpOptions = true,
+            description = "Resume delivery to a paused consumer group.")
     int resume(@Mixin Remote remote, @Mixin Which which) {
-        return change(remote, which, new GroupChange(false, null, null), " goes on.");
+        return change(remote, which, new GroupChange(false, null, null), "Resumed " + which.describe() + ".");
     }
 
-    @Command(name = "edit", mixinStandardHelpOptions = true, description = "Changes how a group is served.")
+    @Command(name = "edit", mixinStandardHelpOptions = true, description = "Change the settings of a consumer group.")
     int edit(
             @Mixin Remote remote,
             @Mixin Which which,
@@ -188,49 +201,51 @@ final class GroupCommand implements Runnable {
                             names = "--strict-order",
                             paramLabel = "true|false",
                             required = true,
-                            description = "Whether the next message of a partition waits until the one before is"
-                                    + " settled: order holds for redeliveries too, at the price of throughput.")
+                            description =
+                                    "Allow only one unacknowledged message per partition. This keeps redeliveries in order "
+                                            + "but lowers throughput.")
                     boolean strict) {
         return change(
                 remote,
                 which,
                 new GroupChange(null, null, strict),
-                strict ? " gets one message of a partition at a time." : " gets as many messages as it asks for.");
+                (strict ? "Enabled" : "Disabled") + " strict order for " + which.describe() + ".");
     }
 
     private static int change(Remote remote, Which which, GroupChange change, String done) {
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.call("POST", which.path(), change);
-            System.out.println(remote.json() ? reply : which + done);
+            remote.report(reply, done);
         }
         return 0;
     }
 
-    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Removes a group with its position.")
+    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Delete a consumer group and its position.")
     int remove(
             @Mixin Remote remote,
             @Mixin Which which,
-            @Option(names = "--yes", description = "Do it.") boolean yes,
-            @Option(names = "--dry-run", description = "Only say what would be done.") boolean dryRun) {
+            @Option(names = "--yes", description = "Confirm the deletion.") boolean yes,
+            @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
+                    boolean dryRun) {
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage("removing " + which.toString().toLowerCase(java.util.Locale.ROOT)
-                    + " forgets its position; add --yes to do it, or --dry-run");
+            throw ClusterException.wrongUsage("Deleting " + which.describe()
+                    + " discards its position. Add --yes to confirm, or --dry-run to preview");
         }
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.call(dryRun ? "GET" : "DELETE", which.path(), null);
-            System.out.println(remote.json() ? reply : which + (dryRun ? " would be removed." : " is removed."));
+            remote.report(reply, (dryRun ? "Would delete " : "Deleted ") + which.describe() + ".");
         }
         return 0;
     }
 
-    private static void print(GroupsView view, PrintStream out) {
+    private static void print(GroupsView view, Output out) {
         if (view.groups().isEmpty()) {
             out.println("No consumer groups.");
             return;
         }
         long now = System.currentTimeMillis();
         String form = "%-24s %-24s %7s %12s %8s %-26s %s%n";
-        out.printf(form, "GROUP", "STATION", "MEMBERS", "LAG", "OLDEST", "TREND", "WHAT IS GOING ON");
+        out.printf(form, "GROUP", "STATION", "MEMBERS", "LAG", "OLDEST", "TREND", "STATUS");
         for (GroupsView.Row row : view.groups()) {
             out.printf(
                     form,
@@ -243,25 +258,31 @@ final class GroupCommand implements Runnable {
                     GroupWords.diagnosis(row.diagnosis(), now));
         }
         if (view.total() > view.groups().size()) {
-            out.println(view.groups().size() + " of " + view.total());
+            out.println("Showing " + view.groups().size() + " of " + view.total() + " groups.");
         }
     }
 
-    private static void print(GroupView view, PrintStream out) {
+    private static void print(GroupView view, Output out) {
         long now = System.currentTimeMillis();
         GroupsView.Row row = view.summary();
-        out.println(row.group() + " reads " + row.station() + ": lag " + row.lag() + ", " + GroupWords.trend(row) + "; "
-                + GroupWords.diagnosis(row.diagnosis(), now));
-        out.println(view.settings().ackWaitMillis() + " ms to acknowledge, "
-                + (view.settings().maxDeliver() < 0
-                        ? "delivered until it is"
-                        : view.settings().maxDeliver() + " deliveries, then dead letter")
-                + "; order "
-                + (view.settings().isStrict() ? "strict" : "by first delivery"));
-        out.printf("%n%-9s %12s %12s %12s %8s %8s%n", "PARTITION", "SETTLED TO", "DELIVERED", "LAST", "IN HAND", "NEW");
+        GroupView.Settings settings = view.settings();
+        String form = "%-16s%s%n";
+        out.printf(form, "Group:", row.group());
+        out.printf(form, "Station:", row.station());
+        out.printf(form, "Status:", GroupWords.diagnosis(row.diagnosis(), now));
+        out.printf(form, "Lag:", row.lag() + ", " + GroupWords.trend(row));
+        out.printf(form, "Ack wait:", TypedValues.formatDuration(settings.ackWaitMillis()));
+        out.printf(
+                form,
+                "Max deliveries:",
+                settings.maxDeliver() < 0 ? "unlimited" : String.valueOf(settings.maxDeliver()));
+        out.printf(form, "Strict order:", settings.isStrict());
+        out.printf(
+                "%n%-9s %12s %14s %14s %10s %12s%n",
+                "PARTITION", "ACK FLOOR", "LAST DELIVERED", "LAST SEQUENCE", "UNACKED", "UNDELIVERED");
         for (GroupView.Partition partition : view.partitions()) {
             out.printf(
-                    "%-9d %12d %12d %12d %8d %8d%n",
+                    "%-9d %12d %14d %14d %10d %12d%n",
                     partition.partition(),
                     partition.settledTo(),
                     partition.deliveredTo(),
@@ -269,11 +290,12 @@ final class GroupCommand implements Runnable {
                     partition.inHand(),
                     partition.undelivered());
         }
-        out.printf("%n%-28s %-12s %9s %9s %8s %8s%n", "MEMBER", "CLIENT", "LAST PULL", "LAST ACK", "IN HAND", "TAKES");
+        out.printf(
+                "%n%-28s %-12s %9s %9s %8s %8s%n", "MEMBER", "CLIENT", "LAST PULL", "LAST ACK", "UNACKED", "ACK TIME");
         for (GroupView.Member member : view.members()) {
             out.printf(
                     "%-28s %-12s %9s %9s %8d %8s%n",
-                    member.names() + (member.active() ? "" : " (gone)"),
+                    member.names() + (member.active() ? "" : " (disconnected)"),
                     member.client(),
                     ago(member.lastPullMillis(), now),
                     ago(member.lastAckMillis(), now),

@@ -3,31 +3,29 @@ package dev.stationmaster.desktop.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.AutoComplete;
 import picocli.CommandLine;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /// Writes the man pages and the completion of the packages from the definitions of the commands.
 public final class Manual {
-    private static final String CLOSING = """
+    private static final String FILES = """
             .SH FILES
             .TP
             .I \\(ti/.local/share/stationmaster
-            All data of the cluster, unless \\-\\-data names another directory or XDG_DATA_HOME another place for it.
-            Removing or purging the program keeps it.
-            .SH EXIT STATUS
-            0 fine, 1 failed, 2 wrong usage, 3 a port is taken, 4 the data directory is in use.
+            Default data directory of the cluster. Override it with \\-\\-data, or move it with XDG_DATA_HOME.
+            It is kept when the package is removed or purged.
             """;
 
     private Manual() {}
 
     /// @param words the folder that becomes `/usr/share`
     public static void main(String[] words) throws IOException {
-        CommandLine program = new CommandLine(new CommandLineMain());
+        CommandLine program = CommandLineMain.commandLine();
         writePages(program, Files.createDirectories(Path.of(words[0], "man", "man1")));
         Path completions = Files.createDirectories(Path.of(words[0], "bash-completion", "completions"));
         // It is read by a shell, not run.
@@ -43,21 +41,21 @@ public final class Manual {
     }
 
     private static String page(CommandLine command) {
-        String synopsis = new Help(command.getCommandSpec(), Help.defaultColorScheme(Help.Ansi.OFF)).synopsis(0);
+        String synopsis = CommandHelp.synopsis(command.getCommandSpec());
         String options = command.getCommandSpec().args().stream()
                 .filter(argument -> !argument.hidden())
                 .map(argument -> item(label(argument), String.join(" ", argument.description())))
                 .collect(Collectors.joining());
         String commands = command.getSubcommands().values().stream()
-                .map(below -> item(name(below) + "(1)", description(below)))
+                .map(below -> item(name(below) + "(1)", summary(below)))
                 .collect(Collectors.joining());
         return ".TH " + name(command).toUpperCase(Locale.ROOT) + " 1 \"\" Stationmaster\n.nh\n.ad l\n"
-                + section("NAME", line(name(command) + " - " + description(command)))
+                + section("NAME", line(name(command) + " - " + summary(command)))
                 + section("SYNOPSIS", line(synopsis))
-                + section("OPTIONS", options)
+                + section("DESCRIPTION", description(command)) + section("OPTIONS", options)
                 + section("COMMANDS", commands)
                 + (command.getParent() == null
-                        ? CLOSING
+                        ? FILES + section("EXIT STATUS", exitCodes())
                         : section("SEE ALSO", line(name(command.getParent()) + "(1)")));
     }
 
@@ -65,15 +63,27 @@ public final class Manual {
         return command.getCommandSpec().qualifiedName("-");
     }
 
+    private static String summary(CommandLine command) {
+        return command.getCommandSpec().usageMessage().description()[0].split("(?<=\\.) ", 2)[0];
+    }
+
+    /// Indented lines are examples or tables, and keep their layout.
     private static String description(CommandLine command) {
-        return String.join(" ", command.getCommandSpec().usageMessage().description());
+        return Arrays.stream(command.getCommandSpec().usageMessage().description())
+                .filter(text -> !text.isEmpty())
+                .map(text -> text.startsWith(" ") ? ".nf\n" + escape(text) + "\n.fi\n" : ".PP\n" + line(text))
+                .collect(Collectors.joining())
+                .replaceFirst("^\\.PP\n", "");
+    }
+
+    private static String exitCodes() {
+        return CommandHelp.EXIT_CODES.stream()
+                .map(code -> item(code.getKey().toString(), code.getValue()))
+                .collect(Collectors.joining());
     }
 
     private static String label(ArgSpec argument) {
-        if (argument instanceof OptionSpec option) {
-            return String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : "=" + option.paramLabel());
-        }
-        return argument.paramLabel();
+        return argument instanceof OptionSpec option ? CommandHelp.label(option) : argument.paramLabel();
     }
 
     private static String section(String title, String body) {
@@ -86,11 +96,11 @@ public final class Manual {
 
     /// One line in which roff sees no order, and whose dashes and quotes can be copied to a shell.
     private static String line(String text) {
-        String plain = text.strip()
-                .replaceAll("\\s+", " ")
-                .replace("\\", "\\e")
-                .replace("-", "\\-")
-                .replace("'", "\\(aq");
+        String plain = escape(text.strip().replaceAll("\\s+", " "));
         return (plain.startsWith(".") ? "\\&" : "") + plain + "\n";
+    }
+
+    private static String escape(String text) {
+        return text.replace("\\", "\\e").replace("-", "\\-").replace("'", "\\(aq");
     }
 }

@@ -7,9 +7,6 @@ import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import dev.stationmaster.gateway.contract.StationsView;
-import java.io.BufferedOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.time.ZoneId;
 import java.util.Base64;
 import java.util.List;
@@ -21,7 +18,7 @@ final class MessageOutput {
     private final String path;
     private final String where;
     private final boolean json;
-    private final OutputStream out = new BufferedOutputStream(System.out, 1 << 16);
+    private final Output out = Output.stdout();
 
     /// @param filter as typed; null for all messages
     MessageOutput(ApiClient api, String station, @Nullable String filter, boolean json) {
@@ -50,18 +47,17 @@ final class MessageOutput {
     }
 
     /// @return false when nobody reads our output any more
-    boolean write(List<Message> messages) throws IOException {
+    boolean write(List<Message> messages) {
         for (Message message : messages) {
             Message whole = message.truncated()
                     ? api.get(path + "/" + message.partition() + "/" + message.sequence(), Message.class)
                     : message;
-            out.write(
-                    json
-                            ? CommandLineMain.JSON.writeValueAsBytes(whole)
-                            : Base64.getDecoder().decode(whole.payload()));
-            out.write('\n');
+            if (json) {
+                out.printJson(whole);
+            } else {
+                out.printPayloads(List.of(Base64.getDecoder().decode(whole.payload())));
+            }
         }
-        out.flush();
-        return !System.out.checkError();
+        return !out.isClosed();
     }
 }

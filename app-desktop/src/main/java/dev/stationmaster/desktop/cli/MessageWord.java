@@ -15,7 +15,7 @@ final class MessageWord implements ITypeConverter<MessagePlace> {
         Matcher parts = WORD.matcher(word);
         if (!parts.matches()) {
             throw new TypeConversionException(
-                    "'" + word + "' is no message (expected: PARTITION/SEQUENCE, as 2/12388)");
+                    "'" + word + "' is not a valid message; expected PARTITION/SEQUENCE, such as 2/12388");
         }
         return new MessagePlace(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2)));
     }

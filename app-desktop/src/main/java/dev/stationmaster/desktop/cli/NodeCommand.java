@@ -7,75 +7,78 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// One node of a running cluster, or one by itself.
-@Command(
-        name = "node",
-        mixinStandardHelpOptions = true,
-        description = "Kills, stops, starts, replaces or runs one node.")
-final class NodeCommand implements Runnable {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandSpec spec;
+@Command(name = "node", mixinStandardHelpOptions = true, description = "Manage individual nodes.")
+final class NodeCommand extends CommandGroup {
 
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(), "a word is missing (expected: kill, stop, start, replace or run)");
-    }
-
-    @Command(name = "kill", mixinStandardHelpOptions = true, description = "Kills it (SIGKILL); it stays down.")
-    int kill(@Mixin Common common, @Parameters(paramLabel = "K") int node) {
+    @Command(
+            name = "kill",
+            mixinStandardHelpOptions = true,
+            description = "Kill a node with SIGKILL. It stays down until 'node start'.")
+    int kill(
+            @Mixin Common common,
+            @Parameters(paramLabel = "NODE", description = "Node number, starting at 1.") int node) {
         return act(common, node, "kill", "killed");
     }
 
-    @Command(name = "stop", mixinStandardHelpOptions = true, description = "Stops it gracefully; it stays down.")
-    int stop(@Mixin Common common, @Parameters(paramLabel = "K") int node) {
+    @Command(
+            name = "stop",
+            mixinStandardHelpOptions = true,
+            description = "Stop a node gracefully. It stays down until 'node start'.")
+    int stop(
+            @Mixin Common common,
+            @Parameters(paramLabel = "NODE", description = "Node number, starting at 1.") int node) {
         return act(common, node, "stop", "stopped");
     }
 
-    @Command(name = "start", mixinStandardHelpOptions = true, description = "Starts it and waits until it is ready.")
-    int start(@Mixin Common common, @Parameters(paramLabel = "K") int node) {
+    @Command(name = "start", mixinStandardHelpOptions = true, description = "Start a node and wait until it is ready.")
+    int start(
+            @Mixin Common common,
+            @Parameters(paramLabel = "NODE", description = "Node number, starting at 1.") int node) {
         return act(common, node, "start", "started");
     }
 
     @Command(
             name = "replace",
             mixinStandardHelpOptions = true,
-            description =
-                    "Replaces its lost or damaged disk: it rejoins empty and copies its replicas from the others.")
+            description = "Replace a node whose disk is lost or damaged. It rejoins empty and copies its replicas "
+                    + "from the other nodes.")
     int replace(
             @Mixin Common common,
-            @Parameters(paramLabel = "K") int node,
-            @Option(names = "--yes", description = "Do it; otherwise only print what would be lost.") boolean yes) {
+            @Parameters(paramLabel = "NODE", description = "Node number, starting at 1.") int node,
+            @Option(names = "--yes", description = "Confirm the replacement. Without it, only show what would be lost.")
+                    boolean yes) {
         SupervisorClient supervisor = LocalSupervisor.require(common.data());
         String consequences = supervisor.describeReplacement(node);
         if (!yes) {
-            throw ClusterException.wrongUsage(consequences + " Nothing was changed; add --yes to replace the node");
+            throw ClusterException.wrongUsage(consequences + " No changes were made. Add --yes to replace the node");
         }
-        (common.json() ? System.err : System.out).println(consequences);
+        (common.json() ? Output.stderr() : Output.stdout()).println(consequences);
         return act(common, node, "replace", "replaced");
     }
 
     @Command(
             name = "run",
             mixinStandardHelpOptions = true,
-            description = "Runs one node of a cluster of several machines.")
-    int run(@Option(names = "--config", required = true, paramLabel = "FILE") Path config) throws Exception {
+            description = "Run one node of a multi-machine cluster in the foreground.")
+    int run(
+            @Option(names = "--config", required = true, paramLabel = "FILE", description = "Node configuration file.")
+                    Path config)
+            throws Exception {
         if (!Files.isReadable(config)) {
-            throw ClusterException.failed("SM-CONFIG", "the configuration " + config + " cannot be read");
+            throw ClusterException.failed("SM-CONFIG", "Cannot read the configuration file " + config);
         }
         return EngineMains.node(config);
     }
 
     private static int act(Common common, int node, String action, String done) {
         LocalSupervisor.require(common.data()).node("node-" + action, node);
-        System.out.println(common.json() ? "{\"ok\":true,\"node\":" + node + "}" : "Node " + node + " " + done + ".");
+        common.report(
+                CommandLineMain.JSON.createObjectNode().put("ok", true).put("node", node),
+                "Node " + node + " " + done + ".");
         return 0;
     }
 }

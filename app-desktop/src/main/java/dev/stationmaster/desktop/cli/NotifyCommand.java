@@ -6,42 +6,27 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.contract.NoticeKind;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
-import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /// Who is told elsewhere of dead letters, lag and lost nodes.
-@Command(
-        name = "notify",
-        mixinStandardHelpOptions = true,
-        description = "Tells a chat or another address when something needs somebody.")
-final class NotifyCommand implements Runnable {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandSpec spec;
+@Command(name = "notify", mixinStandardHelpOptions = true, description = "Manage webhooks that receive notifications.")
+final class NotifyCommand extends CommandGroup {
 
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "a word is missing (expected: ls, add, test or rm)");
-    }
-
-    @Command(name = "ls", mixinStandardHelpOptions = true, description = "Lists who is told, and whether it works.")
+    @Command(name = "ls", mixinStandardHelpOptions = true, description = "List webhooks and their delivery status.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
             JsonNode targets = api.call("GET", "notifications", null);
             if (remote.json()) {
-                System.out.println(targets);
+                Output.stdout().printJson(targets);
             } else {
-                print(CommandLineMain.JSON.treeToValue(targets, NotificationsView.class), System.out);
+                print(CommandLineMain.JSON.treeToValue(targets, NotificationsView.class), Output.stdout());
             }
         }
         return 0;
@@ -50,38 +35,53 @@ final class NotifyCommand implements Runnable {
     @Command(
             name = "add",
             mixinStandardHelpOptions = true,
-            description = "Adds an address, or changes the one of that name: what is left out stays as it was.")
+            description = "Add a webhook, or update an existing one. Omitted options keep their current values.")
     int add(
             @Mixin Remote remote,
-            @Parameters(index = "0", paramLabel = "NAME") String name,
-            @Parameters(index = "1", arity = "0..1", paramLabel = "URL", description = "Where it takes notices.")
+            @Parameters(index = "0", paramLabel = "NAME", description = "Webhook name.") String name,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "URL",
+                            description = "Webhook URL. Required for a new webhook.")
                     @Nullable
                     String address,
             @Option(
                             names = "--form",
                             paramLabel = "json|slack",
-                            description = "slack suits Slack, Mattermost and Rocket.Chat; json tells each fact apart.")
+                            description =
+                                    "Payload format. slack also works with Mattermost and Rocket.Chat (default: slack for "
+                                            + "Slack URLs, otherwise json).")
                     @Nullable
                     String form,
             @Option(
                             names = "--kinds",
                             split = ",",
                             paramLabel = "KIND",
-                            description = "Some of dead-letters, refused, lag, nodes, majority; all when left out.")
+                            description =
+                                    "Comma-separated notification kinds: dead-letters, refused (rejected by a schema), lag, "
+                                            + "nodes, majority (quorum lost) (default: all).")
                     @Nullable
                     List<String> kinds,
             @Option(
                             names = "--lag-messages",
                             paramLabel = "N",
-                            description = "A group lags when it is more than this behind (10000)…")
+                            description =
+                                    "Notify when a consumer group's lag exceeds this many messages (default: 10000).")
                     @Nullable
                     Long lagMessages,
-            @Option(names = "--lag-seconds", paramLabel = "N", description = "…for so long (60).") @Nullable
+            @Option(
+                            names = "--lag-seconds",
+                            paramLabel = "DURATION",
+                            converter = TypedValues.WholeSeconds.class,
+                            description =
+                                    "How long the lag must last before notifying. A plain number is in seconds (default: 60).")
+                    @Nullable
                     Long lagSeconds,
             @Option(
                             names = "--dashboard",
                             paramLabel = "URL",
-                            description = "Where readers reach the dashboard, for links to it.")
+                            description = "Dashboard URL to link to in notifications.")
                     @Nullable
                     String dashboard) {
         try (ApiClient api = remote.connect()) {
@@ -90,11 +90,12 @@ final class NotifyCommand implements Runnable {
                     "notifications",
                     new NotificationRequest(name, address, form, kinds, lagMessages, lagSeconds, dashboard));
             if (remote.json()) {
-                System.out.println(target);
+                Output.stdout().printJson(target);
             } else {
                 NotificationsView.Target set = CommandLineMain.JSON.treeToValue(target, NotificationsView.Target.class);
-                System.out.println(set.name() + " is told of " + kinds(set) + " at " + set.address()
-                        + "; `stationmaster notify test` tries it.");
+                Output.stdout()
+                        .println("Saved webhook " + set.name() + " (" + set.address() + ") for: " + kinds(set) + ".");
+                Output.stdout().println("To test it, run: " + remote.shellCommand("notify", "test", set.name()));
             }
         }
         return 0;
@@ -103,34 +104,35 @@ final class NotifyCommand implements Runnable {
     @Command(
             name = "test",
             mixinStandardHelpOptions = true,
-            description = "Sends a notice now, and says what came of it.")
-    int test(@Mixin Remote remote, @Parameters(paramLabel = "NAME") String name) {
+            description = "Send a test notification and show the response.")
+    int test(@Mixin Remote remote, @Parameters(paramLabel = "NAME", description = "Webhook name.") String name) {
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.call("POST", path(name) + "/test", null);
             NotificationsView.Tried tried = CommandLineMain.JSON.treeToValue(reply, NotificationsView.Tried.class);
             if (remote.json()) {
-                System.out.println(reply);
+                Output.stdout().printJson(reply);
             } else {
                 String status = tried.status() == null ? "" : tried.status() + " ";
-                System.out.println(name + (tried.taken() ? " took it" : " did not take it") + " after "
-                        + tried.tookMillis() + " ms: " + status + tried.answer());
+                Output.stdout()
+                        .println("Test notification to " + name + (tried.taken() ? " succeeded" : " failed") + " after "
+                                + tried.tookMillis() + " ms: " + status + tried.answer());
             }
             return tried.taken() ? 0 : 1;
         }
     }
 
-    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Tells an address nothing any more.")
+    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Delete a webhook.")
     int remove(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--yes", description = "Do it.") boolean yes) {
+            @Parameters(paramLabel = "NAME", description = "Webhook name.") String name,
+            @Option(names = "--yes", description = "Confirm the deletion.") boolean yes) {
         if (!yes) {
             throw ClusterException.wrongUsage(
-                    "removing " + name + " forgets its address, which nobody can read here; add --yes to do it");
+                    "Deleting webhook " + name + " discards its URL, which cannot be recovered. Add --yes to confirm");
         }
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.call("DELETE", path(name), null);
-            System.out.println(remote.json() ? reply : name + " is told nothing any more.");
+            remote.report(reply, "Deleted webhook " + name + ".");
         }
         return 0;
     }
@@ -143,24 +145,26 @@ final class NotifyCommand implements Runnable {
         return target.kinds().stream().map(NoticeKind::word).collect(Collectors.joining(", "));
     }
 
-    private static void print(NotificationsView view, PrintStream out) {
+    private static void print(NotificationsView view, Output out) {
         if (view.targets().isEmpty()) {
-            out.println("Nobody is told; `stationmaster notify add NAME URL` changes that.");
+            out.println("No webhooks. Add one with 'stationmaster notify add NAME URL'.");
             return;
         }
         long now = System.currentTimeMillis();
         String form = "%-20s %-6s %-34s %-14s %s%n";
-        out.printf(form, "NAME", "FORM", "ADDRESS", "LAST WORKED", "HOW IT IS");
+        out.printf(form, "NAME", "FORMAT", "URL", "LAST SUCCESS", "STATUS");
         for (NotificationsView.Target target : view.targets()) {
             Long worked = target.workedMillis();
-            String waiting = target.waiting() == 0 ? "" : "; " + target.waiting() + " notices wait";
+            String waiting = target.waiting() == 0
+                    ? ""
+                    : "; " + TypedValues.formatCount(target.waiting(), "notification") + " queued";
             out.printf(
                     form,
                     target.name(),
                     target.form(),
                     target.address(),
                     worked == null ? "never" : Figures.span(now - worked) + " ago",
-                    (target.failure().isEmpty() ? (worked == null ? "not tried yet" : "works") : target.failure())
+                    (target.failure().isEmpty() ? (worked == null ? "nothing sent yet" : "ok") : target.failure())
                             + waiting);
             out.printf("%-20s %s%n", "", kinds(target));
         }

@@ -12,24 +12,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "open",
         mixinStandardHelpOptions = true,
-        description = "Opens the dashboard in the browser, and says its address.")
+        description = "Open the dashboard in a browser and print its URL.")
 final class OpenCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
     @Parameters(
             arity = "0..1",
-            paramLabel = "PLACE",
+            paramLabel = "PAGE",
             defaultValue = "",
-            description = "Such as stations/orders, as the console's addresses are; the overview by default.")
+            description = "Page to open, such as stations/orders (default: the overview).")
     private String place = "";
 
     @Override
     public Integer call() {
         try (ApiClient api = remote.connect()) {
             URI page = Browser.open(api.credentials().api(), place);
-            System.out.println(
-                    remote.json() ? CommandLineMain.JSON.createObjectNode().put("dashboard", page.toString()) : page);
+            remote.report(CommandLineMain.JSON.createObjectNode().put("dashboard", page.toString()), page.toString());
         }
         return 0;
     }

@@ -101,7 +101,8 @@ final class OrderCheck implements AutoCloseable {
     Report run() throws InterruptedException {
         int nodes = link.cluster().nodes().size();
         if (shape.killsLeader && nodes < 3) {
-            throw ClusterException.wrongUsage("--kill-leader needs a cluster of 3 or 5 nodes; this one has " + nodes);
+            throw ClusterException.wrongUsage(
+                    "--kill-leader requires a cluster of 3 or 5 nodes, but this one has " + nodes);
         }
         link.createStation(new StationRequest(
                 station, null, null, shape.partitions, Math.min(3, nodes), null, null, null, null, null));
@@ -155,7 +156,7 @@ final class OrderCheck implements AutoCloseable {
         }
         Throwable cause = failure.get();
         if (cause != null) {
-            throw ClusterException.failed("SM-CHECK", "the check was broken off: " + cause.getMessage());
+            throw ClusterException.failed("SM-CHECK", "Check aborted: " + cause.getMessage());
         }
         OrderView last = look();
         findings.addAll(tally.keys());
@@ -238,7 +239,8 @@ final class OrderCheck implements AutoCloseable {
                 return;
             } catch (ExecutionException | TimeoutException cause) {
                 if (System.nanoTime() > end) {
-                    throw new IOException("message " + first.number + " was not stored: " + cause.getMessage(), cause);
+                    throw new IOException(
+                            "Failed to publish message " + first.number + ": " + cause.getMessage(), cause);
                 }
                 if (cause instanceof ExecutionException) {
                     TimeUnit.MILLISECONDS.sleep(100); // refused, most likely until there is a leader again

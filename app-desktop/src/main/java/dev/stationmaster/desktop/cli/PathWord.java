@@ -11,12 +11,12 @@ final class PathWord implements ITypeConverter<Path> {
     @Override
     public Path convert(String word) {
         if (word.isBlank()) {
-            throw new TypeConversionException("it is empty; is a variable not set?");
+            throw new TypeConversionException("the path is empty; check for an unset variable");
         }
         try {
             return Path.of(word);
         } catch (InvalidPathException cause) {
-            throw new TypeConversionException("'" + word + "' is no path here: " + cause.getReason());
+            throw new TypeConversionException("'" + word + "' is not a valid path: " + cause.getReason());
         }
     }
 }

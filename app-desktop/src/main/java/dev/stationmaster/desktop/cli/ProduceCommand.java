@@ -3,20 +3,16 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.traffic.MessageTemplate;
+import dev.stationmaster.engine.input.InvalidInputException;
 import io.nats.client.JetStream;
 import io.nats.client.api.PublishAck;
 import io.nats.client.impl.Headers;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -32,77 +28,110 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "produce",
         mixinStandardHelpOptions = true,
-        description = "Sends a message, a file, or each line of stdin; says how many were stored.")
+        description = {
+            "Send a message, a file, or each line of standard input to a station.",
+            "Standard input is read as UTF-8 or UTF-16 text and sent as UTF-8. Byte-order marks, line endings and trailing blank lines are removed."
+        })
 final class ProduceCommand implements Callable<Integer> {
     private static final String PRODUCER = "stationmaster-cli";
     private static final int IN_FLIGHT_MAX = 512;
+    private static final long IN_FLIGHT_BYTES_MAX = 16L * 1024 * 1024;
 
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "STATION")
+    @Parameters(
+            index = "0",
+            paramLabel = "STATION",
+            description = "Station name. The station is created if it does not exist.")
     private String station = "";
 
-    @Parameters(index = "1", paramLabel = "MESSAGE", arity = "0..1", description = "Left out: each line of stdin.")
+    @Parameters(
+            index = "1",
+            paramLabel = "MESSAGE",
+            arity = "0..1",
+            description = "Payload to send. Put -- before a payload that starts with a dash.")
     private @Nullable String message;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Send the file as one message.")
-    private @Nullable Path file;
+    @Mixin
+    private final ProduceInput input = new ProduceInput();
 
-    @Option(names = "--count", paramLabel = "N", description = "Send the message N times.")
-    private int count = 1;
-
-    @Option(
-            names = "--template",
-            description = "Fill in $${seq}, $${uuid}, $${now} and $${pick:a,b}, anew for each message.")
+    @Option(names = "--template", description = "Replace $${seq}, $${uuid}, $${now} and $${pick:a,b} in each message.")
     private boolean isTemplate;
 
-    @Option(names = "--header", paramLabel = "KEY=VALUE", description = "A header of each message.")
-    private Map<String, String> headers = new LinkedHashMap<>();
-
-    @Option(names = "--partition", paramLabel = "P", description = "Only to this partition (default: round robin).")
+    @Option(
+            names = "--partition",
+            paramLabel = "N",
+            description = "Send only to this partition (default: round robin).")
     private @Nullable Integer partition;
 
+    private record InFlight(CompletableFuture<PublishAck> ack, int bytes) {}
+
+    private final Queue<InFlight> inFlight = new ArrayDeque<>();
+    private long inFlightBytes;
     private long stored;
     private @Nullable PublishAck last;
 
     @Override
     public Integer call() throws Exception {
-        if (count < 1) {
-            throw ClusterException.wrongUsage("--count " + count + " (expected: 1 or more)");
-        }
+        input.validate(message);
         try (StationClient client = remote.brokers()) {
-            List<Integer> partitions = partitions(client.createProducer(station, PRODUCER));
-            send(payloads(client.connection().getServerInfo().getMaxPayload()), partitions, client);
+            long bytesMax = client.connection().getServerInfo().getMaxPayload();
+            Iterator<byte[]> payloads = input.payloads(message, System.in, bytesMax);
+            Headers headers = headers(client);
+            send(payloads, headers, partitions(client.createProducer(station, PRODUCER)), client);
             client.destroyProducer(station, PRODUCER);
+        } catch (InputLines.LineTooLongException cause) {
+            throw ClusterException.failed("SM-MESSAGE-TOO-LARGE", cause.getMessage() + storedSoFar());
+        } catch (InputLines.EncodingException cause) {
+            throw new InvalidInputException(
+                    cause.getMessage() + ", or use --binary to send it unchanged" + storedSoFar(), cause);
         }
         say();
         return 0;
     }
 
-    private void send(Iterator<byte[]> payloads, List<Integer> partitions, StationClient client) throws Exception {
+    private void send(Iterator<byte[]> payloads, Headers headers, List<Integer> partitions, StationClient client)
+            throws Exception {
         JetStream stream = client.connection().jetStream();
-        Queue<CompletableFuture<PublishAck>> inFlight = new ArrayDeque<>();
+        long bytesMax = client.connection().getServerInfo().getMaxPayload();
         try {
             for (long sent = 0; payloads.hasNext(); sent++) {
-                byte[] payload = payloads.next();
-                if (inFlight.size() == IN_FLIGHT_MAX) {
-                    await(inFlight.remove());
+                byte[] payload = isTemplate
+                        ? MessageTemplate.of(payloads.next(), Clock.systemUTC()).fill(sent + 1)
+                        : payloads.next();
+                int bytes = payload.length + headers.serializedLength();
+                if (bytes > bytesMax) {
+                    awaitAll();
+                    throw tooLarge(bytes, bytesMax);
                 }
-                int target = partitions.get((int) (sent % partitions.size()));
-                inFlight.add(stream.publishAsync(
-                        StationClient.subject(station, target),
-                        headers(client),
-                        isTemplate
-                                ? MessageTemplate.of(payload, Clock.systemUTC()).fill(sent + 1)
-                                : payload));
+                while (inFlight.size() == IN_FLIGHT_MAX
+                        || (!inFlight.isEmpty() && inFlightBytes + bytes > IN_FLIGHT_BYTES_MAX)) {
+                    awaitOldest();
+                }
+                String subject = StationClient.subject(station, partitions.get((int) (sent % partitions.size())));
+                inFlight.add(new InFlight(stream.publishAsync(subject, headers, payload), bytes));
+                inFlightBytes += bytes;
             }
         } finally {
-            // Also when a line cannot be sent: those before it are.
-            while (!inFlight.isEmpty()) {
-                await(inFlight.remove());
-            }
+            // When a line is refused, the lines before it are still stored.
+            awaitAll();
         }
+    }
+
+    private ClusterException tooLarge(long bytes, long bytesMax) {
+        return ClusterException.failed(
+                "SM-MESSAGE-TOO-LARGE",
+                String.format(
+                        Locale.ROOT,
+                        "Message of %,d bytes including headers exceeds the limit of %,d bytes%s",
+                        bytes,
+                        bytesMax,
+                        storedSoFar()));
+    }
+
+    private String storedSoFar() {
+        return stored == 0 ? "" : ". Stored " + TypedValues.formatCount(stored, "earlier message");
     }
 
     private void say() {
@@ -114,9 +143,10 @@ final class ProduceCommand implements Callable<Integer> {
                 reply.put("stream", last.getStream());
                 reply.put("sequence", last.getSeqno());
             }
-            System.out.println(CommandLineMain.JSON.writeValueAsString(reply));
+            Output.stdout().printJson(reply);
         } else {
-            System.out.println(stored + (stored == 1 ? " message" : " messages") + " stored in " + station + ".");
+            Output.stdout()
+                    .println("Stored " + TypedValues.formatCount(stored, "message") + " in station " + station + ".");
         }
     }
 
@@ -127,42 +157,35 @@ final class ProduceCommand implements Callable<Integer> {
         if (!all.contains(partition)) {
             throw ClusterException.failed(
                     "SM-PARTITION",
-                    "station " + station + " has no partition " + partition + " (expected: one of " + all + ")");
+                    "Partition " + partition + " not found in station " + station + ", which has partitions " + all);
         }
         return List.of(partition);
     }
 
     private Headers headers(StationClient client) {
         Headers all = new Headers();
-        headers.forEach(all::add);
+        input.headers().forEach(header -> all.add(header.getKey(), header.getValue()));
         all.add("$memphis_connectionId", client.connectionId());
         all.add("$memphis_producedBy", PRODUCER);
         return all;
     }
 
-    private Iterator<byte[]> payloads(long bytesMax) {
-        try {
-            if (file != null) {
-                return Collections.nCopies(count, Files.readAllBytes(file)).iterator();
-            }
-            if (message != null) {
-                return Collections.nCopies(count, message.getBytes(StandardCharsets.UTF_8))
-                        .iterator();
-            }
-            return new ByteLines(System.in, bytesMax);
-        } catch (IOException cause) {
-            throw new UncheckedIOException("cannot read " + file + ": " + cause.getMessage(), cause);
+    private void awaitAll() throws InterruptedException {
+        while (!inFlight.isEmpty()) {
+            awaitOldest();
         }
     }
 
-    private void await(CompletableFuture<PublishAck> ack) throws InterruptedException {
+    private void awaitOldest() throws InterruptedException {
+        InFlight oldest = inFlight.remove();
+        inFlightBytes -= oldest.bytes();
         try {
-            last = ack.get();
+            last = oldest.ack().get();
             stored++;
         } catch (ExecutionException cause) {
             Throwable reason = cause.getCause() == null ? cause : cause.getCause();
             throw ClusterException.failed(
-                    "SM-PRODUCE", "station " + station + " did not store a message: " + reason.getMessage());
+                    "SM-PRODUCE", "Failed to store a message in station " + station + ": " + reason.getMessage());
         }
     }
 }

@@ -14,18 +14,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         mixinStandardHelpOptions = true,
-        description = "Recovers a stopped cluster that has lost a majority of its disks. Data may be lost.")
+        description = "Recover a stopped cluster that has lost the disks of a majority of its nodes. Data may be lost.")
 final class RecoverCommand implements Callable<Integer> {
     @Mixin
     private final Common common = new Common();
 
     @Option(
             names = "--from",
-            paramLabel = "K",
-            description = "The node to continue from; by default the most recent replica of each group.")
+            paramLabel = "NODE",
+            description = "Node to recover from (default: the most recent replica of each Raft group).")
     private @Nullable Integer from;
 
-    @Option(names = "--yes", description = "Do it; otherwise only print what may be lost.")
+    @Option(names = "--yes", description = "Confirm the recovery. Without it, only show what may be lost.")
     private boolean yes;
 
     private record Result(boolean ok, List<String> plan, String log) {}
@@ -36,19 +36,17 @@ final class RecoverCommand implements Callable<Integer> {
                 ClusterRecovery.plan(common.data(), from == null ? OptionalInt.empty() : OptionalInt.of(from))) {
             List<String> plan = recovery.describe();
             if (!common.json()) {
-                plan.forEach(System.out::println);
+                plan.forEach(Output.stdout()::println);
             }
             if (!yes) {
                 throw ClusterException.wrongUsage((common.json() ? String.join(" ", plan) + " " : "")
-                        + "Nothing was changed; add --yes to recover");
+                        + "No changes were made. Add --yes to recover");
             }
             recovery.apply();
-            System.out.println(
-                    common.json()
-                            ? CommandLineMain.JSON.writeValueAsString(
-                                    new Result(true, plan, recovery.logFile().toString()))
-                            : "Recovered, and logged in " + recovery.logFile()
-                                    + ". Start the cluster with `stationmaster up`.");
+            common.report(
+                    new Result(true, plan, recovery.logFile().toString()),
+                    "Recovery complete; see " + recovery.logFile() + ". Start the cluster with: "
+                            + common.shellCommand(List.of("up")));
             return 0;
         }
     }

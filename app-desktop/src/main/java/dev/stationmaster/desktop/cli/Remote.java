@@ -11,6 +11,8 @@ import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.contract.ConnectView;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -21,26 +23,61 @@ final class Remote {
     @Mixin
     private final Common common = new Common();
 
-    @Option(names = "--api", paramLabel = "URL", description = "Management API of another cluster.")
+    @Option(
+            names = "--api",
+            paramLabel = "URL",
+            description = "Management API URL of a remote cluster, such as https://host:9000.")
     private @Nullable String api;
 
-    @Option(names = "--user", paramLabel = "U", description = "User of that cluster.")
+    @Option(names = "--user", paramLabel = "USER", description = "User to log in as (default: root).")
     private @Nullable String user;
 
-    @Option(names = "--password", paramLabel = "P", description = "Its password.")
+    @Option(
+            names = "--password",
+            paramLabel = "PASSWORD",
+            parameterConsumer = VerbatimValue.class,
+            description = "Password of the user. Not needed for root on the local cluster.")
     private @Nullable String password;
 
-    @Option(names = "--tls-ca", paramLabel = "FILE", description = "Who vouches for that cluster's certificate (PEM).")
+    @Option(
+            names = "--tls-ca",
+            paramLabel = "FILE",
+            description = "CA certificate (PEM) to verify the cluster's certificate.")
     private String authorities = "";
 
-    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Your certificate, where it asks for one.")
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "Client certificate (PEM) for mutual TLS.")
     private String certificate = "";
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key.")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key (PEM) of the client certificate.")
     private String key = "";
 
     boolean json() {
         return common.json();
+    }
+
+    void report(Object value, List<String> lines) {
+        common.report(value, lines);
+    }
+
+    void report(Object value, String line) {
+        common.report(value, line);
+    }
+
+    /// A command to copy into a shell that acts on the same cluster as the same user. The password is left out.
+    String shellCommand(String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        addOption(all, "--api", api);
+        addOption(all, "--user", user);
+        addOption(all, "--tls-ca", authorities);
+        addOption(all, "--tls-cert", certificate);
+        addOption(all, "--tls-key", key);
+        return common.shellCommand(all);
+    }
+
+    private static void addOption(List<String> arguments, String option, @Nullable String value) {
+        if (value != null && !value.isEmpty()) {
+            arguments.addAll(List.of(option, value));
+        }
     }
 
     Optional<String> user() {
@@ -75,7 +112,7 @@ final class Remote {
         String name = user == null ? known.user() : user;
         String word = password != null ? password : name.equals(known.user()) ? known.password() : "";
         if (word.isEmpty()) {
-            throw ClusterException.wrongUsage("the password of " + name + " is not known here; add --password");
+            throw ClusterException.wrongUsage("--password is required to log in as " + name);
         }
         return new Credentials(known.api(), name, word, known.tls());
     }
@@ -90,12 +127,16 @@ final class Remote {
         return new SupervisedCluster(data)
                 .running(data)
                 .map(LocalCluster.Running::credentials)
-                .orElseThrow(() -> ClusterException.failed("SM-NOT-RUNNING", "nothing runs on " + data));
+                .orElseThrow(() -> ClusterException.failed(
+                        "SM-NOT-RUNNING",
+                        "No cluster is running in " + data + ". Start one with: "
+                                + common.shellCommand(List.of("up"))));
     }
 
     private static URI address(String url) {
         if (!url.matches("https?://[^/\\s]+/*")) {
-            throw ClusterException.wrongUsage("--api " + url + " (expected: http://host:port or https://host:port)");
+            throw ClusterException.wrongUsage(
+                    "Invalid --api '" + url + "': expected http://host:port or https://host:port");
         }
         return URI.create(url);
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "restart",
         mixinStandardHelpOptions = true,
-        description = "Restarts node by node, then the gateway, as the installed release.")
+        description = "Perform a rolling restart of the nodes, then the gateway, using the installed release.")
 final class RestartCommand implements Callable<Integer> {
     private record Done(boolean restarted, String release) {}
 
@@ -21,13 +21,12 @@ final class RestartCommand implements Callable<Integer> {
     public Integer call() {
         SupervisorClient supervisor = LocalSupervisor.require(common.data());
         if (!common.json()) {
-            System.out.println("Restarting node by node; Ctrl-C ends only the waiting.");
+            Output.stdout().println("Restarting one node at a time. The restart continues if you press Ctrl-C.");
         }
         String release = supervisor.restart().release().running();
-        System.out.println(
-                common.json()
-                        ? CommandLineMain.JSON.writeValueAsString(new Done(true, release))
-                        : "Nodes and gateway run " + release + ".");
+        common.report(
+                new Done(true, release),
+                "Restart complete. The nodes and the gateway are running release " + release + ".");
         return 0;
     }
 }

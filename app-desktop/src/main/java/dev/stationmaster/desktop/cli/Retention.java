@@ -1,49 +1,63 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
-import java.util.Map;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// How long a station keeps messages, as `age=3600`, `age=7d`, `messages=N`, `bytes=N`, `bytes=10GB` or `acked`; null
-/// takes the default.
+/// The value of `--retention`: `age=3600`, `age=7d`, `messages=N`, `bytes=10GB` or `acked`. Null selects the default.
 record Retention(@Nullable String type, @Nullable Long value) {
-    private static final String EXPECTED = " (expected: age=SECONDS, age=7d, messages=N, bytes=N, bytes=10GB or acked)";
-
-    /// Seconds, or bytes.
-    private static final Map<String, Long> UNITS = Map.of(
-            "age=s", 1L,
-            "age=m", 60L,
-            "age=h", 3_600L,
-            "age=d", 86_400L,
-            "bytes=kB", 1_000L,
-            "bytes=MB", 1_000_000L,
-            "bytes=GB", 1_000_000_000L,
-            "bytes=TB", 1_000_000_000_000L);
+    private static final String OPTION = "--retention";
+    private static final String AGE = "message_age_sec";
+    private static final String ACKED = "ack_based";
+    private static final long AGE_SECONDS_MAX = Long.MAX_VALUE / 1000;
 
     static Retention parse(@Nullable String text) {
         if (text == null) {
             return new Retention(null, null);
         }
-        if (text.equals("acked")) {
-            return new Retention("ack_based", null);
+        if (text.strip().equalsIgnoreCase("acked")) {
+            return new Retention(ACKED, null);
         }
         int equals = text.indexOf('=');
-        String type = switch (equals < 0 ? text : text.substring(0, equals)) {
-            case "age" -> "message_age_sec";
-            case "messages" -> "messages";
-            case "bytes" -> "bytes";
-            default -> throw ClusterException.wrongUsage("--retention " + text + EXPECTED);
+        String value = text.substring(equals + 1).strip();
+        boolean isInteger = value.matches("[0-9]{1,18}");
+        return switch (text.substring(0, Math.max(0, equals)).strip().toLowerCase(Locale.ROOT)) {
+            case "age" ->
+                positive(
+                        text,
+                        AGE,
+                        isInteger ? Long.parseLong(value) : TypedValues.duration(OPTION, value, ChronoUnit.SECONDS));
+            case "bytes" -> positive(text, "bytes", TypedValues.bytes(OPTION, value));
+            case "messages" -> {
+                if (!isInteger) {
+                    throw invalid(text, "expected an integer, such as messages=1000");
+                }
+                yield positive(text, "messages", Long.parseLong(value));
+            }
+            default -> throw invalid(text, "expected age=DURATION, messages=N, bytes=SIZE or acked");
         };
-        String value = text.substring(equals + 1).replaceFirst("[A-Za-z]+$", "");
-        String unit = text.replaceFirst("=[0-9]*", "=");
-        Long factor = unit.endsWith("=") ? (Long) 1L : UNITS.get(unit);
-        if (equals < 0 || factor == null || !value.matches("[1-9][0-9]{0,17}")) {
-            throw ClusterException.wrongUsage("--retention " + text + EXPECTED);
+    }
+
+    /// A station's retention in the syntax of the option.
+    static String format(String type, long value) {
+        return switch (type) {
+            case AGE -> "age=" + (value > AGE_SECONDS_MAX ? value : TypedValues.formatDuration(value * 1000));
+            case "bytes" -> "bytes=" + TypedValues.formatSize(value);
+            case ACKED -> "acked";
+            case "" -> "unlimited";
+            default -> type + "=" + value;
+        };
+    }
+
+    private static Retention positive(String text, String type, long value) {
+        if (value < 1) {
+            throw invalid(text, "the value must be greater than 0");
         }
-        try {
-            return new Retention(type, Math.multiplyExact(Long.parseLong(value), factor));
-        } catch (ArithmeticException _) {
-            throw ClusterException.wrongUsage("--retention " + text + " is more than can be counted" + EXPECTED);
-        }
+        return new Retention(type, value);
+    }
+
+    private static ClusterException invalid(String text, String reason) {
+        return ClusterException.wrongUsage("Invalid " + OPTION + " '" + text + "': " + reason);
     }
 }

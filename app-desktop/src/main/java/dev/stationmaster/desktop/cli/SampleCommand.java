@@ -14,8 +14,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "sample",
         mixinStandardHelpOptions = true,
-        description = "Sends and reads invented orders until Ctrl+C, so that there is lag, redeliveries and a dead"
-                + " letter now and then to look at. It leaves the station " + SampleTraffic.STATION + ".")
+        description = "Generate sample traffic with lag, redeliveries and dead letters until Ctrl-C. The station "
+                + SampleTraffic.STATION + " is kept afterward.")
 final class SampleCommand implements Callable<Integer> {
     private static final long END_SECONDS = 10;
 
@@ -31,13 +31,14 @@ final class SampleCommand implements Callable<Integer> {
         try (ApiClient api = remote.connect();
                 HttpConsoleLink link = new HttpConsoleLink(api.credentials())) {
             new SampleTraffic(link)
-                    .run(() ->
-                            say("begun", "Orders go through station " + SampleTraffic.STATION + ". Ctrl+C ends that."));
+                    .run(() -> say(
+                            "begun",
+                            "Sending sample orders to station " + SampleTraffic.STATION + ". Press Ctrl-C to stop."));
         } catch (InterruptedException signalled) {
             say(
                     "ended",
-                    "Nothing is sent any more. What is left goes with `stationmaster station rm "
-                            + SampleTraffic.STATION + " --yes`.");
+                    "Sample traffic stopped. To delete the station, run: "
+                            + remote.shellCommand("station", "rm", SampleTraffic.STATION, "--yes"));
         } finally {
             ended.countDown();
         }
@@ -45,12 +46,7 @@ final class SampleCommand implements Callable<Integer> {
     }
 
     private void say(String event, String text) {
-        System.out.println(
-                remote.json()
-                        ? CommandLineMain.JSON.writeValueAsString(
-                                Map.of("event", event, "station", SampleTraffic.STATION))
-                        : text);
-        System.out.flush();
+        remote.report(Map.of("event", event, "station", SampleTraffic.STATION), text);
     }
 
     /// A clean end is a success, whatever asked for it. One that came by itself has an exit code of its own.

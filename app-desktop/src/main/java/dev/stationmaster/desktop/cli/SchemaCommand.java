@@ -10,54 +10,31 @@ import dev.stationmaster.gateway.contract.SchemaTrial;
 import dev.stationmaster.gateway.contract.SchemaView;
 import dev.stationmaster.gateway.contract.SchemasView;
 import dev.stationmaster.gateway.contract.StationSchema;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /// Schemas: what messages must look like, and which stations hold them to it.
-@Command(
-        name = "schema",
-        mixinStandardHelpOptions = true,
-        description = "Lists, makes, compares, tries, activates and attaches schemas.")
-final class SchemaCommand implements Runnable {
-    /// By the end of a file's name.
-    private static final Map<String, String> KINDS =
-            Map.of("proto", "protobuf", "avsc", "avro", "json", "json", "graphql", "graphql", "gql", "graphql");
+@Command(name = "schema", mixinStandardHelpOptions = true, description = "Manage schemas and attach them to stations.")
+final class SchemaCommand extends CommandGroup {
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(),
-                "a word is missing (expected: ls, show, add, diff, activate, undo, attach, detach, history, try or rm)");
-    }
-
-    @Command(name = "ls", mixinStandardHelpOptions = true, description = "Lists all schemas.")
+    @Command(name = "ls", mixinStandardHelpOptions = true, description = "List schemas.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
             JsonNode schemas = api.call("GET", "schemas", null);
             if (remote.json()) {
-                System.out.println(schemas);
+                Output.stdout().printJson(schemas);
             } else {
-                SchemaWords.print(CommandLineMain.JSON.treeToValue(schemas, SchemasView.class), System.out);
+                SchemaWords.print(CommandLineMain.JSON.treeToValue(schemas, SchemasView.class), Output.stdout());
             }
         }
         return 0;
@@ -66,22 +43,27 @@ final class SchemaCommand implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Shows the versions of a schema, and the text of one.")
+            description = "Show a schema's versions and the definition of one version.")
     int show(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--version-number", paramLabel = "N", description = "Whose text (default: in force).")
+            @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
+            @Option(
+                            names = "--version-number",
+                            paramLabel = "N",
+                            description = "Version to show (default: the active version).")
                     @Nullable
                     Integer number) {
         try (ApiClient api = remote.connect()) {
             JsonNode schema = api.call("GET", path(name), null);
             if (remote.json()) {
-                System.out.println(schema);
+                Output.stdout().printJson(schema);
             } else {
                 SchemaView view = CommandLineMain.JSON.treeToValue(schema, SchemaView.class);
-                SchemaWords.print(view, System.out);
-                System.out.println();
-                System.out.println(version(view, number).text().stripTrailing());
+                SchemaWords.print(view, Output.stdout());
+                Output.stdout().println();
+                Output.stdout()
+                        .printDocument(
+                                version(view, number).text().stripTrailing().getBytes(StandardCharsets.UTF_8));
             }
         }
         return 0;
@@ -90,14 +72,15 @@ final class SchemaCommand implements Runnable {
     @Command(
             name = "history",
             mixinStandardHelpOptions = true,
-            description = "Says which version was in force on a station from which message on.")
-    int history(@Mixin Remote remote, @Parameters(paramLabel = "STATION") String station) {
+            description = "Show which schema versions a station has used, and from which message.")
+    int history(
+            @Mixin Remote remote, @Parameters(paramLabel = "STATION", description = "Station name.") String station) {
         try (ApiClient api = remote.connect()) {
             JsonNode history = api.call("GET", "stations/" + ApiClient.encoded(station) + "/schema", null);
             if (remote.json()) {
-                System.out.println(history);
+                Output.stdout().printJson(history);
             } else {
-                SchemaWords.print(CommandLineMain.JSON.treeToValue(history, SchemaHistoryView.class), System.out);
+                SchemaWords.print(CommandLineMain.JSON.treeToValue(history, SchemaHistoryView.class), Output.stdout());
             }
         }
         return 0;
@@ -108,88 +91,90 @@ final class SchemaCommand implements Runnable {
         return view.versions().stream()
                 .filter(version -> number == null ? version.active() : version.number() == number)
                 .findFirst()
-                .orElseThrow(() -> ClusterException.wrongUsage("schema " + view.name() + " has no version "
-                        + (number == null ? "in force" : number) + " (expected: 1 to "
-                        + view.versions().getFirst().number() + ")"));
+                .orElseThrow(() -> ClusterException.wrongUsage((number == null ? "Active version" : "Version " + number)
+                        + " not found in schema " + view.name() + "; the latest version is "
+                        + view.versions().getFirst().number()));
     }
 
     @Command(
             name = "add",
             mixinStandardHelpOptions = true,
-            description = "Makes a schema, a new version of one that is there, or sets its rule.",
-            footer = "The first version is in force at once, others after `schema activate`.")
+            description = {
+                "Create a schema, add a version to it, or set its compatibility rule.",
+                "The first version is active immediately. Later versions need 'schema activate'."
+            })
     int add(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "FILE", arity = "0..1", description = "Its text; none to set the rule alone.")
+            @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
+            @Parameters(
+                            paramLabel = "FILE",
+                            arity = "0..1",
+                            description = "Schema definition. Omit it to set only the rule.")
                     @Nullable
                     Path file,
             @Option(
                             names = "--kind",
                             paramLabel = "KIND",
-                            description = "protobuf, json, graphql or avro (default: by the file's name).")
+                            description =
+                                    "Schema language: protobuf, json, graphql or avro (default: from the file extension).")
                     @Nullable
                     String kind,
-            @Option(names = "--message", paramLabel = "M", description = "The protobuf message that is sent.") @Nullable
+            @Option(names = "--message", paramLabel = "NAME", description = "Protobuf message type of the payloads.")
+                    @Nullable
                     String message,
             @Option(
                             names = "--rule",
                             paramLabel = "RULE",
-                            description = "What later versions must keep: none, backward, forward or full.")
+                            description = "Compatibility rule for new versions: none, backward, forward or full.")
                     @Nullable
                     SchemaRule rule,
-            @Option(names = "--dry-run", description = "Only say what is wrong with it, and what it changes.")
+            @Option(names = "--dry-run", description = "Validate the schema and show the changes, without saving it.")
                     boolean dryRun) {
         if (file == null && rule == null) {
-            throw ClusterException.wrongUsage("nothing is said of schema " + name + " (expected: a FILE or --rule)");
+            throw ClusterException.wrongUsage("Specify FILE or --rule for schema " + name);
         }
         SchemaRequest request = new SchemaRequest(
                 name,
-                kind == null && file != null ? kind(file) : kind,
-                file == null ? null : text(file),
+                kind == null && file != null ? SchemaFiles.kind(file) : kind,
+                file == null ? null : SchemaFiles.readSchema(file),
                 message,
                 rule,
                 dryRun);
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.call("POST", "schemas", request);
             SchemaRequest.Answer answer = CommandLineMain.JSON.treeToValue(reply, SchemaRequest.Answer.class);
-            System.out.println(remote.json() ? reply : SchemaWords.of(name, answer, file == null ? rule : null));
+            remote.report(
+                    reply,
+                    SchemaWords.of(
+                            name,
+                            answer,
+                            file == null ? rule : null,
+                            remote.shellCommand("schema", "activate", name, String.valueOf(answer.version()))));
             return answer.fault() == null ? 0 : 1;
-        }
-    }
-
-    private static @Nullable String kind(Path file) {
-        String name = file.toString();
-        return KINDS.get(name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
-    }
-
-    private static String text(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException cause) {
-            throw new UncheckedIOException("cannot read " + file + " as text: " + cause, cause);
         }
     }
 
     @Command(
             name = "diff",
             mixinStandardHelpOptions = true,
-            description = "Says what a version changed, or what a file would change.")
+            description = "Compare a version with the previous one, or a file with the active version.")
     int diff(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
             @Parameters(
                             paramLabel = "FILE",
                             arity = "0..1",
-                            description = "Against the version in force; without it a version is held against the one"
-                                    + " before.")
+                            description = "Schema definition to compare with the active version.")
                     @Nullable
                     Path file,
-            @Option(names = "--version-number", paramLabel = "N", description = "Which one (default: the newest).")
+            @Option(
+                            names = "--version-number",
+                            paramLabel = "N",
+                            description = "Version to compare with the previous one (default: the latest).")
                     @Nullable
                     Integer number) {
         if (file != null && number != null) {
-            throw ClusterException.wrongUsage("--version-number does not go with a FILE (expected: one of them)");
+            throw ClusterException.wrongUsage("FILE and --version-number cannot be combined");
         }
         if (file != null) {
             return add(remote, name, file, null, null, null, true);
@@ -199,10 +184,9 @@ final class SchemaCommand implements Runnable {
             SchemaView view = CommandLineMain.JSON.treeToValue(schema, SchemaView.class);
             int newest = view.versions().getFirst().number();
             SchemaView.Version version = version(view, number == null ? (Integer) newest : number);
-            System.out.println(
-                    remote.json()
-                            ? CommandLineMain.JSON.writeValueAsString(version.change())
-                            : "Version " + version.number() + ": " + SchemaWords.of(version.change()));
+            remote.report(
+                    CommandLineMain.JSON.valueToTree(version.change()),
+                    SchemaWords.of("Version " + version.number() + ": ", version.change()));
         }
         return 0;
     }
@@ -210,65 +194,66 @@ final class SchemaCommand implements Runnable {
     @Command(
             name = "activate",
             mixinStandardHelpOptions = true,
-            description = "Puts a version in force, newer or older, also for clients that are connected.")
+            description = "Activate a schema version, also for connected clients. 'schema undo' reverts this within"
+                    + " one hour.")
     int activate(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "VERSION") int version) {
+            @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
+            @Parameters(paramLabel = "VERSION", description = "Version number.") int version) {
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.call("POST", path(name) + "/activate", new SchemaActivation(version));
             if (remote.json()) {
-                System.out.println(reply);
+                Output.stdout().printJson(reply);
                 return 0;
             }
             SchemaActivation.Done done = CommandLineMain.JSON.treeToValue(reply, SchemaActivation.Done.class);
-            System.out.println("Version " + version + " of schema " + name + " is in force"
-                    + (done.stations().isEmpty() ? "." : " at " + String.join(", ", done.stations()) + "."));
+            Output.stdout()
+                    .println("Activated version " + version + " of schema " + name
+                            + (done.stations().isEmpty() ? "." : " on " + String.join(", ", done.stations()) + "."));
             if (done.undo() != null) {
-                System.out.println("`stationmaster schema undo " + done.undo() + "` takes it back, for an hour.");
+                Output.stdout().println(Undo.hint(remote, "schema", done.undo()));
             }
-        }
-        return 0;
-    }
-
-    @Command(name = "undo", mixinStandardHelpOptions = true, description = "Takes an activation back.")
-    int undo(@Mixin Remote remote, @Parameters(paramLabel = "NUMBER") long undo) {
-        try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "undo/" + undo, null);
-            System.out.println(
-                    remote.json() ? reply : "Took back " + reply.path("what").asString() + ".");
         }
         return 0;
     }
 
     @Command(
-            name = "attach",
+            name = "undo",
             mixinStandardHelpOptions = true,
-            description = "Has the messages of stations fit a schema.")
+            description = "Undo an activation made within the last hour.")
+    int undo(
+            @Mixin Remote remote,
+            @Parameters(paramLabel = "UNDO_ID", description = "ID printed by 'schema activate'.") long undo) {
+        return Undo.run(remote, undo);
+    }
+
+    @Command(name = "attach", mixinStandardHelpOptions = true, description = "Attach a schema to stations.")
     int attach(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "STATION", arity = "1..*") List<String> stations,
+            @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
+            @Parameters(paramLabel = "STATION", arity = "1..*", description = "Station name.") List<String> stations,
             @Option(
                             names = "--enforced",
                             paramLabel = "true|false",
                             arity = "1",
-                            description = "Whether the brokers refuse what does not fit, whatever client sends it.")
+                            description = "Have the brokers reject invalid messages from any client.")
                     @Nullable
                     Boolean enforced) {
-        return set(remote, stations, new StationSchema(name, enforced), "has the schema " + name);
+        return set(remote, stations, new StationSchema(name, enforced), "Attached schema " + name + " to");
     }
 
-    @Command(name = "detach", mixinStandardHelpOptions = true, description = "Takes the schema off stations.")
-    int detach(@Mixin Remote remote, @Parameters(paramLabel = "STATION", arity = "1..*") List<String> stations) {
-        return set(remote, stations, new StationSchema("", null), "has no schema");
+    @Command(name = "detach", mixinStandardHelpOptions = true, description = "Detach the schema from stations.")
+    int detach(
+            @Mixin Remote remote,
+            @Parameters(paramLabel = "STATION", arity = "1..*", description = "Station name.") List<String> stations) {
+        return set(remote, stations, new StationSchema("", null), "Detached the schema from");
     }
 
     private static int set(Remote remote, List<String> stations, StationSchema wish, String done) {
         try (ApiClient api = remote.connect()) {
             for (String station : stations) {
                 JsonNode reply = api.call("POST", "stations/" + ApiClient.encoded(station) + "/schema", wish);
-                System.out.println(remote.json() ? reply : "Station " + station + " " + done + ".");
+                remote.report(reply, done + " station " + station + ".");
             }
         }
         return 0;
@@ -276,60 +261,79 @@ final class SchemaCommand implements Runnable {
 
     /// What is held against the schema; one of them.
     static final class Tried {
-        @Option(names = "--station", paramLabel = "STATION", description = "The last messages of this station.")
+        @Option(
+                names = "--station",
+                paramLabel = "STATION",
+                description = "Validate the latest messages of this station.")
         private @Nullable String station;
 
-        @Option(names = "--file", paramLabel = "FILE", description = "One message.")
+        @Option(names = "--file", paramLabel = "FILE", description = "Validate this file as one message.")
         private @Nullable Path file;
-
-        private @Nullable String payload() {
-            try {
-                return file == null ? null : Base64.getEncoder().encodeToString(Files.readAllBytes(file));
-            } catch (IOException cause) {
-                throw new UncheckedIOException("cannot read " + file + ": " + cause, cause);
-            }
-        }
     }
 
     @Command(
             name = "try",
             mixinStandardHelpOptions = true,
-            description = "Says which messages fit a version, before it is activated. Exits with 1 when some do not.")
+            description = "Validate messages against a schema version. Exits with 1 if any message is invalid.")
     int attempt(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
             @ArgGroup(multiplicity = "1") Tried tried,
-            @Option(names = "--version-number", paramLabel = "N", description = "Which one (default: the newest).")
+            @Option(
+                            names = "--version-number",
+                            paramLabel = "N",
+                            description = "Version to validate against (default: the latest).")
                     @Nullable
                     Integer number,
-            @Option(names = "--messages", paramLabel = "N", description = "How many of the station, up to 1000.")
+            @Option(
+                            names = "--messages",
+                            paramLabel = "N",
+                            description = "Number of messages to validate with --station, up to 1000 (default: 1000).")
                     @Nullable
                     Integer messages) {
-        SchemaTrial.Request request = new SchemaTrial.Request(number, tried.payload(), tried.station, messages);
+        Path file = tried.file;
+        byte[] content = file == null ? null : SchemaFiles.readPayload(file);
         try (ApiClient api = remote.connect()) {
+            String payload = file == null || content == null ? null : encodeSample(api, name, file, content);
+            SchemaTrial.Request request = new SchemaTrial.Request(number, payload, tried.station, messages);
             JsonNode reply = api.call("POST", path(name) + "/try", request);
             SchemaTrial trial = CommandLineMain.JSON.treeToValue(reply, SchemaTrial.class);
             if (remote.json()) {
-                System.out.println(reply);
+                Output.stdout().printJson(reply);
             } else {
-                SchemaWords.print(trial, System.out);
+                SchemaWords.print(trial, Output.stdout());
             }
             return trial.failed() == 0 ? 0 : 1;
         }
     }
 
-    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Removes a schema that no station has.")
+    private static String encodeSample(ApiClient api, String schema, Path file, byte[] content) {
+        byte[] payload = SchemaFiles.decodeIfText(
+                content, file, api.get(path(schema), SchemaView.class).kind());
+        if (SchemaFiles.isMarkedOrWide(content) && !Arrays.equals(payload, content)) {
+            Output.stderr()
+                    .printNotice(
+                            file
+                                    + " was converted to UTF-8 without a byte-order mark for validation; 'produce --file' would send it unchanged");
+        }
+        return Base64.getEncoder().encodeToString(payload);
+    }
+
+    @Command(
+            name = "rm",
+            mixinStandardHelpOptions = true,
+            description = "Delete a schema that is not attached to any station.")
     int remove(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--yes", description = "Do it.") boolean yes) {
+            @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
+            @Option(names = "--yes", description = "Confirm the deletion.") boolean yes) {
         if (!yes) {
             throw ClusterException.wrongUsage(
-                    "removing schema " + name + " removes all of its versions; add --yes to do it");
+                    "Deleting schema " + name + " deletes all its versions. Add --yes to confirm");
         }
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.call("DELETE", path(name), null);
-            System.out.println(remote.json() ? reply : "Schema " + name + " is removed.");
+            remote.report(reply, "Deleted schema " + name + ".");
         }
         return 0;
     }

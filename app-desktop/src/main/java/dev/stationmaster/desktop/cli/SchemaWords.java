@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.SchemaChange;
@@ -10,7 +9,8 @@ import dev.stationmaster.gateway.contract.SchemaRule;
 import dev.stationmaster.gateway.contract.SchemaTrial;
 import dev.stationmaster.gateway.contract.SchemaView;
 import dev.stationmaster.gateway.contract.SchemasView;
-import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -18,86 +18,87 @@ import org.jspecify.annotations.Nullable;
 final class SchemaWords {
     private SchemaWords() {}
 
-    static void print(SchemasView view, PrintStream out) {
+    static void print(SchemasView view, Output out) {
         if (view.schemas().isEmpty()) {
-            out.println("No schemas yet; `stationmaster schema add NAME FILE` makes one.");
+            out.println("No schemas. Create one with 'stationmaster schema add NAME FILE'.");
             return;
         }
         String form = "%-32s %-9s %8s %8s  %s%n";
-        out.printf(form, "SCHEMA", "KIND", "IN FORCE", "VERSIONS", "STATIONS");
+        out.printf(form, "SCHEMA", "KIND", "ACTIVE", "VERSIONS", "STATIONS");
         for (SchemasView.Row row : view.schemas()) {
             out.printf(form, row.name(), row.kind(), row.active(), row.versions(), String.join(", ", row.stations()));
         }
     }
 
-    static void print(SchemaView view, PrintStream out) {
-        out.println("Schema " + view.name() + ", " + view.kind() + ", rule: "
+    static void print(SchemaView view, Output out) {
+        out.println("Schema " + view.name() + ", " + view.kind() + ", compatibility rule: "
                 + view.rule().word() + ", stations: "
                 + (view.stations().isEmpty() ? "none" : String.join(", ", view.stations())));
         for (SchemaView.Version version : view.versions()) {
-            out.println("Version " + version.number() + (version.active() ? ", in force" : "") + ", of "
-                    + version.createdBy() + " at " + Figures.day(version.createdMillis())
-                    + (version.change() == null ? "" : ": " + of(version.change())));
+            String heading = "Version " + version.number() + (version.active() ? " (active)" : "") + ", created by "
+                    + version.createdBy() + " at " + TypedValues.formatTime(version.createdMillis());
+            (version.change() == null ? List.of(heading) : of(heading + ": ", version.change())).forEach(out::println);
         }
     }
 
     /// What was made, what is wrong, or what would change.
     ///
     /// @param rule where nothing else was set
-    static String of(String name, SchemaRequest.Answer answer, @Nullable SchemaRule rule) {
+    /// @param activateCommand activates the new version
+    static List<String> of(
+            String name, SchemaRequest.Answer answer, @Nullable SchemaRule rule, String activateCommand) {
         SchemaRequest.Fault fault = answer.fault();
         if (fault != null) {
             String column = fault.column() > 0 ? ", column " + fault.column() : "";
-            return (fault.line() > 0 ? "Line " + fault.line() + column + ": " : "") + fault.text();
+            return List.of((fault.line() > 0 ? "Line " + fault.line() + column + ": " : "") + fault.text());
         }
         if (rule != null) {
-            return "The rule of schema " + name + " is " + rule.word() + ".";
+            return List.of("Set the compatibility rule of schema " + name + " to " + rule.word() + ".");
         }
-        String change = answer.change() == null ? "" : " " + of(answer.change());
-        if (answer.version() == 0) {
-            return "It is a schema." + change;
+        String result = answer.version() == 0
+                ? "The schema is valid."
+                : "Created version " + answer.version() + " of schema " + name + ".";
+        List<String> lines =
+                new ArrayList<>(answer.change() == null ? List.of(result) : of(result + " ", answer.change()));
+        if (answer.version() > 1) {
+            lines.add("To activate it, run: " + activateCommand);
         }
-        return "Version " + answer.version() + " of schema " + name + " is there."
-                + (answer.version() == 1
-                        ? ""
-                        : change + "\n`stationmaster schema activate " + name + " " + answer.version()
-                                + "` puts it in force.");
+        return lines;
     }
 
-    /// One sentence, and a line for each difference.
-    static String of(@Nullable SchemaChange change) {
+    /// A summary after `prefix`, and a line for each difference.
+    static List<String> of(String prefix, @Nullable SchemaChange change) {
         if (change == null) {
-            return "There is none before to compare with.";
+            return List.of(prefix + "No previous version to compare with.");
         }
-        if (change.differences().isEmpty()) {
-            return "It takes the same messages.";
-        }
-        return summary(change)
-                + change.differences().stream()
-                        .map(one -> "\n  " + one.text() + broken(one.breaksBackward(), one.breaksForward()))
-                        .collect(Collectors.joining());
+        List<String> lines = new ArrayList<>(List.of(prefix + summary(change)));
+        change.differences()
+                .forEach(one -> lines.add("  " + one.text() + broken(one.breaksBackward(), one.breaksForward())));
+        return lines;
     }
 
     private static String summary(SchemaChange change) {
-        if (change.backward() && change.forward()) {
-            return "Old and new can read each other.";
+        if (change.differences().isEmpty()) {
+            return "No changes that affect validation.";
         }
         if (change.backward()) {
-            return "The new one reads old messages; the old one does not read all new ones.";
+            return change.forward()
+                    ? "Backward and forward compatible."
+                    : "Backward compatible, but not forward compatible.";
         }
         return change.forward()
-                ? "The old one reads new messages; the new one does not read all old ones."
-                : "Neither reads all messages of the other.";
+                ? "Forward compatible, but not backward compatible."
+                : "Neither backward nor forward compatible.";
     }
 
     private static String broken(boolean backward, boolean forward) {
         return backward && forward
-                ? " [breaks backward and forward]"
-                : backward ? " [breaks backward]" : forward ? " [breaks forward]" : "";
+                ? " [breaks backward and forward compatibility]"
+                : backward ? " [breaks backward compatibility]" : forward ? " [breaks forward compatibility]" : "";
     }
 
-    static void print(SchemaTrial trial, PrintStream out) {
-        out.println((trial.looked() - trial.failed()) + " of " + trial.looked() + " messages fit version "
+    static void print(SchemaTrial trial, Output out) {
+        out.println((trial.looked() - trial.failed()) + " of " + trial.looked() + " messages are valid against version "
                 + trial.version() + ".");
         for (SchemaTrial.Failure failure : trial.failures()) {
             String place = failure.place() == null ? "" : failure.place().written() + "  ";
@@ -115,9 +116,9 @@ final class SchemaWords {
                 + (fields.problem().isEmpty() ? "" : ": " + fields.problem());
     }
 
-    static void print(SchemaHistoryView history, PrintStream out) {
+    static void print(SchemaHistoryView history, Output out) {
         if (history.terms().isEmpty()) {
-            out.println("It has never had a schema.");
+            out.println("The station has never had a schema.");
             return;
         }
         String form = "%-32s %7s  %-20s %-20s %s%n";
@@ -128,8 +129,8 @@ final class SchemaWords {
                     form,
                     term.schema(),
                     term.version(),
-                    Figures.day(term.fromMillis()),
-                    until == null ? "now" : Figures.day(until),
+                    TypedValues.formatTime(term.fromMillis()),
+                    until == null ? "now" : TypedValues.formatTime(until),
                     term.first().isEmpty()
                             ? "none"
                             : term.first().stream().map(MessagePlace::written).collect(Collectors.joining(" ")));

@@ -1,9 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.contract.MessagesView;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -16,9 +14,12 @@ import picocli.CommandLine.Parameters;
         name = "search",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints stored messages, or those that match a filter, one line each. Nothing is consumed.",
-            "A filter compares fields of the body, headers.NAME, size, time, producer and sequence, and in streams subject:",
-            "  amount > 100 and headers.region = \"eu\"     \"text anywhere\"     not (paid exists)",
+            "Print stored messages, one per line, without consuming them.",
+            "A filter can test payload fields, headers.NAME, size, time, producer, sequence and, for "
+                    + "streams, subject. Examples:",
+            "  amount > 100 and headers.region = \"eu\"",
+            "  \"text anywhere\"",
+            "  not (paid exists)",
             "  subject = orders.*.eu"
         })
 final class SearchCommand implements Callable<Integer> {
@@ -27,30 +28,36 @@ final class SearchCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "STATION")
+    @Parameters(index = "0", paramLabel = "STATION", description = "Station name.")
     private String station = "";
 
-    @Parameters(index = "1", paramLabel = "FILTER", arity = "0..1", description = "Left out: all messages.")
+    @Parameters(
+            index = "1",
+            paramLabel = "FILTER",
+            arity = "0..1",
+            description = "Print only messages that match this filter.")
     private @Nullable String filter;
 
     @Option(
             names = "--from",
-            paramLabel = "WHERE",
-            description = "newest (backwards), oldest, a sequence, or a time such as 15m (default: ${DEFAULT-VALUE}).")
+            paramLabel = "POSITION",
+            description = "Where to start: newest (reads backward), oldest, a sequence, or a time such as 15m, "
+                    + "2026-12-24 or 2026-12-24T18:00:00Z (default: ${DEFAULT-VALUE}).")
     private String from = "newest";
 
-    @Option(names = "--partition", paramLabel = "P", description = "Only this one (default: all).")
+    @Option(names = "--partition", paramLabel = "N", description = "Search only this partition (default: all).")
     private int partition;
 
-    @Option(names = "--limit", paramLabel = "N", description = "End after so many; 0 for all (default: 100).")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Maximum number of messages to print, or 0 for no limit (default: 100).")
     private long limit = 100;
 
     @Override
     public Integer call() throws Exception {
-        if (limit < 0) {
-            throw ClusterException.wrongUsage("--limit " + limit + " (expected: 0 or more)");
-        }
-        String next = Moment.place(from);
+        TypedValues.requireAtLeast("--limit", limit, 0);
+        String next = TypedValues.position("--from", from);
         long left = limit == 0 ? Long.MAX_VALUE : limit;
         long looked = 0;
         long found = 0;
@@ -68,12 +75,10 @@ final class SearchCommand implements Callable<Integer> {
                 next = page.next();
             }
         }
-        System.err.printf(
-                Locale.ROOT,
-                "%,d of %,d messages printed%s%n",
-                found,
-                looked,
-                next == null ? "." : "; there are more to look at: --limit 0 prints all.");
+        Output.stderr()
+                .printf(
+                        "Printed %d of %d messages searched.%s%n",
+                        found, looked, next == null ? "" : " Use --limit 0 to search the rest.");
         return 0;
     }
 }

@@ -6,34 +6,19 @@ import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
-import java.io.PrintStream;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /// Stations: list, make, look at, remove.
-@Command(
-        name = "station",
-        mixinStandardHelpOptions = true,
-        description = "Lists, makes, shows, changes, purges and removes stations.")
-final class StationCommand implements Runnable {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandSpec spec;
+@Command(name = "station", mixinStandardHelpOptions = true, description = "Manage stations.")
+final class StationCommand extends CommandGroup {
 
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(), "a word is missing (expected: ls, create, info, edit, purge or rm)");
-    }
-
-    @Command(name = "ls", mixinStandardHelpOptions = true, description = "Lists all stations.")
+    @Command(name = "ls", mixinStandardHelpOptions = true, description = "List stations.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
             StationsView stations = StationsView.all(after -> {
@@ -41,31 +26,57 @@ final class StationCommand implements Runnable {
                 return CommandLineMain.JSON.treeToValue(api.call("GET", path, null), StationsView.class);
             });
             if (remote.json()) {
-                System.out.println(CommandLineMain.JSON.writeValueAsString(stations));
+                Output.stdout().printJson(stations);
             } else {
-                print(stations, System.out);
+                print(stations, Output.stdout());
             }
         }
         return 0;
     }
 
-    @Command(name = "create", mixinStandardHelpOptions = true, description = "Makes a station.")
+    @Command(name = "create", mixinStandardHelpOptions = true, description = "Create a station.")
     int create(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--partitions", paramLabel = "N") @Nullable Integer partitions,
-            @Option(names = "--replicas", paramLabel = "1|3|5") @Nullable Integer replicas,
-            @Option(names = "--retention", paramLabel = "TYPE=VALUE") @Nullable String retention,
-            @Option(names = "--storage", paramLabel = "file|memory") @Nullable String storage,
+            @Parameters(paramLabel = "NAME", description = "Station name.") String name,
+            @Option(names = "--partitions", paramLabel = "N", description = "Number of partitions (default: 1).")
+                    @Nullable
+                    Integer partitions,
+            @Option(
+                            names = "--replicas",
+                            paramLabel = "1|3|5",
+                            description = "Number of replicas of each partition (default: 1).")
+                    @Nullable
+                    Integer replicas,
+            @Option(
+                            names = "--retention",
+                            paramLabel = "TYPE=VALUE",
+                            description =
+                                    "Retention per partition: age=7d, messages=1000 or bytes=10GB; or acked to keep messages "
+                                            + "until they are acknowledged (default: age=1h).")
+                    @Nullable
+                    String retention,
+            @Option(names = "--storage", paramLabel = "file|memory", description = "Storage type (default: file).")
+                    @Nullable
+                    String storage,
             @Option(
                             names = "--idempotency-window",
-                            paramLabel = "SPAN",
-                            description = "How long a message id counts as seen: 500ms to 24h.")
+                            paramLabel = "DURATION",
+                            description =
+                                    "How long duplicate message IDs are detected, from 500ms to 24h (default: 2m).")
                     @Nullable
                     String window,
-            @Option(names = "--idempotency-ms", paramLabel = "MS", description = "The same in milliseconds.") @Nullable
+            @Option(
+                            names = "--idempotency-ms",
+                            paramLabel = "MS",
+                            description = "Same as --idempotency-window, in milliseconds.")
+                    @Nullable
                     Long windowMillis,
-            @Option(names = "--dls-station", paramLabel = "NAME") @Nullable String dlsStation) {
+            @Option(
+                            names = "--dls-station",
+                            paramLabel = "NAME",
+                            description = "Also publish dead letters to this station.")
+                    @Nullable
+                    String dlsStation) {
         if (window != null && windowMillis != null) {
             throw ClusterException.wrongUsage("--idempotency-window and --idempotency-ms cannot be combined");
         }
@@ -77,27 +88,31 @@ final class StationCommand implements Runnable {
                 partitions,
                 replicas,
                 storage,
-                window == null ? windowMillis : (Long) Moment.span(window),
+                window == null
+                        ? windowMillis
+                        : (Long) TypedValues.duration("--idempotency-window", window, ChronoUnit.MILLIS),
                 null,
                 null,
                 dlsStation);
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.call("POST", "stations", request);
-            System.out.println(remote.json() ? reply : "Station " + name + " is there.");
+            remote.report(reply, "Created station " + name + ".");
         }
         return 0;
     }
 
-    @Command(name = "info", mixinStandardHelpOptions = true, description = "Shows a station.")
-    int info(@Mixin Remote remote, @Parameters(paramLabel = "NAME") String name) {
+    @Command(
+            name = "info",
+            mixinStandardHelpOptions = true,
+            description = "Show a station's settings and statistics as JSON.")
+    int info(@Mixin Remote remote, @Parameters(paramLabel = "NAME", description = "Station name.") String name) {
         try (ApiClient api = remote.connect()) {
             JsonNode station = api.call("GET", "stations/" + ApiClient.encoded(name), null);
-            System.out.println(
-                    remote.json()
-                            ? station
-                            : CommandLineMain.JSON
-                                    .writerWithDefaultPrettyPrinter()
-                                    .writeValueAsString(station));
+            if (remote.json()) {
+                Output.stdout().printJson(station);
+            } else {
+                Output.stdout().printIndentedJson(station);
+            }
         }
         return 0;
     }
@@ -105,24 +120,27 @@ final class StationCommand implements Runnable {
     @Command(
             name = "edit",
             mixinStandardHelpOptions = true,
-            description = "Changes a station; without a change it shows what can be changed.",
-            footer = "Name, partitions, replicas and storage stay as they were made.")
+            description = {
+                "Change the settings of a station, or show them if no option is given.",
+                "The name, partitions, replicas and storage type cannot be changed."
+            })
     int edit(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "NAME", description = "Station name.") String name,
             @Mixin StationEdit edit,
-            @Option(names = "--yes", description = "Do it, also where that removes messages.") boolean yes,
-            @Option(names = "--dry-run", description = "Only say what would be removed.") boolean dryRun) {
+            @Option(names = "--yes", description = "Confirm a change that deletes messages.") boolean yes,
+            @Option(
+                            names = "--dry-run",
+                            description = "Show how many messages would be deleted, without changing anything.")
+                    boolean dryRun) {
         StationChange change = edit.change();
         String path = "stations/" + ApiClient.encoded(name);
         try (ApiClient api = remote.connect()) {
             if (change.changesNothing()) {
                 JsonNode settings = api.call("GET", path, null).path("settings");
-                System.out.println(
-                        remote.json()
-                                ? settings
-                                : StationEdit.words(
-                                        CommandLineMain.JSON.treeToValue(settings, StationView.Settings.class)));
+                remote.report(
+                        settings,
+                        StationEdit.words(CommandLineMain.JSON.treeToValue(settings, StationView.Settings.class)));
                 return 0;
             }
             if (dryRun || (!yes && change.retentionValue() != null)) {
@@ -130,75 +148,77 @@ final class StationCommand implements Runnable {
                 StationChange.Removal removal =
                         CommandLineMain.JSON.treeToValue(reply.path("removal"), StationChange.Removal.class);
                 if (dryRun) {
-                    System.out.println(remote.json() ? reply : "That would remove " + StationEdit.words(removal) + ".");
+                    remote.report(reply, "Would delete " + StationEdit.words(removal) + ".");
                     return 0;
                 }
                 if (removal.messages() > 0) {
-                    throw ClusterException.wrongUsage("changing station " + name + " removes "
-                            + StationEdit.words(removal) + "; add --yes to do it");
+                    throw ClusterException.wrongUsage("This change to station " + name + " deletes "
+                            + StationEdit.words(removal) + ". Add --yes to confirm");
                 }
             }
             JsonNode reply = api.call("POST", path, change);
-            System.out.println(
-                    remote.json()
-                            ? reply
-                            : StationEdit.words(CommandLineMain.JSON.treeToValue(
-                                    reply.path("settings"), StationView.Settings.class)));
+            remote.report(
+                    reply,
+                    StationEdit.words(
+                            CommandLineMain.JSON.treeToValue(reply.path("settings"), StationView.Settings.class)));
         }
         return 0;
     }
 
-    @Command(name = "purge", mixinStandardHelpOptions = true, description = "Removes a station's messages.")
+    @Command(name = "purge", mixinStandardHelpOptions = true, description = "Delete all messages in a station.")
     int purge(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--yes", description = "Do it.") boolean yes,
-            @Option(names = "--dry-run", description = "Only say what would be done.") boolean dryRun) {
+            @Parameters(paramLabel = "NAME", description = "Station name.") String name,
+            @Option(names = "--yes", description = "Confirm the deletion.") boolean yes,
+            @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
+                    boolean dryRun) {
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage(
-                    "purging station " + name + " destroys its messages; add --yes to do it, or --dry-run");
+            throw ClusterException.wrongUsage("Purging station " + name
+                    + " deletes all its messages. Add --yes to confirm, or --dry-run to preview");
         }
         String path = "stations/" + ApiClient.encoded(name);
         try (ApiClient api = remote.connect()) {
             if (dryRun) {
                 JsonNode station = api.call("GET", path, null);
-                System.out.println(remote.json() ? station : "Station " + name + " would lose its messages.");
+                remote.report(station, "Would delete all messages in station " + name + ".");
                 return 0;
             }
             JsonNode reply = api.call("POST", path + "/purge", null);
-            System.out.println(
-                    remote.json()
-                            ? reply
-                            : "Removed " + reply.path("purged").asLong() + " messages of station " + name + ".");
+            remote.report(
+                    reply,
+                    "Purged " + TypedValues.formatCount(reply.path("purged").asLong(), "message") + " from station "
+                            + name + ".");
         }
         return 0;
     }
 
-    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Removes a station with its messages.")
+    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Delete a station and its messages.")
     int remove(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--yes", description = "Do it.") boolean yes,
-            @Option(names = "--dry-run", description = "Only say what would be done.") boolean dryRun) {
+            @Parameters(paramLabel = "NAME", description = "Station name.") String name,
+            @Option(names = "--yes", description = "Confirm the deletion.") boolean yes,
+            @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
+                    boolean dryRun) {
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage(
-                    "removing station " + name + " destroys its messages; add --yes to do it, or --dry-run");
+            throw ClusterException.wrongUsage("Deleting station " + name
+                    + " also deletes its messages. Add --yes to confirm, or --dry-run to preview");
         }
         try (ApiClient api = remote.connect()) {
             String path = "stations/" + ApiClient.encoded(name);
             JsonNode reply = api.call(dryRun ? "GET" : "DELETE", path, null);
-            System.out.println(
-                    remote.json() ? reply : "Station " + name + (dryRun ? " would be removed." : " is removed."));
+            remote.report(reply, (dryRun ? "Would delete" : "Deleted") + " station " + name + ".");
         }
         return 0;
     }
 
-    private static void print(StationsView view, PrintStream out) {
+    private static void print(StationsView view, Output out) {
         if (view.stations().isEmpty()) {
-            out.println("No stations yet; `stationmaster station create NAME` makes one.");
+            out.println("No stations. Create one with 'stationmaster station create NAME'.");
             return;
         }
-        out.printf("%-32s %10s %8s %12s %8s %12s%n", "STATION", "PARTITIONS", "REPLICAS", "MESSAGES", "GROUPS", "DEAD");
+        out.printf(
+                "%-32s %10s %8s %12s %8s %12s%n",
+                "STATION", "PARTITIONS", "REPLICAS", "MESSAGES", "GROUPS", "DEAD LETTERS");
         for (StationsView.Row row : view.stations()) {
             out.printf(
                     "%-32s %10d %8d %12s %8s %12s%n",

@@ -1,12 +1,10 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
-import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationView;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -15,44 +13,44 @@ final class StationEdit {
     @Option(
             names = "--retention",
             paramLabel = "TYPE=VALUE",
-            description = "How long messages are kept: age=7d, messages=1000 or bytes=10GB.")
+            description = "Retention per partition: age=7d, messages=1000 or bytes=10GB.")
     private @Nullable String retention;
 
     @Option(
             names = "--idempotency-window",
-            paramLabel = "SPAN",
-            description = "How long a message id counts as seen: 500ms to 24h.")
+            paramLabel = "DURATION",
+            description = "How long duplicate message IDs are detected, from 500ms to 24h.")
     private @Nullable String window;
 
     @Option(
             names = "--dead-letters",
-            paramLabel = "WHICH",
-            description =
-                    "What is kept as dead letters: poison (past the last delivery), schema (refused), all or none.")
+            paramLabel = "KIND",
+            description = "Which messages become dead letters: poison (max deliveries reached), schema (rejected by"
+                    + " the schema), all or none.")
     private @Nullable String deadLetters;
 
     @Option(
             names = "--dls-station",
             paramLabel = "NAME",
-            description = "Station that dead letters are copied to; an empty name for none.")
+            description = "Also publish dead letters to this station, or '' to stop.")
     private @Nullable String dlsStation;
 
-    @Option(names = "--add-tag", paramLabel = "TAG")
+    @Option(names = "--add-tag", paramLabel = "TAG", description = "Add a tag. Repeatable.")
     private @Nullable List<String> addTags;
 
-    @Option(names = "--remove-tag", paramLabel = "TAG")
+    @Option(names = "--remove-tag", paramLabel = "TAG", description = "Remove a tag. Repeatable.")
     private @Nullable List<String> removeTags;
 
     StationChange change() {
         Retention kept = Retention.parse(retention);
         if (deadLetters != null && !List.of("poison", "schema", "all", "none").contains(deadLetters)) {
             throw ClusterException.wrongUsage(
-                    "--dead-letters " + deadLetters + " (expected: poison, schema, all or none)");
+                    "Invalid --dead-letters '" + deadLetters + "': expected poison, schema, all or none");
         }
         return new StationChange(
                 kept.type(),
                 kept.value(),
-                window == null ? null : (Long) Moment.span(window),
+                window == null ? null : (Long) TypedValues.duration("--idempotency-window", window, ChronoUnit.MILLIS),
                 deadLetters == null ? null : (Boolean) List.of("poison", "all").contains(deadLetters),
                 deadLetters == null ? null : (Boolean) List.of("schema", "all").contains(deadLetters),
                 dlsStation,
@@ -61,22 +59,31 @@ final class StationEdit {
                 null);
     }
 
-    /// `12 messages, all stored before 2026-03-02 14:02`.
+    /// `12 messages, all stored before 2026-03-02 14:02:00`.
     static String words(StationChange.Removal removal) {
         Long before = removal.storedBeforeMillis();
-        return (removal.isExact() ? "" : "about ") + removal.messages() + " messages"
-                + (before == null || removal.messages() == 0 ? "" : ", all stored before " + Figures.day(before));
+        return (removal.isExact() ? "" : "about ")
+                + TypedValues.formatCount(removal.messages(), "message")
+                + (before == null || removal.messages() == 0
+                        ? ""
+                        : ", all stored before " + TypedValues.formatTime(before));
     }
 
-    /// What can be changed of a station, as it is.
-    static String words(StationView.Settings settings) {
-        String letters = Stream.of(settings.dlsPoison() ? "poison" : "", settings.dlsSchemaverse() ? "schema" : "")
-                .filter(kind -> !kind.isEmpty())
-                .collect(Collectors.joining(" and "));
-        return "Station " + settings.name() + ": " + settings.retention() + ", idempotency window "
-                + Figures.span(settings.idempotencyWindowMillis()) + ", dead letters: "
-                + (letters.isEmpty() ? "none" : letters)
-                + (settings.dlsStation().isEmpty() ? "" : ", copied to " + settings.dlsStation())
-                + ", tags: " + (settings.tags().isEmpty() ? "none" : String.join(", ", settings.tags()));
+    /// The editable settings, with values in the syntax of the options.
+    static List<String> words(StationView.Settings settings) {
+        String deadLetters = settings.dlsPoison()
+                ? (settings.dlsSchemaverse() ? "all" : "poison")
+                : (settings.dlsSchemaverse() ? "schema" : "none");
+        return List.of(
+                field("Station", settings.name()),
+                field("Retention", Retention.format(settings.retentionType(), settings.retentionValue())),
+                field("Idempotency window", TypedValues.formatDuration(settings.idempotencyWindowMillis())),
+                field("Dead letters", deadLetters),
+                field("Dead letter station", settings.dlsStation()),
+                field("Tags", String.join(", ", settings.tags())));
+    }
+
+    private static String field(String label, String value) {
+        return String.format("%-21s%s", label + ":", value.isEmpty() ? "<none>" : value);
     }
 }

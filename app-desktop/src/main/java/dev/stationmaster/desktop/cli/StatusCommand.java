@@ -4,8 +4,9 @@ import dev.stationmaster.desktop.cluster.HealthProbe;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
-import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Shows what runs and whether it is healthy; fails when nothing runs.")
+        description = "Show the state and health of the local cluster. Exits with 1 if it is not running.")
 final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final Common common = new Common();
@@ -26,19 +27,20 @@ final class StatusCommand implements Callable<Integer> {
                 .map(SupervisorClient::status)
                 .map(HealthProbe::assess);
         if (status.isEmpty()) {
-            System.out.println(common.json() ? "{\"running\":false}" : "Nothing runs on " + common.data() + ".");
+            common.report(Map.of("running", false), "No cluster is running in " + common.data() + ".");
             return 1;
         }
         if (common.json()) {
-            System.out.println(CommandLineMain.JSON.writeValueAsString(status.get()));
+            Output.stdout().printJson(status.get());
         } else {
-            print(status.get(), System.out);
+            print(status.get(), Output.stdout());
         }
         return 0;
     }
 
-    private static void print(SupervisorStatus status, PrintStream out) {
-        out.printf("%s is %s for %s, sync %s%n", status.name(), status.state(), time(status.uptimeMs()), status.sync());
+    private void print(SupervisorStatus status, Output out) {
+        out.printf(
+                "%s: %s, uptime %s, sync %s%n", status.name(), status.state(), time(status.uptimeMs()), status.sync());
         out.println("  health    " + status.health());
         for (SupervisorStatus.Node node : status.nodes()) {
             String pid = node.pid() == null ? "-" : node.pid().toString();
@@ -48,7 +50,7 @@ final class StatusCommand implements Callable<Integer> {
                     node.state(),
                     pid,
                     node.client(),
-                    node.release().equals(status.release().running()) ? "" : "  runs " + node.release(),
+                    node.release().equals(status.release().running()) ? "" : "  release " + node.release(),
                     node.restarts() == 0 ? "" : "  restarts " + node.restarts(),
                     node.reason().isEmpty() ? "" : "  " + node.reason());
         }
@@ -58,14 +60,15 @@ final class StatusCommand implements Callable<Integer> {
         SupervisorStatus.Releases release = status.release();
         out.println("  release   " + release.running());
         if (!release.waiting().isEmpty()) {
-            out.println("Another release is installed: restart to use " + release.waiting() + ".");
-            out.println("`stationmaster restart` does it node by node.");
+            out.println("A different release is installed; restart to use " + release.waiting() + ".");
+            out.println("For a rolling restart, run: " + common.shellCommand(List.of("restart")));
         } else if (!release.supervisor().equals(release.running())) {
-            out.println("Supervisor and database stay those of " + release.supervisor() + " until the next start.");
+            out.println("The supervisor and the database stay on release " + release.supervisor()
+                    + " until the cluster is stopped and started.");
         }
     }
 
-    private static void print(String name, SupervisorStatus.Service service, String address, PrintStream out) {
+    private static void print(String name, SupervisorStatus.Service service, String address, Output out) {
         String pid = service.pid() == null ? "-" : service.pid().toString();
         out.printf("  %-8s  %-10s  pid %-8s %s%n", name, service.state(), pid, address);
     }

@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.contract.MessagesView;
@@ -15,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tail",
         mixinStandardHelpOptions = true,
-        description = "Prints messages as they are stored, one line each, until Ctrl+C. Nothing is consumed.")
+        description = "Print new messages as they arrive, one per line, without consuming them.")
 final class TailCommand implements Callable<Integer> {
     private static final int PAGE = 1000;
     private static final int WAIT_SECONDS = 5;
@@ -24,33 +23,37 @@ final class TailCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "STATION")
+    @Parameters(index = "0", paramLabel = "STATION", description = "Station name.")
     private String station = "";
 
     @Parameters(
             index = "1",
             paramLabel = "FILTER",
             arity = "0..1",
-            description = "Only messages that match, as in search.")
+            description = "Print only messages that match this filter; see 'search' for the syntax.")
     private @Nullable String filter;
 
-    @Option(names = "--partition", paramLabel = "P", description = "Only this one (default: all).")
+    @Option(names = "--partition", paramLabel = "N", description = "Follow only this partition (default: all).")
     private int partition;
 
-    @Option(names = "--since", paramLabel = "TIME", description = "Begin with messages of then, such as 15m.")
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Start at a time such as 15m, 2026-12-24 or 2026-12-24T18:00:00Z (default: now).")
     private @Nullable String since;
 
-    @Option(names = "--count", paramLabel = "N", description = "End after N messages.")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after this many messages (default: no limit).")
     private long count = Long.MAX_VALUE;
 
     @Override
     public Integer call() throws Exception {
-        if (count < 0) {
-            throw ClusterException.wrongUsage("--count must not be negative, but is " + count);
-        }
+        TypedValues.requireAtLeast("--count", count, 0);
         try (ApiClient api = remote.connect()) {
             MessageOutput messages = new MessageOutput(api, station, filter, remote.json());
-            String next = "time:" + (since == null ? System.currentTimeMillis() : Moment.of(since));
+            String next = "time:"
+                    + (since == null
+                            ? System.currentTimeMillis()
+                            : Math.max(0, TypedValues.epochMillis("--since", since)));
             boolean isCut = false;
             while (count > 0) {
                 try {
@@ -66,7 +69,7 @@ final class TailCommand implements Callable<Integer> {
                         throw e;
                     }
                     if (!isCut) {
-                        System.err.println("stationmaster: " + e.problem().message() + "; waiting");
+                        Output.stderr().printNotice(e.problem().message() + "; retrying");
                         isCut = true;
                     }
                     Thread.sleep(REST_MILLIS);

@@ -12,7 +12,6 @@ import dev.stationmaster.desktop.cluster.Supervisor;
 import dev.stationmaster.desktop.cluster.TlsChoice;
 import dev.stationmaster.gateway.Environment;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,56 +29,68 @@ import picocli.CommandLine.Option;
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
-        description = "Starts the cluster, in the foreground until a signal; Ctrl-C stops it cleanly.")
+        description = "Start the local cluster. It runs in the foreground until Ctrl-C, unless --detach is given.")
 final class UpCommand implements Callable<Integer> {
     @Mixin
     private final Common common = new Common();
 
-    @Option(names = "--nodes", paramLabel = "N", description = "1, 3 or 5; the stored count if left out, 1 at first.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Number of nodes: 1, 3 or 5 (default: the previous number, initially 1).")
     private @Nullable Integer nodes;
 
     @Option(
             names = "--node-memory",
             paramLabel = "SIZE",
-            description =
-                    "Maximum heap of each node, such as 512m or 2g. It is kept; auto (default): a quarter of the machine's memory for all nodes, 384m to 2g each.")
+            description = "Maximum heap per node, such as 512m or 2g; saved for later starts. With auto, the nodes "
+                    + "share a quarter of the machine's memory, 384m to 2g each (default: auto).")
     private @Nullable String nodeMemory;
 
-    @Option(names = "--host", paramLabel = "ADDRESS", description = "Address to listen on (default: the loopback).")
+    @Option(names = "--host", paramLabel = "ADDRESS", description = "Address to listen on (default: ${DEFAULT-VALUE}).")
     private String host = ClusterOptions.LOOPBACK;
 
-    @Option(names = "--ports", paramLabel = "auto", description = "auto: choose free ports and keep them.")
+    @Option(names = "--ports", paramLabel = "auto", description = "Choose free ports and save them for later starts.")
     private @Nullable String ports;
 
     @Option(
             names = "--port-base",
-            paramLabel = "KEY=PORT,…",
-            description = "First ports, such as client=6666,rest=4444.")
+            paramLabel = "KEY=PORT,...",
+            description = "First port of each kind, such as client=6666,rest=4444.")
     private @Nullable String portBase;
 
-    @Option(names = "--password", paramLabel = "P", description = "Root's password, set at the first start.")
+    @Option(
+            names = "--password",
+            paramLabel = "PASSWORD",
+            parameterConsumer = VerbatimValue.class,
+            description = "Password for the root user, set at the first start.")
     private @Nullable String password;
 
-    @Option(names = "--sync", paramLabel = "always|interval", description = "When a message counts as durable.")
+    @Option(
+            names = "--sync",
+            paramLabel = "always|interval",
+            description = "When to fsync: before each ack (always), or periodically (interval) (default: the "
+                    + "previous setting, initially always).")
     private @Nullable String sync;
 
     @Option(
             names = "--postgres",
             paramLabel = "URL",
-            description = "A database instead of the bundled one: jdbc:postgresql:…")
+            description = "JDBC URL of an external PostgreSQL database to use instead of the bundled one.")
     private @Nullable String postgres;
 
     @Option(
             names = "--allow-origin",
             paramLabel = "URL",
-            description = "Lets web pages of https://name use the cluster, besides those of this machine. Repeatable.")
+            description = "Allow browser requests from this origin, in addition to local ones. Repeatable.")
     private List<String> allowedOrigins = new ArrayList<>();
 
     @Option(
             names = "--token",
-            paramLabel = "T",
-            description =
-                    "A connection token beside the passwords: who has it connects as any user, also as root. It is kept; '' takes it away.")
+            paramLabel = "TOKEN",
+            parameterConsumer = VerbatimValue.class,
+            description = "Connection token that authenticates as any user, including root; saved for later starts."
+                    + " Use '' to remove it.")
     private @Nullable String token;
 
     @Option(
@@ -87,26 +98,26 @@ final class UpCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = TlsChoice.SOME,
             paramLabel = "on|mutual|off",
-            description =
-                    "TLS on all ports of clients, with certificates made in DIR/tls; mutual: clients must show one too. It is kept.")
+            description = "Enable TLS on all client ports, with certificates generated in DIR/tls; saved for later "
+                    + "starts. mutual also requires client certificates.")
     private String tls = "";
 
     @Option(
             names = "--tls-cert",
             paramLabel = "FILE",
-            description = "Your certificate instead (PEM); read anew when it changes.")
+            description = "Server certificate (PEM) to use instead of a generated one. Reloaded when it changes.")
     private @Nullable Path certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its key.")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key (PEM) of the server certificate.")
     private @Nullable Path key;
 
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
-            description = "Your authorities of clients' certificates; means --tls=mutual.")
+            description = "CA certificates (PEM) to verify client certificates. Implies --tls=mutual.")
     private @Nullable Path authorities;
 
-    @Option(names = "--detach", description = "Print the ready line and return; the cluster goes on.")
+    @Option(names = "--detach", description = "Run the cluster in the background, and return when it is ready.")
     private boolean detach;
 
     @Option(names = DetachedSupervisor.STOP_ON_INPUT, hidden = true)
@@ -116,7 +127,7 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ClusterOptions options = options();
         if (detach) {
-            say(DetachedSupervisor.start(options), options, System.out);
+            say(DetachedSupervisor.start(options), options, Output.stdout());
             return 0;
         }
         return supervise(options);
@@ -130,7 +141,7 @@ final class UpCommand implements Callable<Integer> {
             Thread.ofPlatform().daemon().name("input").start(UpCommand::exitOnInput);
         }
         try {
-            say(supervisor.start(UpCommand::notice), options, System.out);
+            say(supervisor.start(UpCommand::notice), options, Output.stdout());
         } catch (RuntimeException | Error cause) {
             if (forget(stop)) {
                 supervisor.stop();
@@ -148,14 +159,15 @@ final class UpCommand implements Callable<Integer> {
                 System.exit(0);
             }
         } catch (IOException gone) {
-            LoggerFactory.getLogger(UpCommand.class).debug("who started this supervisor is gone", gone);
+            LoggerFactory.getLogger(UpCommand.class)
+                    .debug("Failed to read standard input; the parent process has probably exited", gone);
         }
     }
 
     /// Ctrl-C, SIGTERM and a normal end come by here. A clean stop is a success, whatever asked for it.
     private static void endBySignal(Supervisor supervisor) {
         supervisor.stop();
-        System.out.flush();
+        Output.stdout().flush();
         Runtime.getRuntime().halt(0);
     }
 
@@ -167,14 +179,15 @@ final class UpCommand implements Callable<Integer> {
         try {
             return Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException signalled) {
-            LoggerFactory.getLogger(UpCommand.class).debug("ending by a signal already");
+            LoggerFactory.getLogger(UpCommand.class).debug("Already shutting down after a signal");
             return false;
         }
     }
 
     private ClusterOptions options() {
         if (ports != null && !ports.equals("auto")) {
-            throw ClusterException.wrongUsage("--ports " + ports + " (expected: auto; --port-base sets numbers)");
+            throw ClusterException.wrongUsage(
+                    "Invalid --ports '" + ports + "': expected auto. To set port numbers, use --port-base");
         }
         return new ClusterOptions(
                 common.data(),
@@ -223,19 +236,19 @@ final class UpCommand implements Callable<Integer> {
     }
 
     private static void notice(String text) {
-        System.err.println("stationmaster: " + text);
+        Output.stderr().printNotice(text);
     }
 
-    private void say(StartedCluster started, ClusterOptions options, PrintStream out) {
+    private void say(StartedCluster started, ClusterOptions options, Output out) {
         boolean hasTls = started.api().startsWith("https:");
         if (!options.isLocal() && !hasTls) {
-            notice(
-                    "--host " + host
-                            + " without TLS: whoever is on the network can read and change passwords, tokens and messages on their way, and reaches monitoring and the ports between the nodes; --tls ends that");
+            notice("Listening on " + host
+                    + " without TLS. Anyone on the network can read or modify passwords, tokens and"
+                    + " messages in transit, and reach the monitoring and cluster ports. Use --tls to prevent this");
         }
         started.problems().forEach(UpCommand::notice);
         if (common.json()) {
-            out.println(started.toJson());
+            out.printJson(CommandLineMain.JSON.readTree(started.toJson()));
         } else {
             String clients =
                     started.nodes().stream().map(StartedCluster.Node::client).collect(Collectors.joining("  "));
@@ -255,8 +268,7 @@ final class UpCommand implements Callable<Integer> {
                 out.println("  TLS files   " + options.data().tls());
             }
             out.println("  data        " + started.data());
-            out.println(detach ? "`stationmaster down` stops it." : "Ctrl-C stops it.");
+            out.println(detach ? "To stop it, run: " + common.shellCommand(List.of("down")) : "Press Ctrl-C to stop.");
         }
-        out.flush();
     }
 }

@@ -5,58 +5,66 @@ import dev.stationmaster.desktop.cluster.Credentials;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.RootPassword;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
 import dev.stationmaster.metadata.PasswordRule;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /// Who may log in, and what each may do.
-@Command(name = "user", mixinStandardHelpOptions = true, description = "Users, their roles and passwords.")
-final class UserCommand implements Runnable {
+@Command(name = "user", mixinStandardHelpOptions = true, description = "Manage users, roles and passwords.")
+final class UserCommand extends CommandGroup {
     /// A role in options.
     static final class RoleWords {
         @Option(
                 names = "--read",
                 split = ",",
                 paramLabel = "STATION",
-                description = "May read these; * is any run of characters.")
+                description = "Allow reading these stations. Comma-separated; * matches any characters.")
         private List<String> read = new ArrayList<>();
 
-        @Option(names = "--write", split = ",", paramLabel = "STATION", description = "May write to and change these.")
+        @Option(
+                names = "--write",
+                split = ",",
+                paramLabel = "STATION",
+                description = "Allow writing to and changing these stations.")
         private List<String> write = new ArrayList<>();
 
-        @Option(names = "--deny-read", split = ",", paramLabel = "STATION", description = "Wins over --read.")
+        @Option(
+                names = "--deny-read",
+                split = ",",
+                paramLabel = "STATION",
+                description = "Deny reading these stations. Overrides --read.")
         private List<String> denyRead = new ArrayList<>();
 
-        @Option(names = "--deny-write", split = ",", paramLabel = "STATION", description = "Wins over --write.")
+        @Option(
+                names = "--deny-write",
+                split = ",",
+                paramLabel = "STATION",
+                description = "Deny writing to these stations. Overrides --write.")
         private List<String> denyWrite = new ArrayList<>();
 
-        @Option(names = "--nothing", description = "A role that allows nothing.")
+        @Option(names = "--nothing", description = "Deny access to all stations.")
         private boolean nothing;
 
         Optional<Role> role() {
             Role role = new Role(read, write, denyRead, denyWrite);
             if (nothing && !role.equals(Role.NOTHING)) {
-                throw ClusterException.wrongUsage("--nothing goes with no station");
+                throw ClusterException.wrongUsage(
+                        "--nothing cannot be combined with --read, --write, --deny-read or --deny-write");
             }
             return nothing || !role.equals(Role.NOTHING) ? Optional.of(role) : Optional.empty();
         }
@@ -64,145 +72,163 @@ final class UserCommand implements Runnable {
 
     /// `--password` is that of who asks.
     static final class NewPassword {
+        private static final int BYTES_MAX = 256;
+
         @Option(
                 names = "--new-password",
-                paramLabel = "P",
-                description = "8 to 256 bytes; - reads a line from the input. Left out, one is made and shown once.")
+                paramLabel = "PASSWORD",
+                parameterConsumer = VerbatimValue.class,
+                description = "Password of 8 to 256 bytes, or - to read it from standard input (default: generated and "
+                        + "shown once).")
         private @Nullable String word;
 
-        Optional<String> read() throws IOException {
+        Optional<String> read() {
             if (!"-".equals(word)) {
                 return Optional.ofNullable(word);
             }
-            String line = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-            return Optional.of(line == null ? "" : line);
+            InputLines lines = InputLines.text(System.in, BYTES_MAX);
+            try {
+                if (!lines.hasNext()) {
+                    throw new InvalidInputException("No password on standard input");
+                }
+                return Optional.of(new String(lines.next(), StandardCharsets.UTF_8));
+            } catch (InputLines.LineTooLongException | InputLines.EncodingException cause) {
+                throw new InvalidInputException("Invalid password: " + cause.getMessage(), cause);
+            }
         }
     }
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(), "a word is missing (expected: ls, info, add, role, passwd, rm or token)");
-    }
-
-    @Command(name = "ls", mixinStandardHelpOptions = true, description = "Lists the users, and what each may do.")
+    @Command(name = "ls", mixinStandardHelpOptions = true, description = "List users and their permissions.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
             UsersView view = api.get("users", UsersView.class);
-            String form = "%-24s %-12s %9s  %s";
-            List<String> lines = new ArrayList<>(List.of(form.formatted("NAME", "KIND", "CONNECTED", "MAY")));
+            String form = "%-24s %-12s %11s  %s";
+            List<String> lines = new ArrayList<>(List.of(form.formatted("NAME", "KIND", "CONNECTIONS", "PERMISSIONS")));
             view.users()
                     .forEach(user -> lines.add(
                             form.formatted(user.name(), user.kind().word(), user.connected(), may(user.role()))));
-            view.missing().forEach(node -> lines.add("Node " + node + " does not say who is connected to it."));
-            return say(remote, view, String.join(System.lineSeparator(), lines));
+            view.missing()
+                    .forEach(node -> lines.add("Node " + node + " did not respond; its connections are not counted."));
+            return say(remote, view, lines);
         }
     }
 
-    @Command(name = "info", mixinStandardHelpOptions = true, description = "A user with his connections.")
-    int info(@Mixin Remote remote, @Parameters(paramLabel = "NAME") String name) {
+    @Command(name = "info", mixinStandardHelpOptions = true, description = "Show a user's permissions and connections.")
+    int info(@Mixin Remote remote, @Parameters(paramLabel = "NAME", description = "User name.") String name) {
         try (ApiClient api = remote.connect()) {
             UsersView.Row user = api.get(path(name), UsersView.Row.class);
             return say(
                     remote,
                     user,
-                    user.name() + " (" + user.kind().word() + ") may " + may(user.role()) + ", and has "
-                            + connections(user));
+                    withConnections(
+                            "User " + user.name() + " (" + user.kind().word() + "): " + may(user.role()) + "; "
+                                    + connections(user),
+                            user));
         }
     }
 
     @Command(
             name = "add",
             mixinStandardHelpOptions = true,
-            description = "Makes a user. Without a role he may do everything.")
+            description = "Create a user. Without permission options, the user has full access.")
     int add(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "NAME", description = "User name.") String name,
             @Option(
                             names = "--kind",
                             paramLabel = "application|management",
-                            description = "A program that sends and receives (the default), or a person.")
+                            description =
+                                    "application for a program that produces or consumes, management for a person (default: "
+                                            + "application).")
                     @Nullable
                     UserKind kind,
-            @Option(names = "--description", paramLabel = "TEXT", description = "What he is for.") @Nullable
+            @Option(names = "--description", paramLabel = "TEXT", description = "Description of the user.") @Nullable
                     String description,
             @Mixin NewPassword password,
-            @Mixin RoleWords words)
-            throws IOException {
+            @Mixin RoleWords words) {
         UserRequest request = new UserRequest(
                 name, kind, password.read().orElse(null), words.role().orElse(null), description);
         try (ApiClient api = remote.connect()) {
             UserRequest.Done done = done(api.call("POST", "users", request));
-            return say(remote, done, done.name() + " can log in, and may " + may(request.role()) + "." + once(done));
+            return say(
+                    remote,
+                    done,
+                    withPassword("Created user " + done.name() + " (" + may(request.role()) + ").", done));
         }
     }
 
-    @Command(
-            name = "role",
-            mixinStandardHelpOptions = true,
-            description = "Says what a user may do, in place of what he might before.")
+    @Command(name = "role", mixinStandardHelpOptions = true, description = "Replace a user's permissions.")
     int role(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "NAME", description = "User name.") String name,
             @Mixin RoleWords words,
-            @Option(names = "--everything", description = "Takes his role away.") boolean everything) {
+            @Option(names = "--everything", description = "Remove the role, which gives the user full access.")
+                    boolean everything) {
         Role role = words.role().orElse(null);
         if (everything == (role != null)) {
-            throw ClusterException.wrongUsage("say what " + name
-                    + " may do (expected: --read and --write with stations, --nothing or --everything)");
+            throw ClusterException.wrongUsage("Specify the permissions of " + name
+                    + " with either --read and --write, --nothing or --everything");
         }
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.call(everything ? "DELETE" : "POST", path(name) + "/role", role);
-            return say(remote, reply, name + " may " + may(role) + ".");
+            return say(remote, reply, List.of("Updated user " + name + " (" + may(role) + ")."));
         }
     }
 
     @Command(
             name = "passwd",
             mixinStandardHelpOptions = true,
-            description = "Gives a user another password, which ends his connections. Who owns the data directory sets"
-                    + " root's without the old one, also while nothing runs.")
-    int password(@Mixin Remote remote, @Parameters(paramLabel = "NAME") String name, @Mixin NewPassword wish)
-            throws IOException {
+            description = "Change a user's password and close the user's connections. The owner of the data "
+                    + "directory can reset the root password without the old one, even while the cluster is "
+                    + "stopped.")
+    int password(
+            @Mixin Remote remote,
+            @Parameters(paramLabel = "NAME", description = "User name.") String name,
+            @Mixin NewPassword wish) {
         Optional<String> given = wish.read();
         String password = given.orElseGet(PasswordRule::make);
         UserRequest.Done done = new UserRequest.Done(name, given.isPresent() ? null : password);
         Optional<DataDirectory> owned = remote.owned().filter(_ -> name.equalsIgnoreCase("root"));
         if (owned.isPresent() && !RootPassword.reset(owned.get(), password)) {
-            return say(remote, done, "root has another password from the next start on." + once(done));
+            return say(
+                    remote,
+                    done,
+                    withPassword("Changed the password of root. It takes effect at the next start.", done));
         }
         // After a reset too: the gateway writes the audit log, and waits for the brokers.
         try (ApiClient api = remote.connect()) {
             api.call("POST", path(name) + "/password", new UserRequest.Password(password));
         }
-        return say(remote, done, name + " has another password." + once(done));
+        return say(remote, done, withPassword("Changed the password of " + name + ".", done));
     }
 
-    @Command(name = "rm", mixinStandardHelpOptions = true, description = "Removes a user, and ends his connections.")
+    @Command(
+            name = "rm",
+            mixinStandardHelpOptions = true,
+            description = "Delete a user and close the user's connections.")
     int remove(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--yes", description = "Do it.") boolean yes) {
+            @Parameters(paramLabel = "NAME", description = "User name.") String name,
+            @Option(names = "--yes", description = "Confirm the deletion.") boolean yes) {
         try (ApiClient api = remote.connect()) {
             if (!yes) {
-                throw ClusterException.wrongUsage("add --yes to remove " + name + ", who has "
-                        + connections(api.get(path(name), UsersView.Row.class)));
+                throw ClusterException.wrongUsage("User " + name + " has "
+                        + connections(api.get(path(name), UsersView.Row.class)) + ". Add --yes to delete the user");
             }
             UsersView.Row user =
                     CommandLineMain.JSON.treeToValue(api.call("DELETE", path(name), null), UsersView.Row.class);
-            return say(remote, user, user.name() + " is removed, and had " + connections(user));
+            return say(
+                    remote,
+                    user,
+                    withConnections("Deleted user " + user.name() + " and closed " + connections(user) + ".", user));
         }
     }
 
     @Command(
             name = "token",
             mixinStandardHelpOptions = true,
-            description =
-                    "Prints the connection token, for who owns the data directory. Who has it connects as any user.")
+            description = "Print the connection token, which authenticates as any user. Requires access to the data"
+                    + " directory.")
     int token(@Mixin Common common) {
         String token = Credentials.read(common.data())
                 .map(Credentials::connectionToken)
@@ -210,10 +236,10 @@ final class UserCommand implements Runnable {
         if (token.isEmpty()) {
             throw ClusterException.failed(
                     "SM-NO-TOKEN",
-                    "there is no connection token in " + common.data() + "; `stationmaster up --token T` sets one");
+                    "No connection token is set in " + common.data()
+                            + ". Set one with 'stationmaster up --token TOKEN'");
         }
-        System.out.println(
-                common.json() ? CommandLineMain.JSON.createObjectNode().put("token", token) : token);
+        common.report(CommandLineMain.JSON.createObjectNode().put("token", token), token);
         return 0;
     }
 
@@ -225,41 +251,41 @@ final class UserCommand implements Runnable {
         return CommandLineMain.JSON.treeToValue(reply, UserRequest.Done.class);
     }
 
-    private static int say(Remote remote, Object answer, String text) {
-        System.out.println(remote.json() ? CommandLineMain.JSON.writeValueAsString(answer) : text);
+    private static int say(Remote remote, Object answer, List<String> text) {
+        remote.report(answer, text);
         return 0;
     }
 
-    private static String once(UserRequest.Done done) {
-        return done.password() == null ? "" : "%nThe password, shown this once: %s".formatted(done.password());
+    private static List<String> withPassword(String summary, UserRequest.Done done) {
+        return done.password() == null
+                ? List.of(summary)
+                : List.of(summary, "Password (shown only once): " + done.password());
     }
 
     private static String may(@Nullable Role role) {
         return role == null
-                ? "do everything"
-                : "read " + some(role.allowRead(), role.denyRead()) + " and write "
+                ? "full access"
+                : "read: " + some(role.allowRead(), role.denyRead()) + "; write: "
                         + some(role.allowWrite(), role.denyWrite());
     }
 
     private static String some(List<String> allowed, List<String> denied) {
         return allowed.isEmpty()
-                ? "nothing"
-                : String.join(",", allowed) + (denied.isEmpty() ? "" : " (not " + String.join(",", denied) + ")");
+                ? "none"
+                : String.join(",", allowed) + (denied.isEmpty() ? "" : " except " + String.join(",", denied));
     }
 
     private static String connections(UsersView.Row user) {
-        return user.connected()
-                + (user.connected() == 1 ? " connection" : " connections")
-                + user.connections().stream().map(UserCommand::line).collect(Collectors.joining());
+        return TypedValues.formatCount(user.connected(), "connection");
     }
 
-    /// A client says of itself what it likes, and must not steer the terminal by it.
+    private static List<String> withConnections(String summary, UsersView.Row user) {
+        return Stream.concat(Stream.of(summary), user.connections().stream().map(UserCommand::line))
+                .toList();
+    }
+
     private static String line(UsersView.Connection open) {
-        return "%n  %-22s node %d  since %s  %s"
-                .formatted(
-                        open.address(),
-                        open.node(),
-                        Instant.ofEpochMilli(open.sinceMillis()),
-                        open.client().replaceAll("\\p{Cc}", " "));
+        return "  %-22s node %d  since %s  %s"
+                .formatted(open.address(), open.node(), Instant.ofEpochMilli(open.sinceMillis()), open.client());
     }
 }

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,8 +55,14 @@ class LauncherTest {
 
     @Test
     void jsonIsUtf8WhateverTheTerminalHas() throws Exception {
-        // By a file, since the locale of this test may have no such letter for a command line.
-        Process up = up("@" + Files.writeString(home.resolve("words"), "--ports für"));
+        // In an argument file of the JVM, because the locale of this test may be unable to encode the argument.
+        Path arguments = Files.writeString(
+                home.resolve("arguments"),
+                Launcher.class.getName() + " up --json --ports für",
+                OS.WINDOWS.isCurrentOs()
+                        ? Charset.forName(System.getProperty("native.encoding"))
+                        : StandardCharsets.UTF_8);
+        Process up = java(List.of("@" + arguments));
         assertThat(up.inputReader(StandardCharsets.UTF_8).readLine()).contains("für");
         assertThat(up.waitFor()).isEqualTo(2);
     }
@@ -73,19 +80,28 @@ class LauncherTest {
         }
     }
 
-    /// The real program, in a terminal that knows only ASCII.
     private Process up(String... words) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(
+                Launcher.class.getName(),
+                "up",
+                "--json",
+                "--data",
+                home.resolve("data").toString()));
+        arguments.addAll(List.of(words));
+        return java(arguments);
+    }
+
+    /// A JVM that reads UTF-8 arguments and prints to an ASCII terminal.
+    private static Process java(List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-Dstdout.encoding=US-ASCII",
                 "-cp",
-                System.getProperty("java.class.path"),
-                Launcher.class.getName()));
-        command.addAll(List.of("up", "--json", "--data", home.resolve("data").toString()));
-        command.addAll(List.of(words));
-        return new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+                System.getProperty("java.class.path")));
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().put("LC_ALL", "C.UTF-8");
+        return builder.start();
     }
 }

@@ -59,7 +59,7 @@ class CommandLineTest {
                 "station create x --retention forever",
                 "station rm x",
                 "station edit",
-                "station edit x --retention age=7w",
+                "station edit x --retention age=7y",
                 "station edit x --retention bytes=9999999999999TB",
                 "station edit x --idempotency-window 5",
                 "station edit x --dead-letters some",
@@ -133,7 +133,7 @@ class CommandLineTest {
     @ValueSource(strings = {"scale", "drill", "scenario run", "doctor", "diagnostics"})
     void wordsThatAreNotBuiltYetSaySo(String words) {
         assertThat(run(words)).isEqualTo(1);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("is not there yet");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("is not available in this release");
     }
 
     @Test

@@ -15,7 +15,7 @@ class ManualTest {
         assertThat(Files.readString(share.resolve("man/man1/stationmaster.1")))
                 .contains("stationmaster\\-up(1)", ".local/share/stationmaster");
         assertThat(Files.readString(share.resolve("man/man1/stationmaster-node-kill.1")))
-                .contains(".B \\-\\-data=DIR\n", ".B \\-\\-json\n", ".B K\n");
+                .contains(".B \\-\\-data=DIR\n", ".B \\-\\-json\n", ".B NODE\n");
         assertThat(Files.readString(share.resolve("bash-completion/completions/stationmaster")))
                 .contains("--detach")
                 .doesNotStartWith("#!");

@@ -3,11 +3,13 @@ package dev.stationmaster.desktop.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.DeserializationFeature;
 
 class StationEditTest {
     private static StationChange change(String... words) {
@@ -37,6 +39,27 @@ class StationEditTest {
                         new StationChange(null, null, 500L, null, null, null, List.of("a", "b"), List.of("c"), null));
         assertThat(change("--dead-letters=schema", "--dls-station="))
                 .isEqualTo(new StationChange(null, null, null, false, true, "", null, null, null));
+    }
+
+    @Test
+    void printedSettingsCanBeTypedBack() {
+        StationView.Settings settings = CommandLineMain.JSON
+                .rebuild()
+                .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                .build()
+                .readValue("""
+                {"name": "s", "retentionType": "bytes", "retentionValue": 3145728, "idempotencyWindowMillis": 150500,
+                 "dlsPoison": true, "dlsStation": "failed", "tags": []}
+                """, StationView.Settings.class);
+        List<String> values = StationEdit.words(settings).stream()
+                .map(line -> line.split(": +", 2)[1])
+                .toList();
+        assertThat(change(
+                        "--retention=" + values.get(1),
+                        "--idempotency-window=" + values.get(2),
+                        "--dead-letters=" + values.get(3),
+                        "--dls-station=" + values.get(4)))
+                .isEqualTo(new StationChange("bytes", 3_145_728L, 150_500L, true, false, "failed", null, null, null));
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.stationmaster.desktop.cluster;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -29,6 +28,21 @@ class CommandPathTest {
     }
 
     @Test
+    void commandsPrintOnlyThroughOutput() {
+        noClasses()
+                .that()
+                .resideInAPackage("..cli..")
+                .and()
+                .doNotHaveSimpleName("Output")
+                .should()
+                .accessField(System.class, "out")
+                .orShould()
+                .accessField(System.class, "err")
+                .because("Output escapes the text of users and servers")
+                .check(CLASSES);
+    }
+
+    @Test
     void theSupervisorKnowsOnlyTheFacesOfOtherModules() {
         noClasses()
                 .should()
@@ -37,7 +51,8 @@ class CommandPathTest {
                                 "dev.stationmaster.metadata.*..",
                                 "dev.stationmaster.gateway.boot..",
                                 "dev.stationmaster.gateway.http..")
-                        .and(not(resideInAPackage("dev.stationmaster.engine.contract..")))
+                        .and(not(resideInAnyPackage(
+                                "dev.stationmaster.engine.contract..", "dev.stationmaster.engine.input..")))
                         .and(not(belongToAnyOf(ClusterStorage.class, QuorumRecovery.class))))
                 .because("they are other processes; only the files of stopped nodes are handled here")
                 .check(CLASSES);

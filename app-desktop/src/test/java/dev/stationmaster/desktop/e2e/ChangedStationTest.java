@@ -51,7 +51,7 @@ class ChangedStationTest {
             succeeds("node", "kill", Integer.toString(away));
             Product.Result refused = cluster.run("station", "edit", "changed", "--retention", "messages=5");
             assertThat(refused.exit()).isEqualTo(2);
-            assertThat(refused.out() + refused.err()).contains("removes 15 messages");
+            assertThat(refused.out() + refused.err()).contains("deletes 15 messages");
             assertThat(info(leader).path("state").path("messages").asInt()).isEqualTo(20);
 
             JsonNode changed = succeeds(

@@ -44,14 +44,31 @@ class CommandsTest {
 
     @Test
     void linesAreBytes() {
-        shell("printf '\\344\\000\\377A\\r\\n\\nend' | \"$0\" produce bytes --data \"$1\"");
+        shell("printf '\\344\\000\\377A\\r\\n\\nend' | \"$0\" produce bytes --binary --data \"$1\"");
         assertThat(shell("\"$0\" consume bytes --count 3 --wait 60 --data \"$1\" | od -An -tx1"))
                 .isEqualTo("e4 00 ff 41 0a 0a 65 6e 64 0a");
     }
 
     @Test
+    void savedTextIsStoredAsCleanLinesWithRepeatedHeaders() {
+        runWithInput("\uFEFF@ops\r\n\r\n", "produce saved --header Via=edge --header Via=core");
+        assertThat(run("consume saved --count 1 --wait 1m")).isEqualTo("@ops");
+        Product.Result found = Cli.run("search", "saved", "--json", "--from", "2001-02-03", "--data", data.toString());
+        assertThat(found.out().lines()).singleElement().asString().containsSubsequence("\"edge\"", "\"core\"");
+    }
+
+    @Test
+    void headersCountTowardTheMessageLimit() {
+        Product.Result refused = Cli.runWithInput(
+                "small\n" + "x".repeat(8 << 20), "produce", "limited", "--json", "--data", data.toString());
+        assertThat(refused.json().path("code").asString()).isEqualTo("SM-MESSAGE-TOO-LARGE");
+        assertThat(refused.json().path("message").asString())
+                .contains("including headers", "8,388,608 bytes", "Stored 1 earlier message");
+    }
+
+    @Test
     void aTemplateIsFilledInAndAllElseStaysBytes() {
-        shell("printf '\\344${seq}\\n${x}${seq}' | \"$0\" produce gaps --template --data \"$1\"");
+        shell("printf '\\344${seq}\\n${x}${seq}' | \"$0\" produce gaps --binary --template --data \"$1\"");
         assertThat(run("consume gaps --count 2 --wait 60 --json").lines())
                 .map(line -> HexFormat.of()
                         .formatHex(Product.JSON.readTree(line).get("payload").binaryValue()))
@@ -77,8 +94,8 @@ class CommandsTest {
         produce("work", IntStream.rangeClosed(1, 20).mapToObj(Integer::toString));
         assertThat(take("work", "g", 20)).hasSize(20);
         assertThat(run("group reset g --station work --back 5 --dry-run"))
-                .startsWith("5 messages would be delivered again");
-        String undo = run("group reset g --station work --back 5").replaceAll("(?s).*undo (\\d+)`.*", "$1");
+                .startsWith("5 messages would be redelivered");
+        String undo = run("group reset g --station work --back 5").replaceAll("(?s).*undo (\\d+) --data .*", "$1");
         run("group undo " + undo);
         assertThat(run("consume work --group g --wait 0.5")).isEmpty();
         run("group reset g --station work --sequence 18");
@@ -87,7 +104,7 @@ class CommandsTest {
         run("group resume g --station work");
         assertThat(take("work", "g", 3)).containsExactly("18", "19", "20");
         take("work", "h", 20);
-        assertThat(run("group reset g h --station work --back 5")).startsWith("10 messages are");
+        assertThat(run("group reset g h --station work --back 5")).startsWith("10 messages will be");
         run("group rm h --station work --yes");
         run("group rm g --station work --yes");
         Awaitility.await()
@@ -98,16 +115,15 @@ class CommandsTest {
     @Test
     void aChangedStationStaysChangedWhenItsNodeStartsAnew() {
         produce("kept", IntStream.rangeClosed(1, 9).mapToObj(Integer::toString));
-        assertThat(run("station edit kept --retention messages=3 --dry-run"))
-                .isEqualTo("That would remove 6 messages.");
+        assertThat(run("station edit kept --retention messages=3 --dry-run")).isEqualTo("Would delete 6 messages.");
         run("station edit kept --retention messages=3 --add-tag eu --yes");
         run("node stop 1");
         cluster.restoreHealth();
         run("produce kept 10");
         assertThat(take("kept", "g", 3)).containsExactly("8", "9", "10");
         assertThat(run("station edit kept"))
-                .startsWith("Station kept: newest 3 per partition")
-                .endsWith("tags: eu");
+                .containsPattern("Retention: +messages=3\\n")
+                .containsPattern("Tags: +eu$");
     }
 
     /// Criterion 35 of the console: who copies the command of a button gets what the button does. Left to other tests

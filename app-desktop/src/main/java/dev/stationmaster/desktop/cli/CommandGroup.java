@@ -1,0 +1,22 @@
+package dev.stationmaster.desktop.cli;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/// A command that only holds subcommands.
+abstract class CommandGroup implements Runnable {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it
+    private CommandSpec spec;
+
+    @Override
+    public final void run() {
+        throw new ParameterException(spec.commandLine(), "Missing subcommand. " + expected(spec.commandLine()));
+    }
+
+    static String expected(CommandLine command) {
+        return "Expected one of: " + String.join(", ", command.getSubcommands().keySet());
+    }
+}

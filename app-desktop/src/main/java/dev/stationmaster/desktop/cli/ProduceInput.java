@@ -1,0 +1,76 @@
+package dev.stationmaster.desktop.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.engine.input.TextFiles;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// The options of `produce` that select its payloads and headers.
+final class ProduceInput {
+    private static final String HEADER = "--header";
+
+    @Spec(Spec.Target.MIXEE)
+    @SuppressWarnings("NullAway.Init") // picocli sets it
+    private CommandSpec spec;
+
+    @Option(names = "--file", paramLabel = "FILE", description = "Send this file as one message, byte for byte.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--binary",
+            description = "Send the lines of standard input byte for byte instead of reading them as text.")
+    private boolean isBinary;
+
+    @Option(names = "--count", paramLabel = "N", description = "Send MESSAGE or FILE this many times (default: 1).")
+    private int count = 1;
+
+    /// Declared as a map so that picocli checks the syntax. See [#headers].
+    @Option(
+            names = HEADER,
+            paramLabel = "KEY=VALUE",
+            description = "Add a header to each message. Repeatable, also with the same key.")
+    private @Nullable Map<String, String> lastHeaderValues;
+
+    void validate(@Nullable String message) {
+        TypedValues.requireAtLeast("--count", count, 1);
+        if (message != null && file != null) {
+            throw ClusterException.wrongUsage("MESSAGE and --file cannot be combined");
+        }
+        if (count > 1 && message == null && file == null) {
+            throw ClusterException.wrongUsage("--count requires MESSAGE or --file");
+        }
+    }
+
+    /// In the order given, including repeated keys.
+    List<Map.Entry<String, String>> headers() {
+        if (lastHeaderValues == null) {
+            return List.of();
+        }
+        return spec.findOption(HEADER).originalStringValues().stream()
+                .map(header -> header.split("=", 2))
+                .map(parts -> Map.entry(parts[0], parts[1]))
+                .toList();
+    }
+
+    /// A file is read at once, standard input as the iterator advances.
+    Iterator<byte[]> payloads(@Nullable String message, InputStream stdin, long bytesMax) {
+        if (file != null) {
+            return Collections.nCopies(count, TextFiles.readBytes(file, bytesMax))
+                    .iterator();
+        }
+        if (message != null) {
+            return Collections.nCopies(count, message.getBytes(UTF_8)).iterator();
+        }
+        return isBinary ? InputLines.binary(stdin, bytesMax) : InputLines.text(stdin, bytesMax);
+    }
+}
