@@ -19,6 +19,8 @@ export class SignedOut extends Error {}
 export class Unreachable extends Error {}
 
 const PATIENCE_MILLIS = 10_000;
+/** The path under which a reverse proxy serves the dashboard, or ''. This module is loaded from ROOT/web/VERSION/. */
+export const ROOT = new URL('../..', import.meta.url).pathname.slice(0, -1);
 let session = null;
 let renewal = null;
 let aheadMillis = 0;
@@ -31,7 +33,7 @@ export const now = () => Date.now() + aheadMillis;
 async function send(method, path, body, signal = AbortSignal.timeout(PATIENCE_MILLIS), headers = {}) {
   let answer;
   try {
-    answer = await fetch(path, {
+    answer = await fetch(ROOT + path, {
       method,
       signal,
       cache: 'no-store',
@@ -124,4 +126,4 @@ export const writesSome = () => manages() || (role.allowWrite.length > 0 && !rol
 export const live = async () => result(await send('GET', '/live.json'));
 
 /** A name as part of an address. */
-export const part = name => encodeURIComponent(name);
+export const part = name => encodeURIComponent(String(name).toWellFormed());

@@ -1,6 +1,6 @@
 // All consumer groups, the worst first.
 import { html, nothing } from './lit-html.js';
-import { get, now, part } from './api.js';
+import { ROOT, get, now, part } from './api.js';
 import { spark } from './chart.js';
 import { count, span } from './figures.js';
 import { ROWS, filterField, head, mark, matches, nothingHere, redraw, shownName } from './parts.js';
@@ -22,7 +22,7 @@ function view({ groups: rows, total }) {
     ${found.length === 0 ? (total === 0 ? nothing : nothingHere(t.groups.none, '')) : html`<div class="card"><table class="groups">
       <thead><tr><th>${t.columns.group}</th><th>${t.columns.state}</th><th class="num">${t.columns.waiting}</th>
         <th class="num wide">${t.columns.behind}</th><th class="num wide">${t.columns.members}</th><th class="wide">${t.columns.recent}</th></tr></thead>
-      <tbody>${found.slice(0, shown).map(row => html`<tr><th scope="row"><a href="/stations/${part(row.station)}">${row.group}</a>
+      <tbody>${found.slice(0, shown).map(row => html`<tr><th scope="row"><a href="${ROOT}/stations/${part(row.station)}">${row.group}</a>
           <span class="muted small">${shownName(row.station)}</span></th>
         <td class="wrap">${FINE.has(row.diagnosis.kind) ? nothing : mark('warn')}${t.diagnosis(row.diagnosis, now())}</td>
         <td class="num">${count(row.lag)}</td><td class="num wide">${row.oldestMillis ? span(now() - row.oldestMillis) : '–'}</td>

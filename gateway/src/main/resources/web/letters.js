@@ -1,6 +1,6 @@
 // Dead letters by cause: what is in them, what is wrong with them, and ways out.
 import { html, nothing } from './lit-html.js';
-import { get, mayWrite, part, post } from './api.js';
+import { ROOT, get, mayWrite, part, post } from './api.js';
 import { count, day, time } from './figures.js';
 import { ask, attempt, head, nothingHere, redraw, shownName, tell } from './parts.js';
 import { payload } from './payload.js';
@@ -16,7 +16,7 @@ let open = { key: '', cursors: [''], letter: null, next: null, marks: new Map(),
 export const letters = { read, title: () => t.places.letters, view };
 
 const keyOf = cause => `${cause.station}\n${cause.cause}`;
-const addressOf = cause => `/dead-letters?of=${part(cause.station)}&cause=${part(cause.cause)}`;
+const addressOf = cause => `${ROOT}/dead-letters?of=${part(cause.station)}&cause=${part(cause.cause)}`;
 const words = cause => cause.cause || t.letters.past(cause.deliveries);
 
 async function read({ query }) {

@@ -1,6 +1,6 @@
 // Finds the page of an address, keeps its figures fresh as long as somebody can see them, and draws it.
 import { html, nothing, render } from './lit-html.js';
-import { Refused, SignedOut, Unreachable, get, now, readRights, user } from './api.js';
+import { ROOT, Refused, SignedOut, Unreachable, get, now, readRights, user } from './api.js';
 import { cluster, outdated } from './cluster.js';
 import { follow } from './events.js';
 import { groups } from './groups.js';
@@ -37,7 +37,7 @@ let turn = 0;
 let watching = null;
 
 function placeOf({ pathname, search }) {
-  const [first, ...names] = pathname.split('/').filter(Boolean).map(decodeURIComponent);
+  const [first, ...names] = pathname.slice(ROOT.length).split('/').filter(Boolean).map(decodeURIComponent);
   // What is said of a group is said on the page of its station.
   const id = first === undefined ? '' : (first === 'stations' || first === 'groups') && names.length > 0 ? 'station' : first;
   return { id, page: Object.hasOwn(PAGES, id) ? PAGES[id] : null, names, query: new URLSearchParams(search) };
@@ -57,7 +57,7 @@ function draw() {
   render(shell({ current: IDS.get(place.page), overview: isLost ? outdated(whole) : whole, lostMillis: isLost ? readAt : null }, inside(width), leave), root);
 }
 
-const elsewhere = (title, text) => html`${head(title, text)}<a class="btn main" href="/">${t.toOverview}</a>`;
+const elsewhere = (title, text) => html`${head(title, text)}<a class="btn main" href="${ROOT}/">${t.toOverview}</a>`;
 
 function inside(width) {
   if (place.page === null) {
@@ -160,6 +160,10 @@ document.addEventListener('click', event => {
 addEventListener('popstate', show);
 addEventListener('resize', draw);
 document.addEventListener('visibilitychange', () => { refresh(); watch(); });
+// A relative URL would be resolved again after each navigation.
+const icon = document.querySelector('link[rel=icon]');
+icon.setAttribute('href', icon.href);
+
 drawnBy(draw);
 draw();
 refresh().then(() => user() && watch());

@@ -1,6 +1,6 @@
 // How things are, what wants a look, and the figures that say so.
 import { html, nothing } from './lit-html.js';
-import { get, now, part, writesSome } from './api.js';
+import { ROOT, get, now, part, writesSome } from './api.js';
 import { spark } from './chart.js';
 import { headline, nodeLine } from './cluster.js';
 import { count, rate } from './figures.js';
@@ -52,20 +52,20 @@ function view(figures) {
         : html`<div class="card major"><table>
         <thead><tr><th>${t.columns.station}</th><th class="num">${t.columns.in}</th><th class="num">${t.columns.waiting}</th>
           <th class="num">${t.columns.dead}</th><th class="wide">${t.columns.recent}</th></tr></thead>
-        <tbody>${busiest.map(row => html`<tr><th scope="row"><a href="/stations/${part(row.name)}">${row.name}</a></th>
+        <tbody>${busiest.map(row => html`<tr><th scope="row"><a href="${ROOT}/stations/${part(row.name)}">${row.name}</a></th>
           <td class="num">${rate(row.inPerSecond)}</td><td class="num">${count(row.maxLag ?? 0)}</td>
           <td class="num ${row.deadLetters ? 'bad' : 'faint'}">${count(row.deadLetters)}</td>
           <td class="wide">${spark(recent.stations[row.name] ?? [], row.inPerSecond ? 'accent' : 'idle')}</td></tr>`)}</tbody></table></div>`}
-      <a class="card minor wide nodes" href="/cluster">${figures.nodes.map(nodeLine)}</a>
+      <a class="card minor wide nodes" href="${ROOT}/cluster">${figures.nodes.map(nodeLine)}</a>
     </div>
     <p class="small muted wide">${t.rest} <code>stationmaster</code></p>`;
 }
 
 const want = (shape, [what, why], place) => html`
-  <li>${mark(shape)}<span><b>${what}</b> <span class="muted">${why}</span></span><a href=${place} aria-label="${t.look}: ${what}">${t.look}</a></li>`;
+  <li>${mark(shape)}<span><b>${what}</b> <span class="muted">${why}</span></span><a href=${ROOT + place} aria-label="${t.look}: ${what}">${t.look}</a></li>`;
 
 const figure = (name, value, values, tone, place = '') => {
   const inside = html`<b class=${tone === 'bad' ? 'bad' : ''}>${value}</b><span class="muted small">${name}</span>
     ${spark(values, tone, t.overview.line(name, value))}`;
-  return place ? html`<a href=${place}>${inside}</a>` : html`<div>${inside}</div>`;
+  return place ? html`<a href=${ROOT + place}>${inside}</a>` : html`<div>${inside}</div>`;
 };

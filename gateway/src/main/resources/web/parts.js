@@ -96,8 +96,10 @@ export const attempt = todo => async event => {
 export const shownName = station => station.replace(/^stream:/, '');
 
 /** A long name without its middle, for places that have an end. */
-export const cut = (name, max) =>
-  name.length <= max ? name : `${name.slice(0, Math.ceil(max / 2) - 1)}…${name.slice(-Math.floor(max / 2))}`;
+export function cut(name, max) {
+  const all = [...name];
+  return all.length <= max ? name : [...all.slice(0, Math.ceil(max / 2) - 1), '…', ...all.slice(-Math.floor(max / 2))].join('');
+}
 
 /** Whether all fragments of a filter are somewhere in the text. */
 export const matches = (text, filter) =>

@@ -20,7 +20,7 @@ export function text(base64) {
 /** One line of a payload, for a list; of its fields where a schema has read them. */
 export function preview(base64, fields) {
   const whole = fields?.json ?? text(base64);
-  return whole === null ? t.letters.binary(bytes(raw(base64).length)) : whole.replace(/\s+/g, ' ').trim().slice(0, 120);
+  return whole === null ? t.letters.binary(bytes(raw(base64).length)) : whole.replace(/\s+/g, ' ').trim().match(/^.{0,120}/su)[0];
 }
 
 /** Lines `{text, path, kind}` of a JSON value, each value on its own. Sequences in lists are part of a path: `lines[2].amount`. */

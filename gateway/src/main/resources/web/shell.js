@@ -1,6 +1,6 @@
 // The frame around every page, and the way in.
 import { html, nothing } from './lit-html.js';
-import { Refused, live, signIn, signOut, user } from './api.js';
+import { ROOT, Refused, live, signIn, signOut, user } from './api.js';
 import { count, time } from './figures.js';
 import { isUp } from './cluster.js';
 import { logo, mark } from './parts.js';
@@ -9,7 +9,7 @@ import { t } from './texts.js';
 const PLACES = { overview: '/', stations: '/stations', groups: '/groups', letters: '/dead-letters', cluster: '/cluster' };
 
 const places = (current, dead) => Object.entries(PLACES).map(([id, address]) => html`
-  <a href=${address} class=${id} aria-current=${current === id ? 'page' : nothing}>${t.places[id]}${
+  <a href=${ROOT + address} class=${id} aria-current=${current === id ? 'page' : nothing}>${t.places[id]}${
     id === 'letters' && dead ? html` <b>${count(dead)}</b>` : nothing}</a>`);
 
 /**
@@ -21,9 +21,9 @@ export function shell({ current, overview, lostMillis }, inside, left) {
   const nodes = overview?.nodes ?? [];
   const up = nodes.filter(isUp).length;
   return html`<a class="skip" href="#main">${t.skip}</a>
-    <header><a class="brand" href="/">${logo}<span>Stationmaster</span></a>
+    <header><a class="brand" href="${ROOT}/">${logo}<span>Stationmaster</span></a>
       <nav class="top" aria-label=${t.navigation}>${places(current, dead)}</nav>
-      ${nodes.length === 0 ? nothing : html`<a class="health" href="/cluster">${mark(overview.state === 'healthy' ? 'ok' : 'warn')}${
+      ${nodes.length === 0 ? nothing : html`<a class="health" href="${ROOT}/cluster">${mark(overview.state === 'healthy' ? 'ok' : 'warn')}${
         overview.state === 'unknown' || (overview.state === 'degraded' && up === nodes.length) ? t.cluster.states[overview.state] : t.cluster.header(up, nodes.length)}</a>`}
       <details class="who"><summary aria-label=${t.account(user())}><span>${user()}</span>${mark('down', 'quiet')}</summary>
         <button class="btn" @click=${async () => { await signOut(); left(); }}>${t.signOut}</button></details></header>

@@ -1,6 +1,6 @@
 // One station: its map, its lag over time, its newest messages.
 import { html, nothing } from './lit-html.js';
-import { get, mayWrite, now, part, post } from './api.js';
+import { ROOT, get, mayWrite, now, part, post } from './api.js';
 import { chart } from './chart.js';
 import { count, span, time } from './figures.js';
 import { stationMap } from './map.js';
@@ -58,9 +58,9 @@ function view(figures, place, width) {
   const lines = groups.map((group, at) => ({ name: group.name, tone: groupColour(at), values: over.groups[group.name] ? lag(over.groups[group.name]) : [], lag: group.lag }));
   const from = over.endMillis - (Math.max(1, ...lines.map(line => line.values.length)) - 1) * over.stepMillis;
   return html`${head(title, say, mayWrite(settings.name) ? html`<button class="btn main" @click=${send(settings.name)}>${t.station.send}</button>` : nothing,
-    html`<a class="crumb" href="/stations">${t.places.stations}</a>`)}
+    html`<a class="crumb" href="${ROOT}/stations">${t.places.stations}</a>`)}
     ${deadLetters ? html`<ul class="card wants"><li>${mark('bad')}<span><b>${t.station.deadLetters(deadLetters)}</b></span>
-      <a href="/dead-letters?station=${part(settings.name)}">${t.look}</a></li></ul>` : nothing}
+      <a href="${ROOT}/dead-letters?station=${part(settings.name)}">${t.look}</a></li></ul>` : nothing}
     <div class="card">${stationMap(figures, width)}</div>
     <div class="columns">
       <section class="card major"><h2>${t.station.waiting}<span class="right">${lines.map(line => html`<span class=${line.tone}>${line.name} ${count(line.lag)}</span>`)}</span></h2>

@@ -1,6 +1,6 @@
 // All stations, and a new one.
 import { html, nothing } from './lit-html.js';
-import { get, part, post, writesSome } from './api.js';
+import { ROOT, get, part, post, writesSome } from './api.js';
 import { count, rate } from './figures.js';
 import { ROWS, ask, filterField, head, matches, nothingHere, redraw, shownName } from './parts.js';
 import { t } from './texts.js';
@@ -36,7 +36,7 @@ function view(rows) {
     ${found.length === 0 ? nothingHere(t.stations.none, '') : html`<div class="card"><table>
       <thead><tr><th>${t.columns.station}</th><th class="num wide">${t.columns.messages}</th><th class="num">${t.columns.in}</th>
         <th class="num wide">${t.columns.out}</th><th class="num">${t.columns.waiting}</th><th class="num">${t.columns.dead}</th></tr></thead>
-      <tbody>${found.slice(0, shown).map(row => html`<tr><th scope="row"><a href="/stations/${part(row.name)}" title=${row.name}>${shownName(row.name)}</a></th>
+      <tbody>${found.slice(0, shown).map(row => html`<tr><th scope="row"><a href="${ROOT}/stations/${part(row.name)}" title=${row.name}>${shownName(row.name)}</a></th>
         <td class="num wide">${count(row.messages)}</td><td class="num">${rate(row.inPerSecond)}</td>
         <td class="num wide">${rate(row.outPerSecond)}</td><td class="num">${count(row.maxLag ?? 0)}</td>
         <td class="num ${row.deadLetters ? 'bad' : 'faint'}">${count(row.deadLetters)}</td></tr>`)}</tbody></table></div>

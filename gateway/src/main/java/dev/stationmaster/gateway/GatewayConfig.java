@@ -18,6 +18,7 @@ import tools.jackson.core.JacksonException;
 /// @param allowedOrigins web pages that may call, besides those of this machine
 /// @param connectionToken of the cluster, `""` for none
 /// @param tls null for a cluster without
+/// @param trustedProxies addresses and CIDR ranges of reverse proxies; see [TrustedProxies]
 public record GatewayConfig(
         String host,
         Ports ports,
@@ -32,7 +33,8 @@ public record GatewayConfig(
         String refreshJwtSecret,
         List<String> allowedOrigins,
         String connectionToken,
-        @Nullable Tls tls) {
+        @Nullable Tls tls,
+        List<String> trustedProxies) {
 
     /// @param listeners of all ports of the gateway
     /// @param brokers with which it connects to them
@@ -69,9 +71,11 @@ public record GatewayConfig(
         monitors = monitors == null ? List.of() : List.copyOf(monitors);
         allowedOrigins = allowedOrigins == null ? List.of() : List.copyOf(allowedOrigins);
         connectionToken = connectionToken == null ? "" : connectionToken;
+        trustedProxies = trustedProxies == null ? List.of() : List.copyOf(trustedProxies);
         List<String> problems = new ArrayList<>();
         try {
             AllowedOrigins.of(host, allowedOrigins);
+            TrustedProxies.of(trustedProxies);
         } catch (IllegalArgumentException e) {
             problems.add(String.valueOf(e.getMessage()));
         }
@@ -87,6 +91,40 @@ public record GatewayConfig(
         if (!problems.isEmpty()) {
             throw new InvalidConfigException(String.join("; ", problems));
         }
+    }
+
+    /// A configuration without trusted proxies.
+    public GatewayConfig(
+            String host,
+            Ports ports,
+            List<String> brokers,
+            List<String> monitors,
+            String internalUser,
+            String internalPassword,
+            Metadata metadata,
+            @Nullable String supervisorSocket,
+            @Nullable String dataDirectory,
+            String jwtSecret,
+            String refreshJwtSecret,
+            List<String> allowedOrigins,
+            String connectionToken,
+            @Nullable Tls tls) {
+        this(
+                host,
+                ports,
+                brokers,
+                monitors,
+                internalUser,
+                internalPassword,
+                metadata,
+                supervisorSocket,
+                dataDirectory,
+                jwtSecret,
+                refreshJwtSecret,
+                allowedOrigins,
+                connectionToken,
+                tls,
+                List.of());
     }
 
     /// @throws InvalidConfigException when it is no JSON, or lacks something
@@ -125,7 +163,8 @@ public record GatewayConfig(
                 refreshJwtSecret,
                 allowedOrigins,
                 connectionToken,
-                tls);
+                tls,
+                trustedProxies);
     }
 
     public void write(Path file) {
@@ -152,6 +191,6 @@ public record GatewayConfig(
     public String toString() {
         return "GatewayConfig[host=" + host + ", ports=" + ports + ", brokers=" + brokers + ", monitors=" + monitors
                 + ", internalUser=" + internalUser + ", metadata=" + metadata + ", supervisorSocket="
-                + supervisorSocket + ", allowedOrigins=" + allowedOrigins + "]";
+                + supervisorSocket + ", allowedOrigins=" + allowedOrigins + ", trustedProxies=" + trustedProxies + "]";
     }
 }

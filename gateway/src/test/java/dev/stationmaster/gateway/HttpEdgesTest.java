@@ -212,4 +212,15 @@ class HttpEdgesTest {
         String answer = talk(port, "GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
         assertThat(answer).startsWith("HTTP/1.1 500").doesNotContain("secret");
     }
+
+    @Test
+    void anAuthenticatedClientThatSendsAWholeOversizedBodyFirstGetsThe413() throws IOException {
+        Duration roomy = Duration.ofMinutes(2);
+        Limits.Times times = new Limits.Times(roomy, roomy, roomy, roomy, roomy, roomy);
+        int port = open(new Limits(() -> 1000, 4096, 4096, 8, 8, 8, 8, 100_000, times), _ -> Response.empty(204));
+        String head = "POST / HTTP/1.1\r\nHost: x\r\nAuthorization: good\r\nContent-Length: 12000000\r\n\r\n";
+        assertThat(talk(port, head + "x".repeat(12_000_000)))
+                .startsWith("HTTP/1.1 413")
+                .endsWith("body of 12,000,000 bytes exceeds the limit of 1,000 bytes");
+    }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,7 +77,7 @@ class NotificationsTest {
         chat.status = 403;
         chat.answer = "invalid_token";
         assertThat(ask("POST", "/team%20chat/test", "").body()).contains("\"status\":403", "invalid_token");
-        assertThat(list().targets().getFirst().failure()).isEqualTo("it answered 403");
+        assertThat(list().targets().getFirst().failure()).isEqualTo("HTTP 403");
         HttpResponse<String> changed = ask("POST", "", "{\"name\":\"team chat\",\"kinds\":[\"nodes\"]}");
         assertThat(changed.body()).contains("\"kinds\":[\"nodes\"]", chat.url("/…"));
         assertThat(ask("DELETE", "/team%20chat", "").statusCode()).isEqualTo(200);
@@ -153,6 +154,27 @@ class NotificationsTest {
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(chat.notices())
                         .extracting(Notice::text)
-                        .contains("1 new dead letter in orders, group billing: past the last delivery"));
+                        .contains("1 new dead letter in orders, group billing: max deliveries reached"));
+    }
+
+    @Test
+    void aHeaderIsSentButNeverReturnedStoredInClearOrAudited() {
+        assertThat(add(",\"headers\":{\"X-Api-Key\":\"k3y-of-the-pager\"}").headerNames())
+                .containsExactly("X-Api-Key");
+        ask("POST", "", "{\"name\":\"team chat\",\"kinds\":[\"nodes\"]}");
+        chat.answer = "unknown key k3y-of-the-pager";
+        String tried = ask("POST", "/team%20chat/test", "").body();
+        assertThat(chat.headers.get("X-Api-Key")).containsExactly("k3y-of-the-pager");
+        assertThat(List.of(
+                        tried,
+                        ask("GET", "", "").body(),
+                        gateway.metadata
+                                .settings()
+                                .get("notification.team chat")
+                                .orElseThrow(),
+                        RunningGateway.get(gateway.api() + "/api/console/activity", "Authorization", token)
+                                .body()))
+                .noneMatch(text -> text.contains("k3y"));
+        assertThat(add(",\"headers\":{}").headerNames()).isEmpty();
     }
 }

@@ -168,7 +168,7 @@ class RestProduceTest {
     void refusesABodyAboveItsLimitWithPlainText() {
         HttpResponse<String> answer = single("size", new byte[5 << 20], "Content-Type", "text/plain");
         assertThat(answer.statusCode()).isEqualTo(413);
-        assertThat(answer.body()).isEqualTo("Request Entity Too Large");
+        assertThat(answer.body()).startsWith("Request Entity Too Large: body of ");
     }
 
     @Test

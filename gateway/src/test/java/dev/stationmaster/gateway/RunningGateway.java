@@ -74,6 +74,10 @@ final class RunningGateway implements AutoCloseable {
     }
 
     private static GatewayConfig config(@Nullable Path dataDirectory) {
+        return config(dataDirectory, List.of());
+    }
+
+    static GatewayConfig config(@Nullable Path dataDirectory, List<String> trustedProxies) {
         return new GatewayConfig(
                 "127.0.0.1",
                 new GatewayConfig.Ports(0, 0, 0),
@@ -88,7 +92,8 @@ final class RunningGateway implements AutoCloseable {
                 REFRESH_SECRET,
                 List.of("https://shop.example"),
                 "",
-                null);
+                null,
+                trustedProxies);
     }
 
     String rest() {

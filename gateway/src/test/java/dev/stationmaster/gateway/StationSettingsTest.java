@@ -84,7 +84,7 @@ class StationSettingsTest {
                 "POST|console/schemas|{\"name\":\"a\",\"rule\":\"most\"}|rule is \"most\" (expected: none, backward,"
                         + " forward, full)",
                 "POST|console/nodes/4294967297/kill|{}"
-                        + "|node is 4294967297 (expected: a whole number from 0 to 2147483647)",
+                        + "|node is 4294967297 (expected: an integer between 0 and 2147483647)",
                 "POST|console/deadletters/drop|{\"ids\":[1,\"x\"]}|ids[1] is \"x\" (expected: a whole number)",
                 "POST|console/deadletters/resend|{\"ids\":[1,null]}|ids[1] is null (expected: a whole number)",
                 "POST|console/stations/kept/messages|{\"text\":\"x\",\"headers\":{\"a\":\"x\\r\\nInjected: 1\"}}"

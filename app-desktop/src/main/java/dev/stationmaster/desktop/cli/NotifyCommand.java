@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.NoticeKind;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -83,12 +84,19 @@ final class NotifyCommand extends CommandGroup {
                             paramLabel = "URL",
                             description = "Dashboard URL to link to in notifications.")
                     @Nullable
-                    String dashboard) {
+                    String dashboard,
+            @Option(
+                            names = "--header",
+                            paramLabel = "'NAME: VALUE'",
+                            description =
+                                    "HTTP header to send, such as 'Authorization: Bearer TOKEN'. Repeatable; replaces the stored headers. The value is stored encrypted and never shown.")
+                    @Nullable
+                    List<String> headers,
+            @Option(names = "--no-headers", description = "Remove the stored headers.") boolean removeHeaders) {
+        NotificationRequest request = new NotificationRequest(
+                name, address, form, kinds, lagMessages, lagSeconds, dashboard, headers(headers, removeHeaders));
         try (ApiClient api = remote.connect()) {
-            JsonNode target = api.call(
-                    "POST",
-                    "notifications",
-                    new NotificationRequest(name, address, form, kinds, lagMessages, lagSeconds, dashboard));
+            JsonNode target = api.call("POST", "notifications", request);
             if (remote.json()) {
                 Output.stdout().printJson(target);
             } else {
@@ -135,6 +143,21 @@ final class NotifyCommand extends CommandGroup {
             remote.report(reply, "Deleted webhook " + name + ".");
         }
         return 0;
+    }
+
+    /// Null keeps the stored headers.
+    private static @Nullable Map<String, String> headers(@Nullable List<String> lines, boolean remove) {
+        if (lines == null) {
+            return remove ? Map.of() : null;
+        }
+        if (remove) {
+            throw ClusterException.wrongUsage("--header and --no-headers cannot be used together");
+        }
+        try {
+            return NotificationRequest.parseHeaders(lines);
+        } catch (IllegalArgumentException e) {
+            throw ClusterException.wrongUsage("--header: " + e.getMessage());
+        }
     }
 
     private static String path(String name) {

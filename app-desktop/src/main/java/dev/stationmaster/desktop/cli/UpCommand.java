@@ -86,6 +86,14 @@ final class UpCommand implements Callable<Integer> {
     private List<String> allowedOrigins = new ArrayList<>();
 
     @Option(
+            names = "--trusted-proxy",
+            split = ",",
+            paramLabel = "ADDRESS",
+            description =
+                    "IP address or CIDR range of a reverse proxy whose X-Forwarded-* and Forwarded headers are trusted. Repeatable. Saved for later starts; 'none' clears the list.")
+    private @Nullable List<String> trustedProxies;
+
+    @Option(
             names = "--token",
             paramLabel = "TOKEN",
             parameterConsumer = VerbatimValue.class,
@@ -201,7 +209,8 @@ final class UpCommand implements Callable<Integer> {
                 allowedOrigins,
                 given(token, "STATIONMASTER_TOKEN"),
                 new TlsChoice(tls, whole(certificate), whole(key), whole(authorities)),
-                Optional.ofNullable(nodeMemory));
+                Optional.ofNullable(nodeMemory),
+                Optional.ofNullable(trustedProxies).map(given -> given.equals(List.of("none")) ? List.of() : given));
     }
 
     /// The next start may be from another folder.

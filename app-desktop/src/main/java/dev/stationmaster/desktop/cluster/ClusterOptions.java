@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.contract.AllowedOrigins;
+import dev.stationmaster.gateway.TrustedProxies;
 import dev.stationmaster.metadata.PasswordRule;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
 /// @param allowedOrigins web pages that may use the cluster, besides those of this machine
 /// @param token connection token, `""` for none; empty: the stored one
 /// @param nodeMemory heap of each node, such as `2g`, or `auto`; empty: the stored one
+/// @param trustedProxies addresses and CIDR ranges of reverse proxies; empty: the stored ones
 public record ClusterOptions(
         DataDirectory data,
         Optional<Integer> nodes,
@@ -27,7 +29,8 @@ public record ClusterOptions(
         List<String> allowedOrigins,
         Optional<String> token,
         TlsChoice tls,
-        Optional<String> nodeMemory) {
+        Optional<String> nodeMemory,
+        Optional<List<String>> trustedProxies) {
     public static final String LOOPBACK = "127.0.0.1";
     public static final String DEFAULT_PASSWORD = PasswordRule.DEFAULT;
 
@@ -36,6 +39,11 @@ public record ClusterOptions(
             allowedOrigins = AllowedOrigins.of(host, allowedOrigins).configured();
         } catch (IllegalArgumentException cause) {
             throw ClusterException.wrongUsage("--allow-origin: " + cause.getMessage());
+        }
+        try {
+            trustedProxies.ifPresent(TrustedProxies::of);
+        } catch (IllegalArgumentException cause) {
+            throw ClusterException.wrongUsage("--trusted-proxy: " + cause.getMessage());
         }
         nodes.filter(count -> count != 1 && count != 3 && count != 5).ifPresent(count -> {
             throw ClusterException.wrongUsage("--nodes " + count + " (expected: 1, 3 or 5)");
@@ -82,6 +90,7 @@ public record ClusterOptions(
                 List.of(),
                 Optional.empty(),
                 TlsChoice.UNSAID,
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -25,6 +25,7 @@ record ClusterPlan(
         ClusterPorts ports,
         String host,
         List<String> allowedOrigins,
+        ProxySettings proxies,
         MetadataConfig database,
         Optional<ClusterTls> tls) {
     private static final int MAX_PAYLOAD = 8 << 20;
@@ -100,6 +101,7 @@ record ClusterPlan(
         config.put("refreshJwtSecret", secrets.refreshJwtSecret());
         config.put("encryptionKey", secrets.encryptionKey());
         config.put("allowedOrigins", allowedOrigins);
+        config.put("trustedProxies", proxies.trustedProxies());
         config.put("connectionToken", secrets.connectionToken());
         tls.ifPresent(files -> config.put(
                 "tls", new GatewayConfig.Tls(files.ofListeners(), files.ofOwnClients(), files.ofOtherClients())));

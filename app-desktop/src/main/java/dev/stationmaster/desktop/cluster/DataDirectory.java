@@ -124,6 +124,10 @@ public record DataDirectory(Path root) {
         return root.resolve("tls.json");
     }
 
+    Path proxiesFile() {
+        return root.resolve("proxies.json");
+    }
+
     Path memoryFile() {
         return root.resolve("memory.json");
     }

@@ -134,6 +134,9 @@ public final class DetachedSupervisor {
         options.sync().ifPresent(sync -> words.addAll(List.of("--sync", sync)));
         options.nodeMemory().ifPresent(size -> words.addAll(List.of("--node-memory", size)));
         options.allowedOrigins().forEach(origin -> words.addAll(List.of("--allow-origin", origin)));
+        options.trustedProxies()
+                .ifPresent(proxies ->
+                        words.add("--trusted-proxy=" + (proxies.isEmpty() ? "none" : String.join(",", proxies))));
         words.addAll(options.tls().words());
         if (options.portsAuto()) {
             words.addAll(List.of("--ports", "auto"));

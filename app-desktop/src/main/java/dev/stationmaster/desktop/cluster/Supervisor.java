@@ -187,6 +187,7 @@ public final class Supervisor {
                 ports,
                 options.host(),
                 options.allowedOrigins(),
+                ProxySettings.update(options),
                 database.connection(),
                 ClusterTls.prepare(options, identity.name()));
         ControlSocket control = ControlSocket.open(data, this::handle);

@@ -43,6 +43,7 @@ class ClusterTlsTest {
                 List.of(),
                 token,
                 tls,
+                Optional.empty(),
                 Optional.empty());
     }
 

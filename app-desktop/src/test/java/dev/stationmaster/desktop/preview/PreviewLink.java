@@ -947,7 +947,7 @@ public class PreviewLink implements ConsoleLink {
 
     @Override
     public void putNotification(NotificationRequest request) {
-        answer("notify " + request);
+        answer("notify " + request + " " + request.address() + " " + request.headers());
     }
 
     @Override

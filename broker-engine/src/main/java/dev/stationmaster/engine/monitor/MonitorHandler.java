@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.monitor;
 
 import dev.stationmaster.engine.monitor.MonitorPages.Reply;
+import dev.stationmaster.engine.net.HttpRequestLimits;
 import dev.stationmaster.engine.net.Strangers;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -15,6 +16,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
@@ -23,6 +25,8 @@ import org.slf4j.LoggerFactory;
 /// Answers one HTTP connection: one request at a time, each on a virtual thread.
 final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(MonitorHandler.class);
+    /// nats-server ignores the method, and load balancers probe with all of these.
+    private static final List<String> METHODS = List.of("GET", "HEAD", "OPTIONS", "POST");
 
     private final MonitorPages pages;
     private final Semaphore working;
@@ -54,11 +58,26 @@ final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
         boolean keepAlive = HttpUtil.isKeepAlive(request);
         boolean head = request.method().equals(HttpMethod.HEAD);
+        if (request.decoderResult().isFailure()) {
+            reject(context, HttpRequestLimits.rejection(request.decoderResult().cause()));
+            return;
+        }
+        if (!METHODS.contains(request.method().name())) {
+            write(context, Reply.text(405, "method not allowed\n"), head, false);
+            return;
+        }
         QueryStringDecoder asked = new QueryStringDecoder(request.uri());
         Map<String, String> parameters = new LinkedHashMap<>();
-        asked.parameters().forEach((name, values) -> parameters.put(name, values.getFirst()));
-        if (request.decoderResult().isFailure()) {
-            write(context, Reply.text(400, "this is no HTTP request\n"), head, false);
+        String path;
+        try {
+            path = asked.path();
+            asked.parameters().forEach((name, values) -> parameters.put(name, values.getFirst()));
+        } catch (IllegalArgumentException _) {
+            write(
+                    context,
+                    Reply.text(400, "a percent sign in the URL must be followed by two hex digits\n"),
+                    head,
+                    false);
             return;
         }
         if (!working.tryAcquire()) {
@@ -69,14 +88,27 @@ final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
         context.channel().config().setAutoRead(false);
         Thread.ofVirtual().name("monitor").start(() -> {
             try {
-                write(context, pages.reply(asked.path(), parameters), head, keepAlive);
+                write(context, pages.reply(path, parameters), head, keepAlive);
             } catch (RuntimeException e) {
-                LOG.error("{} could not be answered", asked.path(), e);
+                LOG.error("{} could not be answered", asked.rawPath(), e);
                 write(context, Reply.text(500, "internal error, see the log\n"), head, false);
             } finally {
                 working.release();
             }
         });
+    }
+
+    private void reject(ChannelHandlerContext context, HttpRequestLimits.Rejection rejection) {
+        write(context, Reply.text(rejection.status(), rejection.text() + "\n"), false, false);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof HttpRequestLimits.Rejection rejection) {
+            reject(context, rejection);
+        } else {
+            context.fireUserEventTriggered(event);
+        }
     }
 
     @Override
@@ -95,6 +127,9 @@ final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
                 .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, "*")
                 .set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length)
                 .set(HttpHeaderNames.CONNECTION, keepAlive ? "keep-alive" : "close");
+        if (reply.status() == 405) {
+            response.headers().set(HttpHeaderNames.ALLOW, String.join(", ", METHODS));
+        }
         context.writeAndFlush(response).addListener(written -> {
             if (keepAlive && written.isSuccess() && !context.isRemoved()) {
                 strangers.enter(context.channel());

@@ -1,12 +1,11 @@
 package dev.stationmaster.engine.monitor;
 
 import dev.stationmaster.engine.net.EventLoops;
+import dev.stationmaster.engine.net.HttpRequestLimits;
 import dev.stationmaster.engine.net.Listener;
 import dev.stationmaster.engine.net.Strangers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import java.util.concurrent.Semaphore;
 
@@ -28,8 +27,8 @@ public final class MonitorServer implements AutoCloseable {
             protected void initChannel(Channel channel) {
                 channel.pipeline()
                         .addLast("idle", new ReadTimeoutHandler(IDLE_SECONDS_MAX))
-                        .addLast("http", new HttpServerCodec())
-                        .addLast("aggregator", new HttpObjectAggregator(REQUEST_BYTES_MAX))
+                        .addLast("http", HttpRequestLimits.codec())
+                        .addLast("aggregator", new HttpRequestLimits(REQUEST_BYTES_MAX))
                         .addLast("pages", new MonitorHandler(pages, working, strangers));
             }
         });

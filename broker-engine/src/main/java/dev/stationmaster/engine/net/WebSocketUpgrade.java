@@ -14,9 +14,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
@@ -64,8 +62,8 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
             WebPages webPages,
             Strangers strangers) {
         channel.pipeline()
-                .addLast("http", new HttpServerCodec())
-                .addLast(AGGREGATOR, new HttpObjectAggregator(REQUEST_BYTES_MAX))
+                .addLast("http", HttpRequestLimits.codec())
+                .addLast(AGGREGATOR, new HttpRequestLimits(REQUEST_BYTES_MAX))
                 .addLast("upgrade", new WebSocketUpgrade(services, info, webPages, strangers));
     }
 
@@ -90,9 +88,13 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
             // Half a request is handed over when its connection ends.
             return;
         }
+        if (request.decoderResult().isFailure()) {
+            refuse(context, HttpRequestLimits.rejection(request.decoderResult().cause()));
+            return;
+        }
         HttpResponseStatus refusal = refusal(request);
         if (refusal.code() != HttpResponseStatus.OK.code()) {
-            refuse(context, refusal);
+            refuse(context, new HttpRequestLimits.Rejection(refusal.code(), refusal.reasonPhrase()));
             return;
         }
         boolean unmasked = "true".equals(request.headers().get(NO_MASKING));
@@ -120,6 +122,15 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
                         startSession(channel, browser, address);
                     }
                 });
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof HttpRequestLimits.Rejection rejection) {
+            refuse(context, rejection);
+        } else {
+            context.fireUserEventTriggered(event);
+        }
     }
 
     private void startSession(Channel channel, boolean browser, String address) {
@@ -168,16 +179,19 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
         return NetUtil.isValidIpV4Address(first) || NetUtil.isValidIpV6Address(first) ? first : "";
     }
 
-    private static void refuse(ChannelHandlerContext context, HttpResponseStatus status) {
+    private static void refuse(ChannelHandlerContext context, HttpRequestLimits.Rejection rejection) {
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
-                status,
-                Unpooled.copiedBuffer(status.reasonPhrase() + "\n", StandardCharsets.UTF_8));
+                HttpResponseStatus.valueOf(rejection.status()),
+                Unpooled.copiedBuffer(rejection.text() + "\n", StandardCharsets.UTF_8));
         response.headers()
                 .set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8")
                 .set("Sec-Websocket-Version", "13")
                 .set(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes())
                 .set(HttpHeaderNames.CONNECTION, "close");
+        if (response.status().equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
+            response.headers().set(HttpHeaderNames.ALLOW, "GET");
+        }
         context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 }

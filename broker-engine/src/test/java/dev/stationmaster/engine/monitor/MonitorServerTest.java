@@ -11,6 +11,7 @@ import dev.stationmaster.engine.router.SwitchBoard;
 import dev.stationmaster.engine.session.SessionLimits;
 import dev.stationmaster.engine.session.SessionRegistry;
 import dev.stationmaster.testing.IntegrationTest;
+import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -169,6 +170,31 @@ class MonitorServerTest {
         HttpResponse<String> scripted = get("/jsz?callback=f");
         assertThat(scripted.body()).startsWith("f({");
         assertThat(scripted.headers().firstValue("content-type")).hasValue("application/javascript");
+    }
+
+    @Test
+    void rejectedRequestsNameTheLimitOrTheAllowedMethods() throws Exception {
+        assertThat(raw("GET /" + "p".repeat(4_100))).startsWith("HTTP/1.1 414").contains("limit of 4,096 bytes");
+        assertThat(raw("GET /varz HTTP/1.1\r\nX: " + "h".repeat(8_200)))
+                .startsWith("HTTP/1.1 431")
+                .contains("limit of 8,192 bytes");
+        for (String expect : List.of("", "Expect: 100-continue\r\n")) {
+            assertThat(raw("POST /varz HTTP/1.1\r\n" + expect + "Content-Length: 70000\r\n\r\n"))
+                    .startsWith("HTTP/1.1 413")
+                    .contains("70,000 bytes exceeds the limit of 65,536 bytes");
+        }
+        assertThat(raw("DELETE /varz HTTP/1.1\r\n\r\n"))
+                .startsWith("HTTP/1.1 405")
+                .contains("allow: GET, HEAD, OPTIONS, POST");
+        assertThat(raw("GET /connz?user=%zz HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 400");
+    }
+
+    private String raw(String request) throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", server.port())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        }
     }
 
     private JsonNode json(String path) throws Exception {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.net;
 
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -79,6 +80,11 @@ class WebSocketTest {
     void requestsThatAreNoUpgradeAreRefused() {
         assertThat(ask("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n"))
                 .startsWith("HTTP/1.1 405 ");
+        try (RawClient client = new RawClient(broker.server.webSocketPort())) {
+            client.send("PUT / HTTP/1.1\r\n\r\n");
+            assertThat(Stream.generate(client::line).takeWhile(line -> !line.isEmpty()).toList()).contains("allow: GET");
+        }
+        assertThat(ask("GET / HTTP/1.1\r\nContent-Length: 9000\r\n\r\n")).startsWith("HTTP/1.1 413 ");
         assertThat(ask("GET / HTTP/1.1\r\nHost: x\r\n\r\n")).startsWith("HTTP/1.1 400 ");
         assertThat(ask("GET /mqtt HTTP/1.1\r\nHost: x\r\n\r\n")).startsWith("HTTP/1.1 404 ");
         assertThat(ask(upgrade("x", ""))).startsWith("HTTP/1.1 101 ");

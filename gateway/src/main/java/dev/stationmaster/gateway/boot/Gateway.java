@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.boot;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.RestSettings;
+import dev.stationmaster.gateway.TrustedProxies;
 import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.auth.AckTokens;
 import dev.stationmaster.gateway.auth.CallerRate;
@@ -116,7 +117,7 @@ public final class Gateway implements AutoCloseable {
                         new StationAdmin(brokers.internal())::find,
                         Clock.systemUTC())));
         this.audit = new AuditTrail(metadata.audit(), clock);
-        this.http = new HttpServer();
+        this.http = new HttpServer(TrustedProxies.of(config.trustedProxies()));
         this.sweeper = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("sweeper").factory());
         try {

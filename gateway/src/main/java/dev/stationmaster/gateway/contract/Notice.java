@@ -27,4 +27,8 @@ public record Notice(
     public Notice withLink(String address) {
         return new Notice(kind, text, over, atMillis, station, group, node, count, cause, reason, address);
     }
+
+    public Notice withText(String sentence) {
+        return new Notice(kind, sentence, over, atMillis, station, group, node, count, cause, reason, link);
+    }
 }

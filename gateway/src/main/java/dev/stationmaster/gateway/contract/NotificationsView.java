@@ -17,6 +17,7 @@ public record NotificationsView(List<Target> targets, int targetsMax) {
     /// @param failure why the last try did not reach it, `""` when it did
     /// @param failedMillis when that was
     /// @param waiting notices that are held for it, because it does not work or had one of the same cause lately
+    /// @param headerNames of the headers sent with each notification; their values are never returned
     public record Target(
             String name,
             String address,
@@ -28,9 +29,39 @@ public record NotificationsView(List<Target> targets, int targetsMax) {
             @Nullable Long workedMillis,
             String failure,
             @Nullable Long failedMillis,
-            int waiting) {
+            int waiting,
+            List<String> headerNames) {
+        @SuppressWarnings("NullAway") // Earlier releases send no header names.
         public Target {
             kinds = List.copyOf(kinds);
+            headerNames = headerNames == null ? List.of() : List.copyOf(headerNames);
+        }
+
+        public Target(
+                String name,
+                String address,
+                String form,
+                List<NoticeKind> kinds,
+                long lagMessages,
+                long lagSeconds,
+                String dashboard,
+                @Nullable Long workedMillis,
+                String failure,
+                @Nullable Long failedMillis,
+                int waiting) {
+            this(
+                    name,
+                    address,
+                    form,
+                    kinds,
+                    lagMessages,
+                    lagSeconds,
+                    dashboard,
+                    workedMillis,
+                    failure,
+                    failedMillis,
+                    waiting,
+                    List.of());
         }
     }
 

@@ -53,7 +53,8 @@ public final class ExporterSite implements Site {
         return switch (router.match(head)) {
             case Router.Match.Found(Route route, Map<String, String> values) ->
                 new Verdict.Admitted(route, values, Optional.empty());
-            case Router.Match.WrongMethod _ -> new Verdict.Answered(refusal(405, "Method Not Allowed"));
+            case Router.Match.WrongMethod wrong ->
+                new Verdict.Answered(refusal(405, "Method Not Allowed").with("Allow", wrong.allow()));
             case Router.Match.NotFound _ -> new Verdict.Answered(refusal(404, "Not Found: see /metrics"));
         };
     }

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.http;
 
+import dev.stationmaster.gateway.TrustedProxies;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 /// those who are known; the oldest goes first, but for those whose request is at work.
 final class Admission {
     private final Limits limits;
+    private final TrustedProxies proxies;
     private final Set<Connection> strangers = new LinkedHashSet<>();
     private final Set<Connection> known = new LinkedHashSet<>();
     private final AtomicLong heldBodyBytes = new AtomicLong();
@@ -26,7 +28,8 @@ final class Admission {
     private final Semaphore logins;
     private final Map<InetAddress, Integer> loginsByAddress = new ConcurrentHashMap<>();
 
-    Admission(Limits limits) {
+    Admission(Limits limits, TrustedProxies proxies) {
+        this.proxies = proxies;
         this.limits = limits;
         this.requests = new Semaphore(limits.requestsMax());
         this.logins = new Semaphore(limits.connectionsMax());
@@ -36,11 +39,16 @@ final class Admission {
         return limits;
     }
 
-    /// Counts a new connection, and closes the one that is too many.
+    TrustedProxies proxies() {
+        return proxies;
+    }
+
+    /// Counts a new connection, and closes the one that is too many. A trusted proxy connects for many clients, so the
+    /// limit per address does not apply to it.
     void enter(Connection connection) {
         strangers.add(connection);
         List<Connection> neighbours = from(connection.address());
-        if (neighbours.size() > limits.strangersPerAddressMax()) {
+        if (neighbours.size() > limits.strangersPerAddressMax() && !proxies.contains(connection.address())) {
             closeOldest(neighbours);
         } else if (strangers.size() > limits.strangersMax()
                 || strangers.size() + known.size() > limits.connectionsMax()) {

@@ -57,6 +57,14 @@ final class AnswerHead {
         if (!response.contentType().isEmpty()) {
             headers.set(HttpHeaderNames.CONTENT_TYPE, response.contentType());
         }
+        if (response.contentType().startsWith("text/event-stream")) {
+            // Otherwise nginx holds events back until its buffer is full.
+            headers.set("X-Accel-Buffering", "no");
+        }
+        if (response.status() == 401) {
+            // Required by RFC 9110. Browsers show no login prompt for this scheme.
+            headers.set(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"Stationmaster\"");
+        }
         headers.set(HttpHeaderNames.DATE, date());
         headers.set(HttpHeaderNames.CONNECTION, staysOpen ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);
     }

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
@@ -16,10 +15,13 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -63,6 +65,9 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     /// The answer is out and the rest of the request's body still comes.
     private boolean isDiscarding;
     private long discardedBytes;
+    /// Many clients read the response only after sending the whole body. For an authenticated one, an oversized body is
+    /// discarded until the linger timeout, so that it gets the 413 instead of a connection reset.
+    private boolean drainsBody;
     /// What we sent waits for the caller to read it; until then he gets no further answer.
     private boolean isUnread;
     /// Requests were thrown away, so none after them may be answered.
@@ -169,8 +174,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void take(HttpObject message) {
         if (message.decoderResult().isFailure()) {
-            boolean isTooLong = message.decoderResult().cause() instanceof TooLongFrameException;
-            refuse(isTooLong ? 431 : 400, isTooLong ? "Request Header Fields Too Large" : "Bad Request");
+            refuseMalformed(message);
             return;
         }
         if (message instanceof HttpRequest request) {
@@ -185,18 +189,44 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
+    private void refuseMalformed(HttpObject message) {
+        Throwable cause = message.decoderResult().cause();
+        Limits limits = admission.limits();
+        if (cause instanceof TooLongHttpHeaderException) {
+            refuse(
+                    431,
+                    String.format(
+                            Locale.ROOT,
+                            "Request Header Fields Too Large: the headers exceed the limit of %,d bytes",
+                            limits.headerBytesMax()));
+        } else if (cause instanceof TooLongHttpLineException && message instanceof HttpRequest) {
+            refuse(
+                    414,
+                    String.format(
+                            Locale.ROOT,
+                            "URI Too Long: the request line exceeds the limit of %,d bytes",
+                            limits.lineBytesMax()));
+        } else {
+            refuse(400, "Bad Request: the request is not valid HTTP");
+        }
+    }
+
     private void begin(HttpRequest request) {
         if (request.headers().size() > FIELDS_MAX) {
-            refuse(431, "Request Header Fields Too Large: there may be " + FIELDS_MAX + " of them");
+            refuse(
+                    431,
+                    "Request Header Fields Too Large: " + request.headers().size() + " headers exceed the limit of "
+                            + FIELDS_MAX);
             return;
         }
         Head head;
         try {
+            Headers headers = new Headers(request.headers().entries());
             head = new Head(
                     request.method().name(),
                     Target.of(request.uri()),
-                    new Headers(request.headers().entries()),
-                    address);
+                    headers,
+                    Client.of(address, headers, admission.proxies()));
         } catch (Target.MalformedTargetException e) {
             answerEarly(request, site.refusal(400, String.valueOf(e.getMessage())));
             return;
@@ -233,7 +263,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
                 : route.bodyBytesMax();
         long announced = HttpUtil.getContentLength(request, 0L);
         if (announced > bytesMax) {
-            BodyException tooLarge = RequestBody.tooLarge();
+            BodyException tooLarge = RequestBody.tooLarge("", announced, bytesMax);
+            drainsBody = admitted.caller().isPresent();
             refuse(tooLarge.status(), tooLarge.text());
             return;
         }
@@ -257,6 +288,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
             body.offer(content.content());
         } catch (BodyException e) {
             body.fail(e);
+            drainsBody = e.status() == 413 && exchange.admitted.caller().isPresent();
             refuse(e.status(), e.text());
             return;
         }
@@ -433,7 +465,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         if (message instanceof HttpContent content) {
             discardedBytes += content.content().readableBytes();
         }
-        if (discardedBytes > DISCARDED_BYTES_MAX) {
+        if (discardedBytes > DISCARDED_BYTES_MAX && !drainsBody) {
             close();
         } else if (message instanceof LastHttpContent && !isEnding) {
             isDiscarding = false;

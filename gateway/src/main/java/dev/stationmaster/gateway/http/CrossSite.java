@@ -25,13 +25,26 @@ public final class CrossSite {
         if (READING.contains(head.method()) || isAllowed(head)) {
             return Optional.empty();
         }
-        String page = head.headers().first(ORIGIN).orElseGet(() -> header(head, "Host"));
-        return Optional.of("Pages of " + page + " may not call here; allowed are those of this machine, and of"
-                + " stationmaster up --allow-origin");
+        String refused = head.headers()
+                .first(ORIGIN)
+                .map(origin -> "Origin " + origin)
+                .orElseGet(() -> "Host " + header(head, "Host"));
+        return Optional.of(
+                refused + " is not allowed. To allow it, start the cluster with `stationmaster up --allow-origin URL`");
     }
 
     private boolean isAllowed(Head head) {
-        return allowed.allows(header(head, ORIGIN), header(head, "Host"));
+        return isSameOriginBehindProxy(head) || allowed.allows(header(head, ORIGIN), header(head, "Host"));
+    }
+
+    /// Only over TLS: a page that points its own name at the proxy (DNS rebinding) fails the certificate check, whereas
+    /// over plain HTTP it would pass as same-origin.
+    private static boolean isSameOriginBehindProxy(Head head) {
+        String origin = header(head, ORIGIN);
+        return head.client()
+                .httpsOrigin()
+                .filter(own -> origin.isEmpty() || own.equalsIgnoreCase(origin))
+                .isPresent();
     }
 
     private static String header(Head head, String name) {

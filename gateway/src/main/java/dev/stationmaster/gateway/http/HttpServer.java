@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.http;
 
+import dev.stationmaster.gateway.TrustedProxies;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -40,6 +41,17 @@ public final class HttpServer implements AutoCloseable {
     private final List<Channel> listeners = new ArrayList<>();
     private final List<Admission> admissions = new ArrayList<>();
 
+    private final TrustedProxies proxies;
+
+    /// A server that ignores forwarding headers.
+    public HttpServer() {
+        this(TrustedProxies.NONE);
+    }
+
+    public HttpServer(TrustedProxies proxies) {
+        this.proxies = proxies;
+    }
+
     /// Has Netty do what it does once in a process: look at the machine and its addresses. Nothing stays open.
     public static void load() {
         new NioServerSocketChannel().unsafe().closeForcibly();
@@ -57,7 +69,7 @@ public final class HttpServer implements AutoCloseable {
     /// The same for callers who must speak TLS, where it is given.
     public synchronized Port open(String host, int port, Limits limits, Site site, Optional<Tls> tls)
             throws IOException {
-        Admission admission = new Admission(limits);
+        Admission admission = new Admission(limits, proxies);
         admissions.add(admission);
         ServerBootstrap bootstrap = bootstrap(admission, site, tls);
         Channel channel = bind(bootstrap, host, port);

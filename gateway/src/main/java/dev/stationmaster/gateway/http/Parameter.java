@@ -1,6 +1,9 @@
 package dev.stationmaster.gateway.http;
 
+import dev.stationmaster.engine.input.Durations;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Refusal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,7 +21,12 @@ public sealed interface Parameter {
     String meaning();
 
     static Whole whole(String name, long min, long max) {
-        return new Whole(name, min, max, OptionalLong.empty(), "");
+        return new Whole(name, min, max, OptionalLong.empty(), "", false);
+    }
+
+    /// A number of seconds, which may also be sent as a duration such as `15m`.
+    static Whole seconds(String name, long min, long max) {
+        return new Whole(name, min, max, OptionalLong.empty(), "", true);
     }
 
     /// A number up to 2^31 - 1.
@@ -39,15 +47,16 @@ public sealed interface Parameter {
     }
 
     /// A whole number.
-    record Whole(String name, long min, long max, OptionalLong otherwise, String meaning) implements Parameter {
+    record Whole(String name, long min, long max, OptionalLong otherwise, String meaning, boolean isSeconds)
+            implements Parameter {
 
         /// The same with a value for those who leave it out.
         public Whole or(long value) {
-            return new Whole(name, min, max, OptionalLong.of(value), meaning);
+            return new Whole(name, min, max, OptionalLong.of(value), meaning, isSeconds);
         }
 
         public Whole means(String text) {
-            return new Whole(name, min, max, otherwise, text);
+            return new Whole(name, min, max, otherwise, text, isSeconds);
         }
 
         /// @throws Refusal `INVALID` when it is no such number, or is missing and has no default
@@ -57,15 +66,27 @@ public sealed interface Parameter {
                 return otherwise.getAsLong();
             }
             try {
-                long number = Long.parseLong(text.orElse(""));
+                long number = parse(text.orElse(""));
                 if (number >= min && number <= max) {
                     return number;
                 }
-            } catch (NumberFormatException _) {
+            } catch (NumberFormatException | InvalidInputException _) {
                 // Answered below.
             }
-            throw Refusal.invalid(name + " is " + text.orElse("missing") + " (expected: a whole number from " + min
-                    + " to " + max + ")");
+            String expected = "an integer between " + min + " and " + max
+                    + (isSeconds ? " seconds, or a duration such as 5s" : "");
+            throw Refusal.invalid(name + " is " + text.orElse("missing") + " (expected: " + expected + ")");
+        }
+
+        private long parse(String text) {
+            if (!isSeconds || text.matches("[+-]?[0-9]+")) {
+                return Long.parseLong(text);
+            }
+            Duration duration = Durations.parse(text);
+            if (duration.toNanosPart() != 0) {
+                throw Refusal.invalid(name + " is " + text + " (expected: a multiple of one second)");
+            }
+            return duration.toSeconds();
         }
 
         /// For those whose largest value is an `int`.

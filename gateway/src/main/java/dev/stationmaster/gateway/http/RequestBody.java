@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.Arrays;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Body of one request on its way from the event loop, which offers, to the virtual thread, which takes.
@@ -48,7 +49,7 @@ final class RequestBody extends InputStream {
         int more = content.readableBytes();
         total += more;
         if (total > bytesMax) {
-            throw tooLarge();
+            throw tooLarge("at least ", total, bytesMax);
         }
         if (more == 0 || isReleased) {
             return;
@@ -74,9 +75,18 @@ final class RequestBody extends InputStream {
         from = 0;
     }
 
-    /// Clients of the REST gateway know these words.
-    static BodyException tooLarge() {
-        return new BodyException(413, "Request Entity Too Large");
+    /// Begins with the text that clients of the Memphis REST gateway match on.
+    ///
+    /// @param qualifier precedes the size when it is not the size of the whole body as sent
+    static BodyException tooLarge(String qualifier, long bytes, long bytesMax) {
+        return new BodyException(
+                413,
+                String.format(
+                        Locale.ROOT,
+                        "Request Entity Too Large: body of %s%,d bytes exceeds the limit of %,d bytes",
+                        qualifier,
+                        bytes,
+                        bytesMax));
     }
 
     /// Counts bytes that were made from this body too, as by unpacking it.

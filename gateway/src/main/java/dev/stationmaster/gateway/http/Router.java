@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// The routes of a site, found by method and target. The first added wins; HEAD is served by GET's route.
 /// Filled at start, then immutable in use.
@@ -15,7 +17,8 @@ public final class Router {
         record Found(Route route, Map<String, String> pathValues) implements Match {}
 
         /// @param isPathOpen whether the path is everybody's with the methods that it has
-        record WrongMethod(boolean isPathOpen) implements Match {}
+        /// @param allow the methods that the path supports, as the value of an `Allow` header
+        record WrongMethod(boolean isPathOpen, String allow) implements Match {}
 
         record NotFound() implements Match {}
 
@@ -47,7 +50,7 @@ public final class Router {
     public Match match(Head head) {
         String method = head.method().equals("HEAD") ? "GET" : head.method();
         List<String> parts = head.target().parts();
-        boolean isKnown = false;
+        Set<String> allowed = new TreeSet<>();
         boolean isOpen = true;
         for (Entry entry : entries) {
             if (!fits(entry.parts, parts)) {
@@ -56,10 +59,13 @@ public final class Router {
             if (entry.route.method().equals(method)) {
                 return new Match.Found(entry.route, values(entry.parts, parts));
             }
-            isKnown = true;
+            allowed.add(entry.route.method());
             isOpen &= entry.route.access() != Route.Access.TOKEN;
         }
-        return isKnown ? new Match.WrongMethod(isOpen) : new Match.NotFound();
+        if (allowed.contains("GET")) {
+            allowed.add("HEAD");
+        }
+        return allowed.isEmpty() ? new Match.NotFound() : new Match.WrongMethod(isOpen, String.join(", ", allowed));
     }
 
     private static boolean fits(String[] route, List<String> parts) {

@@ -2,10 +2,14 @@ package dev.stationmaster.gateway.http;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// What a request asks for, taken apart once and before anything looks at it, so that the rule who may call and
 /// the route that answers cannot read it differently. Immutable.
@@ -78,8 +82,11 @@ public record Target(String path, List<String> parts, Map<String, List<String>> 
         if (part.isEmpty() || part.equals(".") || part.equals("..")) {
             throw new MalformedTargetException("The path must have no empty part, and none of dots alone");
         }
-        if (!isSentRight(raw) || !isFitForText(part)) {
-            throw new MalformedTargetException("The path has a character that must be escaped, or may not be there");
+        if (!isSentRight(raw)) {
+            throw new MalformedTargetException("The path contains a character that must be percent-encoded");
+        }
+        if (!isFitForText(part)) {
+            throw new MalformedTargetException("The path contains a control character or is not valid UTF-8");
         }
         return part;
     }
@@ -97,7 +104,7 @@ public record Target(String path, List<String> parts, Map<String, List<String>> 
     private static boolean isFitForText(String part) {
         for (int i = 0; i < part.length(); i++) {
             char c = part.charAt(i);
-            if (c < ' ' || c == 0x7f || c == 0xfffd) {
+            if (Character.isISOControl(c) || c == 0xfffd) {
                 return false;
             }
         }
@@ -105,10 +112,38 @@ public record Target(String path, List<String> parts, Map<String, List<String>> 
     }
 
     private static Map<String, List<String>> query(String text) throws MalformedTargetException {
+        Map<String, List<String>> encoded;
         try {
-            return new QueryStringDecoder(text).parameters();
+            // Latin-1 keeps one character for each byte, whether it was percent-encoded or sent raw.
+            encoded = new QueryStringDecoder(text, StandardCharsets.ISO_8859_1).parameters();
         } catch (IllegalArgumentException _) {
             throw new MalformedTargetException("A percent sign in the query must be followed by two hex digits");
+        }
+        Map<String, List<String>> decoded = new LinkedHashMap<>();
+        for (Map.Entry<String, List<String>> parameter : encoded.entrySet()) {
+            String name = utf8(parameter.getKey());
+            List<String> values = new ArrayList<>();
+            for (String bytes : parameter.getValue()) {
+                String value = utf8(bytes);
+                Optional<String> violation = FieldText.violation(name, value);
+                if (violation.isPresent()) {
+                    throw new MalformedTargetException("Query parameter " + violation.get());
+                }
+                values.add(value);
+            }
+            decoded.put(name, values);
+        }
+        return decoded;
+    }
+
+    private static String utf8(String latin1) throws MalformedTargetException {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(latin1.getBytes(StandardCharsets.ISO_8859_1)))
+                    .toString();
+        } catch (CharacterCodingException _) {
+            throw new MalformedTargetException("The query is not valid UTF-8");
         }
     }
 }

@@ -88,7 +88,13 @@ final class Unpacking {
         byte[] piece = new byte[PIECE];
         for (int n = in.readNBytes(piece, 0, PIECE); n > 0; n = in.readNBytes(piece, 0, PIECE)) {
             if (out.size() + n > bytesMax) {
-                throw new BodyException(413, "The body is larger than " + bytesMax + " bytes when unpacked");
+                throw new BodyException(
+                        413,
+                        String.format(
+                                Locale.ROOT,
+                                "Request Entity Too Large: decompressed body of at least %,d bytes exceeds the limit of %,d bytes",
+                                out.size() + n,
+                                bytesMax));
             }
             out.write(piece, 0, n);
             Thread.yield();

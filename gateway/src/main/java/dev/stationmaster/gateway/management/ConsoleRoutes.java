@@ -44,7 +44,7 @@ public final class ConsoleRoutes {
     private static final Parameter.Whole STATIONS =
             Parameter.count("limit").or(StationsQuery.LIMIT_MAX).means("Rows at most; there may be fewer");
     private static final Parameter.Whole HISTORY =
-            Parameter.count("history").or(900).means("Seconds of history, at most 900");
+            Parameter.seconds("history", 0, Integer.MAX_VALUE).or(900).means("Seconds of history, at most 900");
     private static final Parameter.Whole PARTITION =
             Parameter.count("partition").or(0).means("Number of a partition; 0 for all, where there can be several");
     private static final Parameter.Whole SEQUENCE = Parameter.whole("sequence", 0, Long.MAX_VALUE);
@@ -58,7 +58,7 @@ public final class ConsoleRoutes {
             .or("")
             .means("Only those that match, such as `amount > 100 and headers.region = \"eu\"`; a page then ends after"
                     + " 0.1 s, whatever was found. Times without a zone are UTC");
-    private static final Parameter.Whole WAIT = Parameter.whole("wait", 0, 5)
+    private static final Parameter.Whole WAIT = Parameter.seconds("wait", 0, 5)
             .or(0)
             .means("Seconds to wait for a message where there is none yet, upwards; `next` is then always there, so"
                     + " that a caller can follow");

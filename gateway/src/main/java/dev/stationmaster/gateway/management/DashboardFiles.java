@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.http.Head;
 import dev.stationmaster.gateway.http.Response;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +36,7 @@ final class DashboardFiles {
 
     private final Map<String, Response> files = new LinkedHashMap<>();
     private final String version;
-    private final Response page;
+    private final String page;
 
     DashboardFiles() {
         String text = new String(read(PAGE), StandardCharsets.UTF_8);
@@ -51,13 +52,7 @@ final class DashboardFiles {
                             .with("Cache-Control", "public, max-age=31536000, immutable"));
         }
         version = HexFormat.of().formatHex(digest.digest(), 0, 6);
-        page = guarded(Response.bytes(
-                        200,
-                        "text/html; charset=utf-8",
-                        text.replace("/web/VERSION/", FOLDER + version + "/").getBytes(StandardCharsets.UTF_8)))
-                .with("Content-Security-Policy", POLICY)
-                .with("X-Frame-Options", "DENY")
-                .with("Cache-Control", "no-cache");
+        page = text;
     }
 
     private static Response guarded(Response response) {
@@ -83,8 +78,17 @@ final class DashboardFiles {
         }
     }
 
-    Response page() {
-        return page;
+    /// The page refers to its files by relative URLs, so it works under any path of a reverse proxy. A prefix that the
+    /// proxy reports is used instead, because relative URLs fail for `/broker` without a trailing slash.
+    Response page(Head head) {
+        long depth = head.target().path().chars().filter(c -> c == '/').count() - 1;
+        String root = head.pathPrefix().orElseGet(() -> "." + "/..".repeat((int) depth));
+        byte[] html =
+                page.replace("/web/VERSION/", root + FOLDER + version + "/").getBytes(StandardCharsets.UTF_8);
+        return guarded(Response.bytes(200, "text/html; charset=utf-8", html))
+                .with("Content-Security-Policy", POLICY)
+                .with("X-Frame-Options", "DENY")
+                .with("Cache-Control", "no-cache");
     }
 
     /// A file of this version; 404 for one of another.

@@ -53,7 +53,7 @@ public final class DashboardRoutes {
 
     /// Answers every address that is no call: what it shows is the page's matter.
     public Route page(String path) {
-        return Route.get(path, _ -> files.page())
+        return Route.get(path, request -> files.page(request.head()))
                 .open()
                 .says("The dashboard, for people with a browser")
                 .answers("text/html");

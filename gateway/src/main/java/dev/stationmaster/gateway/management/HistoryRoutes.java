@@ -13,7 +13,7 @@ import dev.stationmaster.gateway.station.StationHistoryQuery;
 /// `/api/console/history/*`.
 public final class HistoryRoutes {
     private static final Parameter.Whole SECONDS =
-            Parameter.whole("seconds", 1, 604_800).or(900).means("How far back");
+            Parameter.seconds("seconds", 1, 604_800).or(900).means("How far back");
 
     private final StationHistoryQuery station;
     private final NodesHistoryQuery nodes;

@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.auth.UserLogin;
 import dev.stationmaster.gateway.compat.AnswerForms;
 import dev.stationmaster.gateway.contract.ErrorView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.http.BodyException;
 import dev.stationmaster.gateway.http.CrossSite;
 import dev.stationmaster.gateway.http.Head;
@@ -86,7 +87,8 @@ public final class ManagementSite implements Site {
         return switch (match) {
             case Router.Match.Found(Route route, Map<String, String> values) ->
                 new Verdict.Admitted(route, values, caller);
-            case Router.Match.WrongMethod _ -> answered(refusal(405, "Method not allowed"), head);
+            case Router.Match.WrongMethod wrong ->
+                answered(refusal(405, "Method not allowed").with("Allow", wrong.allow() + ", OPTIONS"), head);
             case Router.Match.NotFound _ -> answered(notFound(head), head);
         };
     }
@@ -116,8 +118,11 @@ public final class ManagementSite implements Site {
     private Response handle(Request request) {
         try {
             if (request.route().access() == Route.Access.TOKEN) {
-                return rules.answer(request, Caller.rights(request));
+                Rights rights = Caller.rights(request);
+                BodyText.check(request);
+                return rules.answer(request, rights);
             }
+            BodyText.check(request);
             return request.route().handler().handle(request);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// `/api/usermgmt/*`: login and refresh.
 public final class UserRoutes {
     private static final String COOKIE = "memphis-jwt-refresh-token";
-    private static final String GUARDS = "; Path=/; HttpOnly; SameSite=Strict; Max-Age=";
+    private static final String GUARDS = "; HttpOnly; SameSite=Strict; Max-Age=";
 
     private final UserLogin login;
     private final Supplier<SessionView.Endpoints> endpoints;
@@ -48,7 +48,7 @@ public final class UserRoutes {
                         .refuses(401))
                 .add(Route.post(
                                 "/api/console/logout",
-                                _ -> withCookies(Response.json(200, Json.bytes(DoneView.OK)), "", 0))
+                                request -> withCookies(request, Response.json(200, Json.bytes(DoneView.OK)), "", 0))
                         .open()
                         .says("Ends a browser's session: takes back the cookie of its login")
                         .answers(DoneView.class))
@@ -75,16 +75,20 @@ public final class UserRoutes {
         if (!missing.isEmpty()) {
             return Response.json(400, Json.bytes(Map.of("message", missing)));
         }
-        return session(login.login(request.head().address().getHostAddress(), username, password));
+        return session(request, login.login(request.head().address().getHostAddress(), username, password));
     }
 
     private Response refresh(Request request) {
-        return session(login.refresh(
-                cookie(request, ownCookie()).or(() -> cookie(request, COOKIE)).orElseThrow(Refusal::unauthorized)));
+        return session(
+                request,
+                login.refresh(cookie(request, ownCookie())
+                        .or(() -> cookie(request, COOKIE))
+                        .orElseThrow(Refusal::unauthorized)));
     }
 
-    private Response session(UserLogin.LoggedIn loggedIn) {
+    private Response session(Request request, UserLogin.LoggedIn loggedIn) {
         return withCookies(
+                request,
                 Response.json(200, Json.bytes(SessionView.of(loggedIn, endpoints.get()))),
                 loggedIn.refreshToken(),
                 AdminTokens.REFRESH_LIFETIME.toSeconds());
@@ -92,8 +96,11 @@ public final class UserRoutes {
 
     /// Browsers do not tell the ports of a host apart: one of the two has our port in its name, so that the sessions of
     /// several clusters on one machine live side by side.
-    private Response withCookies(Response response, String token, long seconds) {
-        String value = "=" + token + GUARDS + seconds + (endpoints.get().hasTls() ? "; Secure" : "");
+    private Response withCookies(Request request, Response response, String token, long seconds) {
+        boolean isSecure = endpoints.get().hasTls()
+                || request.head().client().httpsOrigin().isPresent();
+        String path = request.head().pathPrefix().orElse("/");
+        String value = "=" + token + "; Path=" + path + GUARDS + seconds + (isSecure ? "; Secure" : "");
         return response.with("Set-Cookie", COOKIE + value).with("Set-Cookie", ownCookie() + value);
     }
 

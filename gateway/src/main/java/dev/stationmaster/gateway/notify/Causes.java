@@ -12,7 +12,7 @@ final class Causes {
 
     /// Words with a digit, such as `4711`, `7f3a-11ee` or `ORD-12`, become `…`.
     static String of(String reason) {
-        String beginning = reason.substring(0, Math.min(LENGTH_MAX, reason.length()));
+        String beginning = ChatText.truncate(reason, LENGTH_MAX);
         return WORD.matcher(beginning)
                 .replaceAll(word -> word.group().chars().anyMatch(Character::isDigit)
                         ? "…"

@@ -63,7 +63,7 @@ final class Letters {
                 letter.groups().size() == 1 ? letter.groups().getFirst() : null,
                 1,
                 Causes.of(reason),
-                reason.length() <= REASON_LENGTH_MAX ? reason : reason.substring(0, REASON_LENGTH_MAX) + "…",
+                reason.length() <= REASON_LENGTH_MAX ? reason : ChatText.truncate(reason, REASON_LENGTH_MAX) + "…",
                 nowMillis);
     }
 

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.notify;
 import dev.stationmaster.gateway.contract.Notice;
 import dev.stationmaster.gateway.contract.NoticeKind;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Makes notices, and one of several.
@@ -21,23 +22,40 @@ final class Notices {
             @Nullable String cause,
             String reason,
             long atMillis) {
-        String what = kind == NoticeKind.REFUSED
-                ? (count == 1 ? "1 message" : count + " messages") + " refused by the schema"
-                : (count == 1 ? "1 new dead letter" : count + " new dead letters");
-        String where = station == null ? " of other causes" : " in " + station;
-        String whose = group == null ? "" : ", group " + group;
-        String text = what + where + whose + why(kind, count, cause, reason);
+        String text = summary(kind, station, group, count) + why(kind, count, cause, reason, UnaryOperator.identity());
         return new Notice(kind, text, false, atMillis, station, group, null, count, cause, reason, null);
     }
 
-    private static String why(NoticeKind kind, long count, @Nullable String cause, String reason) {
+    /// The text of a notice with the parts that a client wrote in code spans.
+    static String markdown(Notice notice) {
+        String reason = notice.reason();
+        if (reason == null) {
+            return notice.text();
+        }
+        return summary(notice.kind(), notice.station(), notice.group(), count(notice))
+                        .replace('`', '\'')
+                + why(notice.kind(), count(notice), notice.cause(), reason, ChatText::code);
+    }
+
+    private static String summary(NoticeKind kind, @Nullable String station, @Nullable String group, long count) {
+        String what = kind == NoticeKind.REFUSED
+                ? (count == 1 ? "1 message" : count + " messages") + " rejected by the schema"
+                : (count == 1 ? "1 new dead letter" : count + " new dead letters");
+        return what
+                + (station == null ? " with other causes" : " in " + station)
+                + (group == null ? "" : ", group " + group);
+    }
+
+    private static String why(
+            NoticeKind kind, long count, @Nullable String cause, String reason, UnaryOperator<String> quote) {
         if (reason.isEmpty()) {
-            return kind == NoticeKind.REFUSED ? "" : ": past the last delivery";
+            return kind == NoticeKind.REFUSED ? "" : ": max deliveries reached";
         }
+        String latest = ". Latest: " + quote.apply(reason);
         if (cause == null) {
-            return ". The newest: " + reason;
+            return latest;
         }
-        return ": " + (count == 1 || cause.equals(reason) ? reason : cause + ". The newest: " + reason);
+        return ": " + (count == 1 || cause.equals(reason) ? quote.apply(reason) : quote.apply(cause) + latest);
     }
 
     /// A consumer group that lags.

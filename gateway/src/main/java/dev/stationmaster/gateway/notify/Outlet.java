@@ -17,8 +17,10 @@ import org.slf4j.LoggerFactory;
 /// Tells one target. A thread of its own, `notify NAME`, sends; all others only leave notices here and never wait for
 /// the address. Thread-safe.
 ///
-/// What does not arrive is tried again after 1, 2, 4 … s, together with what came meanwhile. After ten minutes
-/// without success all that waits is dropped, and the next notice is tried anew.
+/// What does not arrive is tried again after 1, 2, 4 … s or the receiver's `Retry-After`, whichever is longer,
+/// together with what came meanwhile. After ten minutes without success all that waits is dropped, and the next notice
+/// is
+/// tried anew.
 final class Outlet implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Outlet.class);
     private static final long GIVE_UP_MILLIS = Duration.ofMinutes(10).toMillis();
@@ -66,6 +68,10 @@ final class Outlet implements AutoCloseable {
     private @Nullable Long failedMillis;
     private int failures;
     private long failingSince;
+    /// The time of the last failure that came with `Retry-After`, and that delay. It also outlasts dropped notices.
+    private long throttledMillis;
+
+    private long retryAfterMillis;
 
     /// @param clock milliseconds since 1970
     /// @param onChange called when something is to be kept, without the lock
@@ -91,7 +97,8 @@ final class Outlet implements AutoCloseable {
     void change(Target next) {
         lock.lock();
         try {
-            if (!next.address().equals(target.address())) {
+            if (!next.endpoint().equals(target.endpoint())) {
+                retryAfterMillis = 0;
                 forgive();
             }
             target = next;
@@ -161,6 +168,10 @@ final class Outlet implements AutoCloseable {
     }
 
     private boolean isPausing() {
+        long throttled = clock.getAsLong() - throttledMillis;
+        if (throttled >= 0 && throttled < retryAfterMillis) {
+            return true;
+        }
         if (failures == 0 || failedMillis == null) {
             return false;
         }
@@ -196,6 +207,7 @@ final class Outlet implements AutoCloseable {
         if (answer.isTaken()) {
             workedMillis = now;
             failure = "";
+            retryAfterMillis = 0;
             forgive();
             return;
         }
@@ -204,6 +216,8 @@ final class Outlet implements AutoCloseable {
             log.info("{} takes no notices and is tried again: {}", target, answer.problem());
         }
         failures++;
+        throttledMillis = now;
+        retryAfterMillis = answer.retryAfterMillis();
         failure = answer.problem();
         failedMillis = now;
     }
@@ -253,7 +267,7 @@ final class Outlet implements AutoCloseable {
         try {
             return new NotificationsView.Target(
                     target.name(),
-                    target.shownAddress(),
+                    target.endpoint().toString(),
                     target.form().word(),
                     target.kinds(),
                     target.lagMessages(),
@@ -262,7 +276,8 @@ final class Outlet implements AutoCloseable {
                     workedMillis,
                     failure,
                     failure.isEmpty() ? null : failedMillis,
-                    backlog.size() + (onItsWay == null ? 0 : 1));
+                    backlog.size() + (onItsWay == null ? 0 : 1),
+                    target.endpoint().headerNames());
         } finally {
             lock.unlock();
         }

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,11 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /// An address that is told of things, of which and how. Immutable.
 ///
-/// @param address may hold a secret, so it is neither logged nor shown; see [#shownAddress]
 /// @param dashboard without a slash at its end; `""` for no links
 record Target(
         String name,
-        URI address,
+        Endpoint endpoint,
         Form form,
         List<NoticeKind> kinds,
         long lagMessages,
@@ -47,11 +47,14 @@ record Target(
         URI address = Optional.ofNullable(request.address())
                 .filter(text -> !text.isBlank())
                 .map(text -> http("address", text))
-                .or(() -> former.map(Target::address))
-                .orElseThrow(() -> Refusal.invalid("address is missing (expected: where " + name + " takes notices)"));
+                .or(() -> former.map(target -> target.endpoint().url()))
+                .orElseThrow(() -> Refusal.invalid("address is required for the new webhook " + name));
+        Map<String, String> headers = Optional.ofNullable(request.headers())
+                .or(() -> former.map(target -> target.endpoint().headersFor(address)))
+                .orElse(Map.of());
         return new Target(
                 name,
-                address,
+                new Endpoint(address, headers),
                 Optional.ofNullable(request.form())
                         .map(Form::of)
                         .or(() -> former.map(Target::form))
@@ -79,7 +82,7 @@ record Target(
     static String nameOf(NotificationRequest request) {
         String name = request.name() == null ? "" : request.name().strip();
         if (!NAME.matcher(name).matches()) {
-            throw Refusal.invalid("name is '" + name.substring(0, Math.min(80, name.length()))
+            throw Refusal.invalid("name is '" + ChatText.truncate(name, 80)
                     + "' (expected: 1 to 64 letters, digits, spaces, dots, dashes and underscores, with a letter or digit"
                     + " at both ends)");
         }
@@ -93,23 +96,26 @@ record Target(
             boolean isHttp =
                     "http".equalsIgnoreCase(address.getScheme()) || "https".equalsIgnoreCase(address.getScheme());
             boolean isPort = address.getPort() >= -1 && address.getPort() <= 65_535 && address.getPort() != 0;
-            if (isHttp
-                    && isPort
-                    && address.getHost() != null
-                    && address.getRawUserInfo() == null
-                    && text.length() <= ADDRESS_LENGTH_MAX) {
+            if (isHttp && isPort && address.getHost() != null && text.length() <= ADDRESS_LENGTH_MAX) {
+
                 return address;
             }
         } catch (URISyntaxException _) {
             // Answered below like every other text that is none.
         }
-        throw Refusal.invalid(
-                field + " is no web address that can be used (expected: http://host/… or https://host/…, of at"
-                        + " most " + ADDRESS_LENGTH_MAX + " letters, without a user name)");
+        throw Refusal.invalid(field + " is not a valid URL (expected: http://host/… or https://host/…, at most "
+                + ADDRESS_LENGTH_MAX + " characters, with special characters percent-encoded)");
     }
 
     private static String dashboard(String text) {
-        return text.isBlank() ? "" : http("dashboard", text).toString().replaceAll("[/#?]+$", "");
+        if (text.isBlank()) {
+            return "";
+        }
+        URI url = http("dashboard", text);
+        if (url.getRawUserInfo() != null) {
+            throw Refusal.invalid("dashboard must not contain a user or password, because it appears in notifications");
+        }
+        return url.toString().replaceAll("[/#?]+$", "");
     }
 
     private static List<NoticeKind> kinds(List<String> words) {
@@ -131,21 +137,6 @@ record Target(
             throw Refusal.invalid(field + " is " + number + " (expected: a whole number from 1 to " + max + ")");
         }
         return number;
-    }
-
-    /// Scheme, host and port. What follows is a password with many services.
-    String shownAddress() {
-        boolean isShort = address.getRawQuery() == null && address.getRawPath().length() <= 1;
-        return address.getScheme() + "://" + address.getRawAuthority() + (isShort ? "" : "/…");
-    }
-
-    /// A text of somebody else without the parts of the address that he may have repeated.
-    String withoutSecrets(String text) {
-        String clean = text;
-        for (String part : (address.getRawPath() + "/" + address.getRawQuery()).split("[/&=?]")) {
-            clean = part.length() < 6 ? clean : clean.replace(part, "…");
-        }
-        return clean;
     }
 
     /// The notice with a link to the place in the dashboard that shows more; the places are those of the console.
@@ -171,7 +162,7 @@ record Target(
 
     @Override
     public String toString() {
-        return name + " at " + shownAddress();
+        return name + " at " + endpoint;
     }
 
     /// In which words a target is told.

@@ -9,14 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// Keeps the targets among the settings of the cluster, with their addresses sealed. Thread-safe.
+/// Keeps the targets among the settings of the cluster, with their addresses and header values sealed. Thread-safe.
 final class Targets {
     private static final Logger log = LoggerFactory.getLogger(Targets.class);
     private static final String SETTING = "notification.";
@@ -47,9 +50,7 @@ final class Targets {
     private Optional<Target> read(String name, String value) {
         try {
             NotificationRequest kept = Json.read(value.getBytes(StandardCharsets.UTF_8), NotificationRequest.class);
-            Optional<String> address = Optional.ofNullable(kept.address())
-                    .flatMap(closed -> seal.open(closed, name))
-                    .map(clear -> new String(clear, StandardCharsets.UTF_8));
+            Optional<String> address = Optional.ofNullable(kept.address()).flatMap(closed -> open(closed, name));
             if (address.isPresent()) {
                 return Optional.of(Target.of(with(kept, name, address.get()), Optional.empty()));
             }
@@ -60,6 +61,14 @@ final class Targets {
         return Optional.empty();
     }
 
+    private Optional<String> open(String sealed, String boundTo) {
+        return seal.open(sealed, boundTo).map(clear -> new String(clear, StandardCharsets.UTF_8));
+    }
+
+    private String close(String clear, String boundTo) {
+        return seal.close(clear.getBytes(StandardCharsets.UTF_8), boundTo);
+    }
+
     private void complain(String name, String why) {
         if (unreadable.add(name)) {
             log.warn("notification target {} is told nothing until it is added anew: {}", name, why);
@@ -68,7 +77,9 @@ final class Targets {
 
     void put(Target target) {
         unreadable.remove(target.name());
-        String sealed = seal.close(target.address().toString().getBytes(StandardCharsets.UTF_8), target.name());
+        String sealed = close(target.endpoint().url().toString(), target.name());
+        Map<String, String> headers = new TreeMap<>(target.endpoint().headers());
+        headers.replaceAll((header, value) -> close(value, target.name() + "\n" + header));
         NotificationRequest kept = new NotificationRequest(
                 target.name(),
                 sealed,
@@ -76,7 +87,8 @@ final class Targets {
                 target.kinds().stream().map(kind -> kind.word()).toList(),
                 target.lagMessages(),
                 target.lagSeconds(),
-                target.dashboard());
+                target.dashboard(),
+                headers);
         settings.put(SETTING + target.name(), Json.mapper().writeValueAsString(kept));
     }
 
@@ -85,8 +97,18 @@ final class Targets {
         return settings.remove(SETTING + name);
     }
 
-    private static NotificationRequest with(NotificationRequest kept, String name, String address) {
+    private NotificationRequest with(NotificationRequest kept, String name, String address) {
+        Map<String, String> headers = new TreeMap<>(Objects.requireNonNullElse(kept.headers(), Map.of()));
+        headers.replaceAll((header, value) -> open(value, name + "\n" + header)
+                .orElseThrow(() -> Refusal.invalid("header " + header + " cannot be decrypted")));
         return new NotificationRequest(
-                name, address, kept.form(), kept.kinds(), kept.lagMessages(), kept.lagSeconds(), kept.dashboard());
+                name,
+                address,
+                kept.form(),
+                kept.kinds(),
+                kept.lagMessages(),
+                kept.lagSeconds(),
+                kept.dashboard(),
+                headers);
     }
 }

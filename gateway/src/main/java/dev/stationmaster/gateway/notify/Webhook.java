@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 /// Redirects are not followed, and nothing is sent to where clouds tell machines their secrets: what a name leads to is
 /// looked at right before the call, which takes the same from Java's cache.
 final class Webhook implements AutoCloseable {
-    private static final int ANSWER_BYTES_MAX = 300;
+    private static final int ANSWER_LENGTH_MAX = 300;
+    /// More than is shown, so that an echoed credential is redacted whole before the text is truncated.
+    private static final int READ_BYTES_MAX = 8 * 1024;
+
     private static final byte[] CLOUD_V6 = {(byte) 0xfd, 0, 0x0e, (byte) 0xc2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x02, 0x54
     };
 
@@ -40,16 +43,15 @@ final class Webhook implements AutoCloseable {
     ///
     /// @param status 0 without an answer
     /// @param text the beginning of the answer, or a sentence on why there is none
-    record Answer(int status, String text, long tookMillis) {
+    /// @param retryAfterMillis the delay that the receiver asked for, or 0
+    record Answer(int status, String text, long tookMillis, long retryAfterMillis) {
         boolean isTaken() {
             return status / 100 == 2;
         }
 
         /// What can be kept and logged.
         String problem() {
-            return status == 0
-                    ? text
-                    : "it answered " + status + (status / 100 == 3 ? ", and redirects are not followed" : "");
+            return status == 0 ? text : "HTTP " + status + (status / 100 == 3 ? " (redirects are not followed)" : "");
         }
     }
 
@@ -67,7 +69,7 @@ final class Webhook implements AutoCloseable {
 
     private synchronized HttpClient http() throws InterruptedException {
         if (threads.isShutdown()) {
-            throw new InterruptedException("the gateway stops");
+            throw new InterruptedException("the gateway is shutting down");
         }
         if (http == null) {
             http = HttpClient.newBuilder()
@@ -85,27 +87,32 @@ final class Webhook implements AutoCloseable {
         try {
             return call.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-            return failed("it did not answer within " + patience.toSeconds() + " s", start);
+            return failed("request timed out after " + patience.toSeconds() + " s", start);
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            return failed(target.withoutSecrets(problem(target.address(), cause)), start);
+            return failed(problem(target.endpoint(), cause), start);
         } finally {
             call.cancel(true);
         }
     }
 
     private Answer call(Target target, Notice notice, long start) throws IOException, InterruptedException {
-        checkPlace(target.address().getHost());
-        HttpRequest request = HttpRequest.newBuilder(target.address())
+        Endpoint endpoint = target.endpoint();
+        checkPlace(endpoint.url().getHost());
+        HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.requestUrl())
                 .timeout(patience)
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "Stationmaster")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body(target.form(), notice)))
-                .build();
-        HttpResponse<InputStream> response = http().send(request, HttpResponse.BodyHandlers.ofInputStream());
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body(target.form(), notice)));
+        endpoint.requestHeaders().forEach(request::setHeader);
+        HttpResponse<InputStream> response = http().send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
-            String text = new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
-            return new Answer(response.statusCode(), target.withoutSecrets(text.strip()), millisSince(start));
+            String text = endpoint.redact(new String(body.readNBytes(READ_BYTES_MAX), StandardCharsets.UTF_8));
+            return new Answer(
+                    response.statusCode(),
+                    ChatText.truncate(ChatText.singleLine(text).strip(), ANSWER_LENGTH_MAX),
+                    millisSince(start),
+                    RetryAfter.millis(response.headers(), Instant.now()));
         }
     }
 
@@ -116,8 +123,8 @@ final class Webhook implements AutoCloseable {
                     ? address.isLinkLocalAddress()
                     : Arrays.equals(address.getAddress(), CLOUD_V6);
             if (isCloud) {
-                throw new ForbiddenPlaceException("it leads to " + address.getHostAddress()
-                        + ", where clouds tell secrets; nothing is sent there");
+                throw new ForbiddenPlaceException("the host resolves to " + address.getHostAddress()
+                        + "; link-local and cloud metadata addresses are blocked");
             }
         }
     }
@@ -132,35 +139,29 @@ final class Webhook implements AutoCloseable {
 
     static byte[] body(Target.Form form, Notice notice) {
         return switch (form) {
-            case JSON -> Json.bytes(notice);
+            // Chats accept this form too, and display its `text`.
+            case JSON -> Json.bytes(notice.withText(ChatText.inert(notice.text())));
             case SLACK -> {
                 String link = notice.link() == null ? "" : "\n" + notice.link();
-                yield Json.bytes(Map.of("text", plain(notice.text()) + link));
+                yield Json.bytes(Map.of("text", ChatText.forSlack(Notices.markdown(notice)) + link));
             }
         };
     }
 
-    /// A reason may hold anything, and must not call a whole channel or draw a link.
-    private static String plain(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("@", "@\u200b");
-    }
-
-    private static String problem(URI address, Throwable cause) {
+    private static String problem(Endpoint endpoint, Throwable cause) {
+        String detail = endpoint.redact(String.valueOf(cause.getMessage()));
         return switch (cause) {
             case ForbiddenPlaceException forbidden -> String.valueOf(forbidden.getMessage());
-            case UnknownHostException _ -> "its host " + address.getHost() + " is not known here";
-            case ConnectException _ -> "nobody takes connections at " + address.getRawAuthority();
-            case HttpTimeoutException _ -> "it did not answer in time";
-            case SSLException tls -> "no secure connection: " + tls.getMessage();
-            default -> "the connection broke: " + cause.getMessage();
+            case UnknownHostException _ -> "unknown host " + endpoint.url().getHost();
+            case ConnectException _ -> "failed to connect to " + endpoint.hostAndPort();
+            case HttpTimeoutException _ -> "request timed out";
+            case SSLException _ -> "TLS handshake failed: " + detail;
+            default -> "connection failed: " + detail;
         };
     }
 
     private static Answer failed(String why, long start) {
-        return new Answer(0, why, millisSince(start));
+        return new Answer(0, why, millisSince(start), 0);
     }
 
     private static long millisSince(long start) {

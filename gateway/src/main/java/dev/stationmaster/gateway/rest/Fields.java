@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.rest;
 
 import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.http.FieldText;
 import dev.stationmaster.gateway.http.MultipartForm;
 import dev.stationmaster.gateway.http.Response;
 import java.io.ByteArrayInputStream;
@@ -103,6 +104,9 @@ final class Fields {
         if (!value.isString()) {
             throw invalid();
         }
+        FieldText.violation(name, value.asString()).ifPresent(violation -> {
+            throw new RestException(Response.text(400, "Field " + violation));
+        });
         return value.asString();
     }
 

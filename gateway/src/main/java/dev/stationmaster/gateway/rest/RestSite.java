@@ -190,7 +190,8 @@ public final class RestSite implements Site {
         return switch (match) {
             case Router.Match.Found(Route route, Map<String, String> values) ->
                 new Verdict.Admitted(route, values, caller);
-            case Router.Match.WrongMethod _ -> answered(refusal(405, "Method Not Allowed"), head);
+            case Router.Match.WrongMethod wrong ->
+                answered(refusal(405, "Method Not Allowed").with("Allow", wrong.allow() + ", OPTIONS"), head);
             case Router.Match.NotFound _ ->
                 answered(
                         refusal(

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.notify;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.stationmaster.gateway.Json;
@@ -25,6 +26,11 @@ public final class ChatServer implements AutoCloseable {
     public volatile boolean isHanging;
     public volatile String answer = "ok";
 
+    /// The `Retry-After` of the next responses, or `""`.
+    public volatile String retryAfter = "";
+    /// Request headers of the latest call.
+    public volatile Headers headers = new Headers();
+
     private final CountDownLatch end = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpServer server;
@@ -37,6 +43,7 @@ public final class ChatServer implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
+        headers = exchange.getRequestHeaders();
         bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         if (isHanging) {
             try {
@@ -48,6 +55,9 @@ public final class ChatServer implements AutoCloseable {
         byte[] text = answer.getBytes(StandardCharsets.UTF_8);
         if (status / 100 == 3) {
             exchange.getResponseHeaders().add("Location", "/elsewhere");
+        }
+        if (!retryAfter.isEmpty()) {
+            exchange.getResponseHeaders().add("Retry-After", retryAfter);
         }
         exchange.sendResponseHeaders(status, text.length);
         exchange.getResponseBody().write(text);

@@ -124,7 +124,7 @@ class NotifierTest {
         add("chat", chat.url("/"));
         letters(2_000, DeadLetter.Kind.POISON, "card # unknown");
         look();
-        String first = "2000 new dead letters in orders, group billing: card … unknown. The newest: card 2000 unknown";
+        String first = "2000 new dead letters in orders, group billing: card … unknown. Latest: card 2000 unknown";
         awaitTexts(first);
         assertThat(chat.notices().getFirst().count()).isEqualTo(2_000);
         assertThat(chat.notices().getFirst().station()).isEqualTo("orders");
@@ -134,7 +134,7 @@ class NotifierTest {
         look();
         assertThat(only().waiting()).isEqualTo(1);
         clock.addAndGet(1_000);
-        awaitTexts(first, "2 new dead letters in orders, group billing: card … unknown. The newest: card 2002 unknown");
+        awaitTexts(first, "2 new dead letters in orders, group billing: card … unknown. Latest: card 2002 unknown");
     }
 
     @Test
@@ -142,7 +142,7 @@ class NotifierTest {
         add("chat", chat.url("/"));
         letters(1, DeadLetter.Kind.SCHEMA, "amount must be number");
         look();
-        awaitTexts("1 message refused by the schema in orders: amount must be number");
+        awaitTexts("1 message rejected by the schema in orders: amount must be number");
         events.tell(new NewEvent(1, EventKind.NODE_DOWN, "Node 3 does not answer", EventView.About.node(3)));
         events.tell(new NewEvent(1, EventKind.STATION_CREATED, "Nobody needs that", EventView.About.CLUSTER));
         events.tell(new NewEvent(1, EventKind.QUORUM_LOST, "orders: nothing is stored", EventView.About.CLUSTER));
@@ -151,7 +151,7 @@ class NotifierTest {
         await().atMost(Duration.ofMinutes(1)).until(() -> chat.bodies.size() == 2);
         clock.addAndGet(1_000);
         awaitTexts(
-                "1 message refused by the schema in orders: amount must be number",
+                "1 message rejected by the schema in orders: amount must be number",
                 "Node 3 does not answer",
                 "orders: nothing is stored");
     }
@@ -202,7 +202,7 @@ class NotifierTest {
         letters(1, DeadLetter.Kind.POISON, "a");
         look();
         await().atMost(Duration.ofMinutes(1)).until(() -> !only().failure().isEmpty());
-        assertThat(only().failure()).isEqualTo("it answered 500");
+        assertThat(only().failure()).isEqualTo("HTTP 500");
         assertThat(only().workedMillis()).isNull();
         assertThat(only().waiting()).isEqualTo(1);
         clock.addAndGet(1_000);
@@ -236,5 +236,21 @@ class NotifierTest {
         look();
         clock.addAndGet(60_000);
         awaitTexts("3 new dead letters in orders, group billing: a", "9 new dead letters in orders, group billing: a");
+    }
+
+    @Test
+    void aRetryWaitsForRetryAfter() {
+        chat.status = 503;
+        chat.retryAfter = "90";
+        add("chat", chat.url("/"));
+        letters(1, DeadLetter.Kind.POISON, "a");
+        look();
+        await().atMost(Duration.ofMinutes(1)).until(() -> !only().failure().isEmpty());
+        chat.status = 200;
+        clock.addAndGet(89_000);
+        await().during(Duration.ofMillis(600)).atMost(Duration.ofMinutes(1)).until(() -> chat.bodies.size() == 1);
+        clock.addAndGet(1_000);
+        await().atMost(Duration.ofMinutes(1)).until(() -> only().failure().isEmpty());
+        assertThat(chat.bodies).hasSize(2);
     }
 }

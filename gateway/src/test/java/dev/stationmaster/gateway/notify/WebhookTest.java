@@ -54,11 +54,13 @@ class WebhookTest {
         Webhook.Answer answer = webhook.send(json, json.linked(NOTICE));
         assertThat(answer.isTaken()).isTrue();
         assertThat(answer.text()).isEqualTo("ok");
-        assertThat(chat.notices().getFirst()).isEqualTo(NOTICE.withLink("http://far:9000/dead-letters?station=orders"));
+        assertThat(chat.notices().getFirst())
+                .isEqualTo(NOTICE.withLink("http://far:9000/dead-letters?station=orders")
+                        .withText("1 new dead letter in orders, group billing: <\u200b!channel> & @\u200ball"));
         Target slack = target(chat.url("/x"), "slack");
         webhook.send(slack, slack.linked(NOTICE));
         assertThat(Json.mapper().readTree(chat.bodies.getLast()).path("text").asString())
-                .isEqualTo("1 new dead letter in orders, group billing: &lt;!channel&gt; &amp; @\u200ball"
+                .isEqualTo("1 new dead letter in orders, group billing: `&lt;!channel&gt; &amp; @\u200ball`"
                         + "\nhttp://far:9000/dead-letters?station=orders");
     }
 
@@ -69,22 +71,21 @@ class WebhookTest {
         Webhook.Answer refused = send(chat.url("/services/T0SECRET/x?key=hidden99"));
         assertThat(refused.isTaken()).isFalse();
         assertThat(refused.text()).isEqualTo("Cannot POST /…/…/x?key=…");
-        assertThat(refused.problem()).isEqualTo("it answered 404");
+        assertThat(refused.problem()).isEqualTo("HTTP 404");
         int free = TestPorts.next();
         assertThat(send("http://127.0.0.1:" + free + "/T0SECRET").text())
-                .isEqualTo("nobody takes connections at 127.0.0.1:" + free);
+                .isEqualTo("failed to connect to 127.0.0.1:" + free);
     }
 
     @Test
     void anUnknownHostIsNamed() throws InterruptedException {
-        assertThat(send("http://nobody.invalid/T0SECRET").text())
-                .isEqualTo("its host nobody.invalid is not known here");
+        assertThat(send("http://nobody.invalid/T0SECRET").text()).isEqualTo("unknown host nobody.invalid");
     }
 
     @Test
     void redirectsAreNotFollowed() throws InterruptedException {
         chat.status = 307;
-        assertThat(send(chat.url("/")).problem()).isEqualTo("it answered 307, and redirects are not followed");
+        assertThat(send(chat.url("/")).problem()).isEqualTo("HTTP 307 (redirects are not followed)");
         assertThat(chat.bodies).hasSize(1);
     }
 
@@ -94,7 +95,7 @@ class WebhookTest {
         try (Webhook impatient = new Webhook(Duration.ofSeconds(1))) {
             Webhook.Answer answer = impatient.send(target(chat.url("/"), "json"), NOTICE);
             assertThat(answer.isTaken()).isFalse();
-            assertThat(answer.text()).startsWith("it did not answer");
+            assertThat(answer.text()).startsWith("request timed out");
         }
     }
 
@@ -108,7 +109,7 @@ class WebhookTest {
                 "http://[fd00:0ec2:0:0:0:0:0:0254]:80/"
             })
     void nothingIsSentToWhereCloudsTellSecrets(String address) throws InterruptedException {
-        assertThat(send(address).text()).contains("where clouds tell secrets");
+        assertThat(send(address).text()).contains("cloud metadata addresses are blocked");
     }
 
     @Test
@@ -124,7 +125,7 @@ class WebhookTest {
                 "ftp://a/b",
                 "hooks.slack.com/x",
                 "http://",
-                "http://u:p@a/",
+                "http://u:p@ss@a/",
                 "http://a b/",
                 "http:///x",
                 "http://a:99999/"
@@ -160,7 +161,7 @@ class WebhookTest {
         Target before = target("https://hooks.slack.com/services/T0/B0", "slack");
         Target after = Target.of(
                 new NotificationRequest("chat", null, null, List.of("nodes"), 5L, null, null), Optional.of(before));
-        assertThat(after.address()).isEqualTo(before.address());
+        assertThat(after.endpoint()).isEqualTo(before.endpoint());
         assertThat(after.form()).isEqualTo(before.form());
         assertThat(after.kinds()).containsExactly(NoticeKind.NODES);
         assertThat(after.lagMessages()).isEqualTo(5);

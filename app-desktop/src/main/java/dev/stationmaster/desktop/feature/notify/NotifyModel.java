@@ -145,6 +145,12 @@ public final class NotifyModel extends LiveModel<NotificationsView> {
         add(words, "--lag-messages=", request.lagMessages());
         add(words, "--lag-seconds=", request.lagSeconds());
         add(words, "--dashboard=", request.dashboard());
+        Map<String, String> headers = request.headers();
+        if (headers != null && headers.isEmpty()) {
+            words.add("--no-headers");
+        } else if (headers != null) {
+            headers.forEach((name, value) -> words.add("--header=" + name + ": " + value));
+        }
         return words;
     }
 

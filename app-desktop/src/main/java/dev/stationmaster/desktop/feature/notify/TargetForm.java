@@ -40,6 +40,8 @@ final class TargetForm {
     private final Lifetime life = new Lifetime();
     private final TextField name;
     private final TextField address;
+    private final TextField header;
+    private final CheckBox removeHeaders = new CheckBox(t("notify.header.remove"));
     private final ComboBox<String> form = new ComboBox<>();
     private final Map<NoticeKind, CheckBox> kinds = new LinkedHashMap<>();
     private final TextField lagMessages;
@@ -63,6 +65,15 @@ final class TargetForm {
                 "address",
                 "",
                 former.isPresent() ? t("notify.address.kept") : "https://hooks.slack.com/services/…");
+        List<String> stored = former.map(Target::headerNames).orElse(List.of());
+        header = field(
+                "notify-header",
+                "header",
+                "",
+                stored.isEmpty() ? "Authorization: Bearer …" : t("notify.header.kept", String.join(", ", stored)));
+        removeHeaders.setId("notify-header-remove");
+        removeHeaders.setVisible(!stored.isEmpty());
+        removeHeaders.setManaged(!stored.isEmpty());
         form.setId("notify-form");
         form.setAccessibleText(t("notify.form"));
         form.setConverter(Labels.choices(word -> t("notify.form." + word)));
@@ -115,6 +126,8 @@ final class TargetForm {
                 12,
                 line("name", name),
                 line("address", address),
+                line("header", header),
+                removeHeaders,
                 line("form", form),
                 new VBox(6, Labels.text(t("notify.kinds"), "strong"), boxes),
                 Labels.row(
@@ -143,10 +156,11 @@ final class TargetForm {
 
     /// What is wrong is said while it is typed, and so is the command that does the same.
     private void follow() {
-        for (TextField field : List.of(name, address, lagMessages, lagSeconds, dashboard)) {
+        for (TextField field : List.of(name, address, header, lagMessages, lagSeconds, dashboard)) {
             life.onChange(field.textProperty(), this::check);
         }
         life.onChange(form.valueProperty(), this::check);
+        life.onChange(removeHeaders.selectedProperty(), this::check);
         kinds.values().forEach(box -> life.onChange(box.selectedProperty(), this::check));
         check();
     }
@@ -158,11 +172,30 @@ final class TargetForm {
         lagSeconds.setDisable(!isLag);
         boolean isWhole = !name.getText().isBlank()
                 && (former.isPresent() || !address.getText().isBlank());
-        String wrong = wrongNumber(lagMessages, "notify.lag.messages") + wrongNumber(lagSeconds, "notify.lag.seconds");
+        String wrong = wrongNumber(lagMessages, "notify.lag.messages")
+                + wrongNumber(lagSeconds, "notify.lag.seconds")
+                + headerProblem();
         problem.setText(wrong.isEmpty() && chosen.isEmpty() ? t("notify.kinds.none") : wrong);
         boolean isFine = isWhole && wrong.isEmpty() && !chosen.isEmpty();
         act.setDisable(!isFine);
         command.setText(isFine ? Actions.shown(desk.actions().command(saving()).orElse("")) : "");
+    }
+
+    private String headerProblem() {
+        try {
+            var _ = headers();
+            return "";
+        } catch (IllegalArgumentException _) {
+            return t("notify.header.invalid");
+        }
+    }
+
+    /// Null keeps the stored headers.
+    private @Nullable Map<String, String> headers() {
+        if (!header.getText().isBlank()) {
+            return NotificationRequest.parseHeaders(List.of(header.getText()));
+        }
+        return removeHeaders.isSelected() ? Map.of() : null;
     }
 
     private static String wrongNumber(TextField field, String key) {
@@ -193,7 +226,8 @@ final class TargetForm {
                 number(lagSeconds, USUAL_SECONDS),
                 dashboard.getText().strip().equals(former.map(Target::dashboard).orElse(""))
                         ? null
-                        : dashboard.getText().strip());
+                        : dashboard.getText().strip(),
+                headers());
     }
 
     /// What is usual goes without saying.

@@ -51,6 +51,7 @@ class NotifyDialogTest extends WindowTest {
         robot.interact(() -> {
             robot.lookup("#notify-name").queryTextInputControl().setText("on duty");
             robot.lookup("#notify-address").queryTextInputControl().setText("https://chat.example/x");
+            robot.lookup("#notify-header").queryTextInputControl().setText("X-Api-Key: k: 1");
             robot.lookup("#notify-lag-messages").queryTextInputControl().setText("many");
         });
         assertThat(robot.lookup("#notify-problem").queryAs(Label.class).getText())
@@ -67,7 +68,8 @@ class NotifyDialogTest extends WindowTest {
                         List.of("dead-letters", "refused", "nodes", "majority"),
                         null,
                         null,
-                        null));
+                        null)
+                + " https://chat.example/x {X-Api-Key=k: 1}");
         seen(robot, "#notify-add");
     }
 
