@@ -49,7 +49,7 @@ await page.goto(`${api}/stations`);
 await page.fill('[name=username]', 'root');
 await page.fill('[name=password]', 'wrong');
 await page.click('form button.main');
-await says('Name or password is wrong.');
+await says('Incorrect username or password.');
 await signIn(page);
 out('signed in');
 
@@ -58,7 +58,7 @@ await page.fill('dialog [name=name]', station);
 await page.fill('dialog [name=hours]', '1');
 await page.click('dialog button.main');
 await page.getByRole('link', { name: station, exact: true }).click();
-await says(`${station} waits for its first message.`);
+await says(`${station} has no messages yet.`);
 out('made a station');
 
 // A group that once read and reads no more: what comes now waits for it.
@@ -76,7 +76,7 @@ const sorter = await reader(text => !refuses || JSON.parse(text).parcel !== 7, 1
 await says('sorters 0');
 out('saw them read');
 
-await page.locator('.wants').getByRole('link', { name: 'Look' }).click();
+await page.locator('.wants').getByRole('link', { name: 'View' }).click();
 await page.locator('.json', { hasText: '"parcel": 7' }).waitFor();
 
 const call = async (path, body, jwt) => (await fetch(`${api}/api/${path}`, {
@@ -95,8 +95,8 @@ for (const place of ['stations', `stations/${station}`, 'dead-letters']) {
 await looking.close();
 
 refuses = false;
-await page.getByRole('button', { name: 'Send 1 again' }).click();
-await says('One letter was sent again.');
+await page.getByRole('button', { name: 'Resend 1' }).click();
+await says('Resent 1 dead letter.');
 await says('No dead letters.');
 out('sent a dead letter again');
 
@@ -106,12 +106,12 @@ if (withOutages) {
   // So it stays away: one that is killed by a signal may be back before the gateway has looked.
   await tellNode('kill');
   await says(`Node ${node} is down.`);
-  await says('2 of 3 nodes run.');
+  await says('2 of 3 nodes are running.');
   out(`saw node ${node} gone`);
   await tellNode('start');
 
   process.kill(gatewayPid, 'SIGKILL');
-  await says('The gateway does not answer.');
+  await says('The gateway is not responding.');
   out('saw the gateway gone');
   await page.locator('.lost').waitFor({ state: 'detached' });
   await says('All 3 nodes are healthy.');

@@ -8,15 +8,15 @@ const stations = trouble => trouble.stations.join(', ') + (trouble.more ? ` und 
 
 export const de = {
   skip: 'Zum Inhalt',
-  places: { overview: 'Übersicht', stations: 'Stationen', groups: 'Gruppen', letters: 'Unzustellbar', cluster: 'Cluster' },
-  navigation: 'Orte',
+  places: { overview: 'Übersicht', stations: 'Stationen', groups: 'Gruppen', letters: 'Dead Letters', cluster: 'Cluster' },
+  navigation: 'Hauptnavigation',
   account: user => `Angemeldet als ${user}`,
   signOut: 'Abmelden',
   rest: 'Suche, Reihenfolge, Übungen und Einstellungen sind in der Konsole auf dem Rechner, auf dem dies läuft:',
   lost: at => `Das Gateway antwortet nicht. Dies sind die Zahlen von ${at}.`,
-  lostNow: 'Das Gateway antwortet nicht. Es wird weiter gefragt.',
+  lostNow: 'Das Gateway antwortet nicht. Neuer Versuch läuft…',
   unknownPage: 'Diese Seite gibt es nicht.',
-  unknownPageText: 'Die Adresse führt nirgendwohin.',
+  unknownPageText: 'Bitte die URL prüfen.',
   toOverview: 'Zur Übersicht',
   loading: 'Wird geladen…',
   close: 'Schließen',
@@ -24,9 +24,9 @@ export const de = {
   look: 'Ansehen',
   all: 'Alle zeigen',
   more: number => `${count(number)} weitere zeigen`,
-  undo: 'Zurücknehmen',
-  undone: 'Zurückgenommen.',
-  failed: why => `Das ging nicht: ${why}`,
+  undo: 'Rückgängig',
+  undone: 'Rückgängig gemacht.',
+  failed: why => `Anfrage fehlgeschlagen: ${why}`,
   unknown: 'unbekannt',
   list,
 
@@ -34,11 +34,11 @@ export const de = {
     title: 'Anmelden',
     nodes: (up, all) => (up === all ? (all === 1 ? 'Der Knoten läuft.' : `Alle ${all} Knoten laufen.`) : `${up} von ${all} Knoten laufen.`),
     none: 'Kein Broker antwortet.',
-    user: 'Name',
+    user: 'Benutzername',
     password: 'Passwort',
     act: 'Anmelden',
-    wrong: 'Name oder Passwort ist falsch.',
-    missing: 'Beides ist nötig.',
+    wrong: 'Benutzername oder Passwort ist falsch.',
+    missing: 'Bitte Benutzername und Passwort eingeben.',
   },
 
   overview: {
@@ -46,25 +46,25 @@ export const de = {
     degraded: (up, all) => (up === all ? 'Der Cluster ist beeinträchtigt.' : `${up} von ${all} Knoten laufen.`),
     down: () => 'Der Cluster läuft nicht.',
     unknown: () => 'Der Zustand des Clusters ist unbekannt.',
-    nothing: 'Nichts braucht einen Blick.',
-    looks: number => (number === 1 ? 'Eines braucht einen Blick.' : `${count(number)} Dinge brauchen einen Blick.`),
-    letters: number => `${some(number, 'unzustellbare Nachricht', 'unzustellbare Nachrichten')}.`,
+    nothing: 'Keine Probleme.',
+    looks: number => (number === 1 ? '1 Problem erfordert Aufmerksamkeit.' : `${count(number)} Probleme erfordern Aufmerksamkeit.`),
+    letters: number => `${some(number, 'Dead Letter', 'Dead Letters')}.`,
     lettersOf: (number, all, cause) => `${number === all ? 'Alle' : count(number)} davon: ${cause}.`,
-    moreGroups: number => `${some(number, 'weitere Gruppe braucht', 'weitere Gruppen brauchen')} jemanden.`,
-    in: 'kommen je Sekunde',
-    out: 'gehen je Sekunde',
-    lag: 'warten auf Leser',
-    dead: 'unzustellbar',
+    moreGroups: number => `${some(number, 'weitere Gruppe braucht', 'weitere Gruppen brauchen')} Aufmerksamkeit.`,
+    in: 'Nachrichten ein / s',
+    out: 'Nachrichten aus / s',
+    lag: 'Lag gesamt',
+    dead: 'Dead Letters',
     line: (name, value) => `${name}: jetzt ${value}, über die letzte Viertelstunde`,
     empty: 'Noch keine Station.',
-    emptyText: 'An eine Station schicken Programme ihre Nachrichten. Das erste, das sie nennt, legt sie an, oder du hier.',
+    emptyText: 'Producer senden Nachrichten an eine Station. Sie wird hier oder bei der ersten Verwendung durch einen Client angelegt.',
   },
 
   columns: {
-    station: 'Station', group: 'Gruppe', in: 'ein / s', out: 'aus / s', waiting: 'warten', dead: 'unzust.',
-    recent: 'letzte 15 min', messages: 'Nachrichten', members: 'Mitglieder', state: 'was los ist', health: 'Zustand',
-    behind: 'zurück', node: 'Knoten', cpu: 'CPU', memory: 'Speicher', disk: 'Platte frei', connections: 'Clients', leads: 'führt',
-    time: 'Zeit', event: 'Ereignis', stored: 'gespeichert', sequence: 'Nachricht', value: 'Wert',
+    station: 'Station', group: 'Gruppe', in: 'ein / s', out: 'aus / s', waiting: 'Lag', dead: 'Dead Letters',
+    recent: 'letzte 15 min', messages: 'Nachrichten', members: 'Mitglieder', state: 'Status', health: 'Zustand',
+    behind: 'Verzögerung', node: 'Knoten', cpu: 'CPU', memory: 'Speicher', disk: 'Platte frei', connections: 'Clients', leads: 'Leader von',
+    time: 'Zeit', event: 'Ereignis', stored: 'gespeichert', sequence: 'Sequenz', value: 'Payload',
   },
 
   stations: {
@@ -76,52 +76,52 @@ export const de = {
     createTitle: 'Neue Station',
     name: 'Name',
     nameHint: 'Buchstaben, Ziffern, dazwischen . _ -',
-    hours: 'Nachrichten so viele Stunden behalten',
+    hours: 'Aufbewahrung (Stunden)',
     partitions: 'Partitionen',
-    copies: 'Kopien',
-    usual: 'wie üblich',
+    copies: 'Replikate',
+    usual: 'Standard',
     act: 'Anlegen',
-    made: name => `${name} ist da.`,
+    made: name => `Station ${name} angelegt.`,
   },
 
   station: {
-    keepsUp: name => `${name} kommt mit.`,
-    unread: name => `Noch liest niemand ${name}.`,
+    keepsUp: name => `Die Consumer von ${name} halten Schritt.`,
+    unread: name => `${name} hat noch keine Consumer.`,
     behind: name => `${name} füllt sich schneller, als gelesen wird.`,
     empty: name => `${name} wartet auf die erste Nachricht.`,
     reads: (groups, millis) => `${list(groups)} ${groups.length === 1 ? 'liest' : 'lesen'} innerhalb von ${span(Math.max(100, millis))}.`,
     trouble: (group, what) => `${group}: ${what}.`,
-    producers: 'Sender',
-    idle: span_ => `still seit ${span_}`,
+    producers: 'Producer',
+    idle: span_ => `inaktiv seit ${span_}`,
     perSecond: figure => `${figure} je Sekunde`,
     members: number => some(number, 'Mitglied', 'Mitglieder'),
-    nobody: 'niemand liest',
+    nobody: 'keine Mitglieder',
     behindBy: time => `${time} zurück`,
-    noProducers: 'niemand sendet',
+    noProducers: 'keine Producer',
     noGroups: 'noch keine Gruppe',
     moreOf: number => `und ${count(number)} weitere`,
-    partitions: (partitions, copies) => `${some(partitions, 'Partition', 'Partitionen')}, ${some(copies, 'Kopie', 'Kopien')}`,
+    partitions: (partitions, copies) => `${some(partitions, 'Partition', 'Partitionen')}, ${some(copies, 'Replikat', 'Replikate')}`,
     partitionsOnly: number => some(number, 'Partition', 'Partitionen'),
     messages: number => some(number, 'Nachricht', 'Nachrichten'),
-    noLeader: 'ohne Leiter',
-    happened: { leader: 'neuer Leiter', 'quorum-lost': 'keine Mehrheit', 'quorum-back': 'Mehrheit zurück' },
-    waiting: 'Warten auf Leser',
+    noLeader: 'ohne Leader',
+    happened: { leader: 'neuer Leader', 'quorum-lost': 'kein Quorum', 'quorum-back': 'Quorum wiederhergestellt' },
+    waiting: 'Lag',
     newest: 'Neueste Nachrichten',
     noMessages: 'Noch keine Nachricht.',
     send: 'Nachricht senden',
     sendTitle: name => `Nachricht an ${name} senden`,
-    body: 'Text',
+    body: 'Payload',
     act: 'Senden',
     sent: (partition, sequence) => `Gespeichert als Nachricht ${count(sequence)} von Partition ${partition}.`,
-    deadLetters: number => `${count(number)} unzustellbar`,
+    deadLetters: number => some(number, 'Dead Letter', 'Dead Letters'),
     map: (name, producers, groups) => `${name}: ${producers}; ${groups}`,
     removed: name => `Eine Station ${name} gibt es nicht.`,
   },
 
   groups: {
     title: number => (number === 0 ? 'Noch liest keine Gruppe.' : `${some(number, 'Gruppe', 'Gruppen')}.`),
-    allWell: 'Alle kommen mit.',
-    trouble: number => (number === 1 ? 'Eine braucht jemanden.' : `${count(number)} brauchen jemanden.`),
+    allWell: 'Alle Gruppen halten Schritt.',
+    trouble: number => (number === 1 ? 'Eine braucht Aufmerksamkeit.' : `${count(number)} brauchen Aufmerksamkeit.`),
     filter: 'Gruppen filtern',
     none: 'Keine Gruppe hat das im Namen.',
   },
@@ -131,63 +131,63 @@ export const de = {
     const since = found.millis === null ? '' : span(now - found.millis);
     const by = found.member;
     switch (found.kind) {
-      case 'PAUSED': return since === '' ? 'angehalten' : `angehalten bis ${minute(found.millis)}`;
-      case 'NO_MEMBER': return since === '' ? 'niemand liest' : `niemand liest seit ${since}`;
-      case 'NO_PULL': return since === '' ? 'Mitglieder fragen nicht' : `nicht gefragt seit ${since}`;
-      case 'ALL_IN_HAND': return `alle ${number}, die unterwegs sein dürfen, sind es${by ? `, die meisten bei ${by}` : ''}`;
-      case 'SLOW_ACKS': return `langsame Quittungen: ${by ? `${by} braucht ` : ''}${span(found.millis)}, ${number} in Arbeit`;
+      case 'PAUSED': return since === '' ? 'pausiert' : `pausiert bis ${minute(found.millis)}`;
+      case 'NO_MEMBER': return since === '' ? 'keine Mitglieder' : `keine Mitglieder seit ${since}`;
+      case 'NO_PULL': return since === '' ? 'Mitglieder rufen nichts ab' : `kein Abruf seit ${since}`;
+      case 'ALL_IN_HAND': return `Limit von ${number} unbestätigten Nachrichten erreicht${by ? `, die meisten bei ${by}` : ''}`;
+      case 'SLOW_ACKS': return `langsame Acks: ${by ? `${by} braucht ` : ''}${span(found.millis)}, ${number} unbestätigt`;
       case 'HOT_PARTITION': return `${number} davon in Partition ${found.partition}`;
-      case 'FALLING_BEHIND': return 'es kommt mehr, als erledigt wird';
-      case 'CATCHING_UP': return `aufgeholt in ≈ ${span(found.millis)}`;
-      case 'REDELIVERING': return `${number} noch einmal unterwegs`;
+      case 'FALLING_BEHIND': return 'Lag wächst';
+      case 'CATCHING_UP': return `holt auf${found.millis === null ? '' : `, noch etwa ${span(found.millis)}`}`;
+      case 'REDELIVERING': return `${number} erneut zugestellt`;
       case 'IDLE': return since === '' ? 'nichts zu lesen' : `nichts zu lesen seit ${since}`;
-      default: return 'kommt mit';
+      default: return 'hält Schritt';
     }
   },
   want(row, now) {
     const waits = some(row.lag, 'Nachricht wartet', 'Nachrichten warten');
     return row.diagnosis.kind === 'NO_MEMBER'
-      ? [`Niemand liest ${row.station} für ${row.group}.`,
+      ? [`Gruppe ${row.group} von ${row.station} hat keine Mitglieder.`,
         `${waits}${row.diagnosis.millis ? `, seit ${minute(row.diagnosis.millis)}` : ''}.`]
       : [`${row.group} von ${row.station}: ${de.diagnosis(row.diagnosis.kind === 'SLOW_ACKS' ? row.diagnosis : { ...row.diagnosis, millis: null }, now)}.`,
         `${waits}.`];
   },
 
   letters: {
-    title: number => (number === 0 ? 'Nichts ist unzustellbar.' : `${some(number, 'Nachricht', 'Nachrichten')} konnte${number === 1 ? '' : 'n'} nicht verarbeitet werden.`),
+    title: number => (number === 0 ? 'Keine Dead Letters.' : `${some(number, 'Nachricht', 'Nachrichten')} konnte${number === 1 ? '' : 'n'} nicht verarbeitet werden.`),
     none: 'Jede Nachricht wurde verarbeitet oder ist noch unterwegs.',
     causes: (number, kept) => `${number === 1 ? 'Eine Ursache.' : `${count(number)} Ursachen.`} Aufgehoben für ${kept}.`,
     days: hours => (hours % 24 === 0 ? some(hours / 24, 'Tag', 'Tage') : some(hours, 'Stunde', 'Stunden')),
     past: deliveries => (deliveries === null ? 'nach der letzten Zustellung' : deliveries === 1 ? 'nach der einzigen Zustellung' : `nach ${deliveries} Zustellungen`),
-    gaveUp: groups => `${list(groups)} gab auf`,
+    gaveUp: groups => `fehlgeschlagen in ${list(groups)}`,
     refused: 'vom Schema abgelehnt',
     of: (place, all) => `${count(place)} von ${count(all)}`,
     next: 'Weiter',
     previous: 'Zurück',
     rest: 'und mehr',
-    binary: size => `${size}, die kein Text sind`,
+    binary: size => `${size} Binärdaten`,
     expected: types => `muss ${types.map(type => ({ text: 'Text', number: 'Zahl', boolean: 'ja/nein', object: 'Objekt', list: 'Liste' })[type] ?? type).join(' oder ')} sein`,
     missing: 'fehlt',
-    added: 'hat keine gute Nachricht',
-    fixAsk: (fields, number) => `${list(fields)} richtigstellen und ${number === 1 ? 'sie' : `die ${count(number)}`} noch einmal senden?`,
-    fixText: 'Gute Nachrichten dieser Station haben dort einen anderen Typ. Jede bleibt, bis sie gesendet ist.',
-    fixAct: number => `Richtigstellen und ${count(number)} senden`,
-    again: number => `${count(number)} noch einmal senden`,
+    added: 'fehlt in gültigen Nachrichten',
+    fixAsk: (fields, number) => `${list(fields)} korrigieren und ${number === 1 ? 'sie' : `die ${count(number)}`} erneut senden?`,
+    fixText: 'Gültige Nachrichten dieser Station haben dort einen anderen Typ. Jede bleibt, bis sie gesendet ist.',
+    fixAct: number => `Korrigieren und ${count(number)} senden`,
+    again: number => `${count(number)} erneut senden`,
     unchanged: 'Unverändert senden',
     againTo: (groups, station) => (groups.length === 0 ? `Sie gehen als neue Nachrichten an ${station}.` : `Sie gehen nur an ${list(groups)}, nach neueren Nachrichten.`),
-    dropTitle: number => `${count(number)} unzustellbare Nachrichten verwerfen?`,
-    dropText: 'Eine Stunde lang kann man sie zurückholen.',
+    dropTitle: number => `${count(number)} Dead Letters verwerfen?`,
+    dropText: 'Das lässt sich eine Stunde lang rückgängig machen.',
     drop: number => `${count(number)} verwerfen`,
     dropped: number => (number === 1 ? 'Eine Nachricht ist verworfen.' : `${count(number)} Nachrichten sind verworfen.`),
     sending: (done, all) => `${count(done)} von ${count(all)} gesendet.`,
-    sent: number => `${number === 1 ? 'Eine Nachricht wurde' : `${count(number)} Nachrichten wurden`} noch einmal gesendet.`,
+    sent: number => `${number === 1 ? 'Eine Nachricht wurde' : `${count(number)} Nachrichten wurden`} erneut gesendet.`,
     stayed: (number, why) => `${number === 1 ? 'Eine bleibt' : `${count(number)} bleiben`}: ${why || 'kein Mitglied der Gruppe ist verbunden'}.`,
   },
 
   cluster: {
     title: (up, all) => (up === all ? (all === 1 ? 'Der Knoten läuft.' : `Alle ${all} Knoten laufen.`) : `${up} von ${all} Knoten laufen.`),
     next: {
-      all: 'Ein Knoten darf ausfallen: alles geht weiter.',
+      all: 'Alle Replikate sind synchron. Der Cluster verkraftet den Ausfall eines Knotens.',
       alone: 'Es gibt einen Knoten: fällt er aus, wartet alles, bis er zurück ist.',
       some: names => `Fällt ein Knoten aus, können diese anhalten: ${names}.`,
       nothing: 'Noch keine Station, die anhalten könnte.',
@@ -197,13 +197,13 @@ export const de = {
     services: { gateway: 'Gateway', database: 'Datenbank' },
     states: {
       healthy: 'gesund', starting: 'startet', degraded: 'beeinträchtigt', unknown: 'unbekannt', unreachable: 'nicht erreichbar', stopped: 'angehalten',
-      killed: 'beendet', crashed: 'abgestürzt', restarting: 'startet neu', down: 'weg',
+      killed: 'beendet', crashed: 'abgestürzt', restarting: 'startet neu', down: 'ausgefallen',
     },
     node: number => `Knoten ${number}`,
     snapshot: (received, total) => `Snapshot: ${received} von ${total}`,
     core: value => `${value} Kern`,
     events: 'Ereignisse',
-    noEvents: 'Knoten und Leitern ist nichts geschehen.',
+    noEvents: 'Knoten und Leader: noch keine Ereignisse.',
     leads: (leads, holds) => `${leads} von ${holds}`,
     header: (up, all) => (up === all ? (all === 1 ? 'ein Knoten' : `alle ${all} Knoten`) : `${up} von ${all} Knoten`),
   },
@@ -214,7 +214,7 @@ export const de = {
       case 'SILENCE': return 'Kein Broker antwortet.';
       case 'HALTED': return `Partitionen dieser Stationen haben kein Quorum: ${stations(trouble)}. Ausgefallen oder nicht synchron: ${nodes(trouble.nodes)}.`;
       case 'NO_CHANGES': return `Ohne Quorum kann keine Station angelegt, geändert oder gelöscht werden. Ausgefallen oder nicht synchron: ${nodes(trouble.nodes)}.`;
-      case 'NO_LEADER': return `Ein neuer Leiter wird gewählt. Nachrichten von ${stations(trouble)} warten einen Moment.`;
+      case 'NO_LEADER': return `Ein neuer Leader wird gewählt. Nachrichten von ${stations(trouble)} warten einen Moment.`;
       case 'DISK_FULL': return `Eine Platte ist voll. In ${stations(trouble)} wird nichts gespeichert, bis Platz ist. Gelesen wird weiter.`;
       case 'AWAY':
       case 'REPLICAS': return `Alle Stationen sind verfügbar, mit weniger Redundanz. ${trouble.kind === 'AWAY' ? 'Ausgefallen' : 'Ausgefallen, im Rückstand oder beschädigt'}: ${nodes(trouble.nodes)}.${
@@ -226,15 +226,15 @@ export const de = {
   event({ kind, about, durationMillis }) {
     const lasted = durationMillis ? ` nach ${span(durationMillis)}` : '';
     switch (kind) {
-      case 'node-down': return about.node ? `Knoten ${about.node} ist weg` : null;
-      case 'node-up': return about.node ? `Knoten ${about.node} ist da` : null;
+      case 'node-down': return about.node ? `Knoten ${about.node} ist ausgefallen` : null;
+      case 'node-up': return about.node ? `Knoten ${about.node} läuft` : null;
       case 'node-recovered': return `Knoten ${about.node} ist wieder gesund${lasted}`;
       case 'station-created': return `Station ${about.station} angelegt`;
       case 'station-changed': return `Station ${about.station} geändert`;
       case 'station-removed': return `Station ${about.station} entfernt`;
-      case 'group-created': return `Gruppe ${about.group} von ${about.station} ist da`;
-      case 'group-removed': return `Gruppe ${about.group} von ${about.station} ist weg`;
-      case 'quorum-back': return `Die Mehrheit ist zurück${lasted}`;
+      case 'group-created': return `Gruppe ${about.group} von ${about.station} angelegt`;
+      case 'group-removed': return `Gruppe ${about.group} von ${about.station} gelöscht`;
+      case 'quorum-back': return `Quorum wiederhergestellt${lasted}`;
       default: return null;
     }
   },

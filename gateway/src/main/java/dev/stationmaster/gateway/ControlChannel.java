@@ -51,7 +51,10 @@ public final class ControlChannel implements AutoCloseable {
         try {
             return onSocket(path);
         } catch (IOException | UnsupportedOperationException none) {
-            log.info("no Unix-domain socket at {} ({}): a port of the loopback instead", path, none.getMessage());
+            log.info(
+                    "Failed to create a Unix domain socket at {} ({}); using a loopback port instead",
+                    path,
+                    none.getMessage());
             return onLoopback(path);
         }
     }
@@ -63,7 +66,7 @@ public final class ControlChannel implements AutoCloseable {
                     ? callLoopback(path)
                     : SocketChannel.open(UnixDomainSocketAddress.of(path));
         } catch (UnsupportedOperationException | IllegalArgumentException unusable) {
-            throw new IOException("nobody listens at " + path, unusable);
+            throw new IOException("no process is listening at " + path, unusable);
         }
     }
 
@@ -127,7 +130,7 @@ public final class ControlChannel implements AutoCloseable {
     private static SocketChannel callLoopback(Path path) throws IOException {
         String[] words = Files.readString(path).split(" ");
         if (words.length != 3) {
-            throw new IOException(path + " is not whole");
+            throw new IOException(path + " is incomplete");
         }
         SocketChannel channel =
                 SocketChannel.open(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), Integer.parseInt(words[0])));
@@ -150,7 +153,7 @@ public final class ControlChannel implements AutoCloseable {
         channel.socket().setSoTimeout((int) Patience.READ.toMillis());
         byte[] shown = channel.socket().getInputStream().readNBytes(2 * SECRET_BYTES);
         if (!MessageDigest.isEqual(shown, secret.getBytes(StandardCharsets.US_ASCII))) {
-            throw new IOException("the other end does not know the secret");
+            throw new IOException("the peer failed to authenticate");
         }
     }
 

@@ -40,7 +40,7 @@ public final class Environment {
         } catch (NumberFormatException _) {
             // Told below like every other value that is none.
         }
-        wrong(name, text.get(), min + ".." + max);
+        wrong(name, text.get(), min + " to " + max);
         return usual;
     }
 
@@ -70,7 +70,8 @@ public final class Environment {
     ///     may be there
     public void check() {
         if (!problems.isEmpty()) {
-            throw new GatewayConfig.InvalidConfigException("environment: " + String.join("; ", problems));
+            throw new GatewayConfig.InvalidConfigException(
+                    "Invalid environment variables: " + String.join("; ", problems));
         }
     }
 }

@@ -183,7 +183,7 @@ public record GatewayConfig(
     }
 
     private static void checkPort(String name, int port, List<String> problems) {
-        check(port >= 0 && port <= 65535, "ports." + name + " is " + port + " (expected: 0..65535)", problems);
+        check(port >= 0 && port <= 65535, "ports." + name + " is " + port + " (expected: 0 to 65535)", problems);
     }
 
     /// Without any secret, so that it can be logged.

@@ -70,7 +70,7 @@ public final class Refusal extends RuntimeException {
     }
 
     public static Refusal notYet(String what) {
-        return new Refusal(Kind.NOT_YET, "SM-NOT-YET", what + " is not there yet in this version");
+        return new Refusal(Kind.NOT_YET, "SM-NOT-YET", what + " is not implemented in this version");
     }
 
     public static Refusal unknownStation(String name) {

@@ -91,7 +91,7 @@ public record RestSettings(
     private static Secrets secrets(Environment environment) {
         Secrets secrets = new Secrets(environment.text("JWT_SECRET"), environment.text("REFRESH_JWT_SECRET"));
         if (secrets.access.isPresent() && secrets.access.equals(secrets.refresh)) {
-            environment.wrong("REFRESH_JWT_SECRET", "the same as JWT_SECRET", "another secret");
+            environment.wrong("REFRESH_JWT_SECRET", "the same as JWT_SECRET", "a different secret");
         }
         return secrets;
     }
@@ -103,7 +103,7 @@ public record RestSettings(
         String user = environment.text("ROOT_USER").orElse("root").toLowerCase(Locale.ROOT);
         Optional<String> password = environment.text("ROOT_PASSWORD");
         if (password.isEmpty()) {
-            environment.wrong("ROOT_PASSWORD", "not set", "that of " + user + ", whose nameless tokens are");
+            environment.wrong("ROOT_PASSWORD", "not set", "the password of " + user + ", required by " + NAMELESS);
         }
         return password.map(given -> new Credentials(user, given, "", Credentials.ACCOUNT));
     }
@@ -113,7 +113,9 @@ public record RestSettings(
         Optional<Path> key = file(environment, KEY);
         if (certificate.isPresent() != key.isPresent()) {
             environment.wrong(
-                    certificate.isPresent() ? KEY : CERTIFICATE, "not set", "a PEM file, as the other one is");
+                    certificate.isPresent() ? KEY : CERTIFICATE,
+                    "not set",
+                    "a PEM file; certificate and key must be set together");
         }
         return certificate.flatMap(path -> key.map(other -> new PemFiles(path, other)));
     }
@@ -121,7 +123,7 @@ public record RestSettings(
     private static Optional<Path> file(Environment environment, String name) {
         Optional<Path> path = environment.text(name).map(Path::of);
         path.filter(given -> !Files.isReadable(given))
-                .ifPresent(given -> environment.wrong(name, given.toString(), "a PEM file that can be read"));
+                .ifPresent(given -> environment.wrong(name, given.toString(), "a readable PEM file"));
         return path;
     }
 }

@@ -116,14 +116,14 @@ public final class SupervisorClient {
             throw new Refusal(
                     Refusal.Kind.NOT_YET,
                     "SM-SUPERVISOR-NONE",
-                    "No supervisor runs here: start and stop the nodes where they were started");
+                    "This gateway runs without a supervisor, so it cannot start or stop nodes");
         }
         JsonNode reply = answer(socket.get(), request, patience);
         if (!reply.path("ok").asBoolean(false)) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     reply.path("code").asString("SM-SUPERVISOR-REFUSED"),
-                    reply.path("message").asString("The supervisor refused " + request + " without a reason"));
+                    reply.path("message").asString("The supervisor rejected " + request + " without giving a reason"));
         }
         return reply;
     }
@@ -141,14 +141,14 @@ public final class SupervisorClient {
             return reply.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw unreachable("cannot be reached: " + cause.getMessage());
+            throw unreachable("is unreachable: " + cause.getMessage());
         } catch (TimeoutException _) {
             asking.interrupt();
-            throw unreachable("did not answer within " + patience.toSeconds() + " s");
+            throw unreachable("did not respond within " + patience.toSeconds() + " s");
         } catch (InterruptedException _) {
             asking.interrupt();
             Thread.currentThread().interrupt();
-            throw unreachable("was not waited for");
+            throw unreachable("request was interrupted");
         }
     }
 
@@ -179,7 +179,7 @@ public final class SupervisorClient {
             }
             in.clear();
         }
-        throw new IOException("no whole line after " + line.length() + " bytes");
+        throw new IOException("incomplete response after " + line.length() + " bytes");
     }
 
     private static Refusal unreachable(String why) {

@@ -7,8 +7,9 @@ import java.util.Optional;
 /// Variables that compose files set for Memphis.dev's gateway and that change nothing at this one: each is told with
 /// the reason, so that nobody relies on it.
 public final class WithoutEffect {
-    private static final String LOGINS = "`stationmaster up --token` sets a token; passwords always work";
-    private static final String TLS = "`stationmaster up --tls` sets TLS for the gateway and its brokers";
+    private static final String LOGINS =
+            "use `stationmaster up --token` to set a connection token; password login is always enabled";
+    private static final String TLS = "use `stationmaster up --tls` to enable TLS for the gateway and the brokers";
 
     private final Environment environment;
     private final List<String> warnings = new ArrayList<>();
@@ -25,16 +26,16 @@ public final class WithoutEffect {
         without.text("CLIENT_CERT_PATH", "", TLS);
         without.text("CLIENT_KEY_PATH", "", TLS);
         without.text("ROOT_CA_PATH", "", TLS);
-        without.text("REST_GW_UPDATES_SUBJ", "", "gateways tell each other of no logins, for tokens carry them");
-        without.flag("CLOUD_ENV", false, "there is one account");
-        without.flag("DEBUG", false, "REST_GW_ACCESS_LOG=true writes a line for each request");
+        without.text("REST_GW_UPDATES_SUBJ", "", "tokens are self-contained, so gateways share no login state");
+        without.flag("CLOUD_ENV", false, "only one account is supported");
+        without.flag("DEBUG", false, "use REST_GW_ACCESS_LOG=true to log each request");
         if (settings.nameless().isEmpty()) {
-            without.text("ROOT_USER", "root", "it is for " + RestSettings.NAMELESS + " alone");
+            without.text("ROOT_USER", "root", "it is used only with " + RestSettings.NAMELESS);
         }
         if (config.supervisorSocket() != null) {
             String port = Integer.toString(config.ports().rest());
-            without.text("HTTP_PORT", port, "`stationmaster up --port-base rest=PORT` sets the port");
-            without.text("MEMPHIS_HOST", "", "the gateway serves the cluster that started it");
+            without.text("HTTP_PORT", port, "use `stationmaster up --port-base rest=PORT` to set the port");
+            without.text("MEMPHIS_HOST", "", "the gateway always connects to the cluster that started it");
         }
         return without.warnings;
     }

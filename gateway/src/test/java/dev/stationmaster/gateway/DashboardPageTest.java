@@ -103,7 +103,7 @@ class DashboardPageTest {
     void aFileOfAnotherVersionIsNotThere() {
         HttpResponse<String> old = get(gateway.api() + "/web/000000000000/main.js");
         assertThat(old.statusCode()).isEqualTo(404);
-        assertThat(old.body()).contains("load the page anew");
+        assertThat(old.body()).contains("reload the page");
     }
 
     @Test

@@ -173,7 +173,7 @@ class EventStreamTest {
                     "Authorization",
                     "Bearer " + gateway.adminToken());
             assertThat(history.statusCode()).isEqualTo(400);
-            assertThat(history.body()).contains("seconds is 604801", "from 1 to 604800");
+            assertThat(history.body()).contains("seconds is 604801", "between 1 and 604800");
         }
     }
 

@@ -158,7 +158,7 @@ class HttpStreamTest {
                 }));
         int port = open(Duration.ofMillis(300), Duration.ofSeconds(60), endless);
         try (Socket _ = ask(port, GET)) {
-            assertThat(end.get(60, TimeUnit.SECONDS)).contains("read nothing");
+            assertThat(end.get(60, TimeUnit.SECONDS)).contains("has not read");
         }
     }
 

@@ -84,9 +84,9 @@ class LoginGuessesTest {
             assertThatThrownBy(() -> restLogin("10.0.0.2", guess, false)).isInstanceOf(UnauthorizedException.class);
         }
         assertThatThrownBy(() -> restLogin("10.0.0.2", "memphis", false))
-                .hasMessage("Too many wrong passwords for root from 10.0.0.2; try again in 1 s");
+                .hasMessage("Too many failed login attempts for root from 10.0.0.2; try again in 1 s");
         assertThatThrownBy(() -> management.login("10.0.0.2", "root", "memphis"))
-                .hasMessage("Too many wrong passwords for root from 10.0.0.2; try again in 1 s");
+                .hasMessage("Too many failed login attempts for root from 10.0.0.2; try again in 1 s");
         restLogin("10.0.0.1", "memphis", false);
         management.login("10.0.0.1", "root", "memphis");
     }

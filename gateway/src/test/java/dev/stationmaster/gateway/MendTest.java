@@ -198,7 +198,7 @@ class MendTest {
             value = {
                 "{}|ids names 0 dead letters (expected: 1 to 5 samples)",
                 "{\"ids\":[1,2,3,4,5,6]}|ids names 6 dead letters (expected: 1 to 5 samples)",
-                "{\"ids\":[1],\"edits\":[\"-a\",\"b\"]}|edits[1] is no edit: sign 2: expected = and a value, or -> and a new name"
+                "{\"ids\":[1],\"edits\":[\"-a\",\"b\"]}|edits[1] is no edit: character 2: expected = and a value, or -> and a new name"
             })
     void refusesWhatCannotBeTried(String body, String message) {
         HttpResponse<String> answer = console("POST", "deadletters/preview", body);

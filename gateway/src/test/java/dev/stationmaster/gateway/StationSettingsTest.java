@@ -41,13 +41,13 @@ class StationSettingsTest {
             delimiter = '|',
             value = {
                 "POST|stations/createStation|{\"name\":\"a\",\"partitions_number\":\"x\"}"
-                        + "|partitions_number is \"x\" (expected: a whole number)",
+                        + "|partitions_number is \"x\" (expected: an integer)",
                 "POST|stations/createStation|{\"name\":\"a\",\"partitions_number\":1.5}"
-                        + "|partitions_number is 1.5 (expected: a whole number)",
+                        + "|partitions_number is 1.5 (expected: an integer)",
                 "POST|stations/createStation|{\"name\":\"a\",\"partitions_number\":4294967297}"
-                        + "|partitions_number is 4294967297 (expected: a whole number from -2147483648 to 2147483647)",
+                        + "|partitions_number is 4294967297 (expected: an integer between -2147483648 and 2147483647)",
                 "POST|stations/createStation|{\"name\":\"a\",\"retention_value\":1e30}"
-                        + "|retention_value is 1.0E30 (expected: a whole number)",
+                        + "|retention_value is 1.0E30 (expected: an integer)",
                 "POST|stations/createStation|{\"name\":\"a\",\"dls_configuration\":{\"poison\":\"no\"}}"
                         + "|poison is \"no\" (expected: true or false)",
                 "POST|stations/createStation|{\"name\":\"a\",\"dls_configuration\":[]}"
@@ -55,38 +55,32 @@ class StationSettingsTest {
                 "PUT|stations/updateDlsConfig|{\"station_name\":\"kept\",\"poison\":0}"
                         + "|poison is 0 (expected: true or false)",
                 "DELETE|stations/purgeStation|{\"station_name\":\"kept\",\"purge_station\":true,\"partitions_list\":[\"x\"]}|partitions_list"
-                        + " is \"x\" (expected: a whole number)",
+                        + " is \"x\" (expected: an integer)",
                 "DELETE|stations/purgeStation|{\"station_name\":\"kept\",\"purge_station\":true,\"partitions_list\":[3]}|partitions_list"
-                        + " has 3 (expected: [-1] for all, or some of [1, 2])",
+                        + " contains the unknown partition 3 (expected: [-1] for all, or any of [1, 2])",
                 "DELETE|stations/removeStation|{\"station_names\":\"kept\"}"
-                        + "|station_names is \"kept\" (expected: a list)",
+                        + "|station_names is \"kept\" (expected: an array)",
                 "POST|stations/dropDlsMessages|{\"dls_type\":\"all\"}"
                         + "|dls_type is \"all\" (expected: poison, schema or functions)",
-                "POST|console/stations|{\"name\":\"a\",\"partitions\":\"x\"}|partitions is \"x\" (expected: a whole"
-                        + " number)",
-                "POST|console/stations|{\"name\":\"a\",\"partitions\":1.5}|partitions is 1.5 (expected: a whole"
-                        + " number)",
+                "POST|console/stations|{\"name\":\"a\",\"partitions\":\"x\"}|partitions is \"x\" (expected: an integer)",
+                "POST|console/stations|{\"name\":\"a\",\"partitions\":1.5}|partitions is 1.5 (expected: an integer)",
                 "POST|console/stations|{\"name\":\"a\",\"partitions\":4294967297}"
-                        + "|partitions is 4294967297 (expected: a whole number from -2147483648 to 2147483647)",
-                "POST|console/stations|{\"name\":5}|name is 5 (expected: a text)",
+                        + "|partitions is 4294967297 (expected: an integer between -2147483648 and 2147483647)",
+                "POST|console/stations|{\"name\":5}|name is 5 (expected: a string)",
                 "POST|console/stations|{\"name\":\"a\",\"dlsPoison\":{}}|dlsPoison is {} (expected: true or false)",
-                "POST|console/stations|[]|The body is [] (expected: an object)",
-                "POST|console/stations|{\"name\":|The body is not JSON: see line 1, column 9",
-                "POST|console/stations/kept|{}|No changes specified (expected at least one of: retentionType,"
-                        + " retentionValue,"
+                "POST|console/stations|[]|The request body is [] (expected: an object)",
+                "POST|console/stations|{\"name\":|The request body is not valid JSON at line 1, column 9",
+                "POST|console/stations/kept|{}|No changes specified (expected at least one of: retentionType, retentionValue,"
                         + " idempotencyWindowMillis, dlsPoison, dlsSchemaverse, dlsStation, addTags or removeTags)",
-                "POST|console/stations/kept|{\"partitions\":3}|partitions of a station can not be changed: keys would"
-                        + " lead elsewhere, and the order of their messages would be lost",
-                "POST|console/stations/kept|{\"retentionValue\":\"x\"}|retentionValue is \"x\" (expected: a whole"
-                        + " number)",
-                "POST|console/stations/kept|{\"addTags\":[\"\"]}|Invalid tag \"\" in addTags: must be 1 to 20"
-                        + " characters",
+                "POST|console/stations/kept|{\"partitions\":3}|The partitions setting of a station cannot be changed: partition keys would map to different partitions, which breaks message order",
+                "POST|console/stations/kept|{\"retentionValue\":\"x\"}|retentionValue is \"x\" (expected: an integer)",
+                "POST|console/stations/kept|{\"addTags\":[\"\"]}|Invalid tag \"\" in addTags: must be 1 to 20 characters",
                 "POST|console/schemas|{\"name\":\"a\",\"rule\":\"most\"}|rule is \"most\" (expected: none, backward,"
                         + " forward, full)",
                 "POST|console/nodes/4294967297/kill|{}"
                         + "|node is 4294967297 (expected: an integer between 0 and 2147483647)",
-                "POST|console/deadletters/drop|{\"ids\":[1,\"x\"]}|ids[1] is \"x\" (expected: a whole number)",
-                "POST|console/deadletters/resend|{\"ids\":[1,null]}|ids[1] is null (expected: a whole number)",
+                "POST|console/deadletters/drop|{\"ids\":[1,\"x\"]}|ids[1] is \"x\" (expected: an integer)",
+                "POST|console/deadletters/resend|{\"ids\":[1,null]}|ids[1] is null (expected: an integer)",
                 "POST|console/stations/kept/messages|{\"text\":\"x\",\"headers\":{\"a\":\"x\\r\\nInjected: 1\"}}"
                         + "|Header a has a control character in its value (expected: a text of one line)",
                 "POST|console/stations/kept/messages|{\"text\":\"x\",\"headers\":{\"a\":null}}"

@@ -51,12 +51,12 @@ class UsersApiTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             users               | {"name":"a","password":"memphis"}         | 8 to 256 bytes long, but is 7
-            users               | {"name":"$sm"}                            | 1 to 60 of a-z
+            users               | {"name":"$sm"}                            | 1 to 60 characters
             users               | {"name":"a","kind":"root"}                | application or management
             users               | {"name":"APP"}                            | already exists
-            users               | {"name":"a","role":{"allowRead":["a b"]}} | a pattern is
-            users/root/role     | {}                                        | can have no role
-            users/root/password | {"password":"memphis"}                    | loopback alone
+            users               | {"name":"a","role":{"allowRead":["a b"]}} | Invalid pattern
+            users/root/role     | {}                                        | cannot be assigned a role
+            users/root/password | {"password":"memphis"}                    | only on the loopback
             """)
     void whatBreaksARuleIsRefusedAndChangesNothing(String path, String body, String said) {
         long before = gateway.metadata.users().version();
@@ -66,7 +66,7 @@ class UsersApiTest {
 
     /// The limits of a role keep one user well within a Raft log entry.
     @ParameterizedTest
-    @CsvSource({"201, 120, at most 200", "1, 121, 1 to 120"})
+    @CsvSource({"201, 120, limit of 200", "1, 121, 1 to 120"})
     void aUserWithTooLargeARoleIsNotCreated(int patterns, int length, String said) {
         String list = IntStream.range(100, 100 + patterns)
                 .mapToObj(number -> '"' + "x".repeat(length - 3) + number + '"')

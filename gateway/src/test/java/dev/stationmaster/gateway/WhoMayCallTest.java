@@ -225,7 +225,7 @@ class WhoMayCallTest {
                 assertThat(answer.status())
                         .as(route.method() + " " + path + ": " + answer.body())
                         .isNotIn(401, 403, 405, 500);
-                assertThat(answer.body()).doesNotContain("No such call", "Not found", "Cannot " + route.method());
+                assertThat(answer.body()).doesNotContain("Endpoint not found", "Not found", "Cannot " + route.method());
             }
         }
     }

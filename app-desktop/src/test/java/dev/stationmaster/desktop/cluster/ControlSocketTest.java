@@ -46,7 +46,7 @@ class ControlSocketTest {
             for (String secret : List.of(whole.split(" ")).subList(1, 3)) {
                 Files.writeString(path(), whole.replace(secret, "0".repeat(secret.length())));
                 assertThat(client.isThere()).isFalse();
-                assertThatThrownBy(client::stop).hasMessageContaining("cannot be reached");
+                assertThatThrownBy(client::stop).hasMessageContaining("is unreachable");
             }
             assertThat(requests).hasValue(0);
         }

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.net;
 
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,7 +82,10 @@ class WebSocketTest {
                 .startsWith("HTTP/1.1 405 ");
         try (RawClient client = new RawClient(broker.server.webSocketPort())) {
             client.send("PUT / HTTP/1.1\r\n\r\n");
-            assertThat(Stream.generate(client::line).takeWhile(line -> !line.isEmpty()).toList()).contains("allow: GET");
+            assertThat(Stream.generate(client::line)
+                            .takeWhile(line -> !line.isEmpty())
+                            .toList())
+                    .contains("allow: GET");
         }
         assertThat(ask("GET / HTTP/1.1\r\nContent-Length: 9000\r\n\r\n")).startsWith("HTTP/1.1 413 ");
         assertThat(ask("GET / HTTP/1.1\r\nHost: x\r\n\r\n")).startsWith("HTTP/1.1 400 ");

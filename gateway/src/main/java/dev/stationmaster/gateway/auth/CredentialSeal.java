@@ -23,13 +23,14 @@ final class CredentialSeal {
     /// @throws UnauthorizedException when the text was not sealed by us for this user
     Credentials open(String text, String username, long accountId) {
         byte[] clear = seal.open(text, boundTo(username, accountId))
-                .orElseThrow(() -> new UnauthorizedException("credentials claim not sealed by this secret"));
+                .orElseThrow(
+                        () -> new UnauthorizedException("the credentials claim cannot be decrypted with this secret"));
         try {
             JsonNode json = Json.mapper().readTree(clear);
             return new Credentials(
                     username, json.path("p").asString(""), json.path("t").asString(""), accountId);
         } catch (JacksonException _) {
-            throw new UnauthorizedException("credentials claim unreadable");
+            throw new UnauthorizedException("malformed credentials claim");
         }
     }
 

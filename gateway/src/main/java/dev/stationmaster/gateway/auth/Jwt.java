@@ -33,7 +33,7 @@ record Jwt(JsonNode claims, Instant expiresAt, String signature) {
         try {
             token.sign(new MACSigner(key(secret)));
         } catch (JOSEException e) {
-            throw new IllegalStateException("this Java has no HMAC-SHA-256", e);
+            throw new IllegalStateException("HMAC-SHA-256 is not available in this Java runtime", e);
         }
         return token.serialize();
     }
@@ -47,17 +47,17 @@ record Jwt(JsonNode claims, Instant expiresAt, String signature) {
             // The library passes over signs that are not of base64, but a token must have one spelling.
             signature = Base64URL.encode(signed.getSignature().decode()).toString();
             if (!token.endsWith("." + signature) || !signed.verify(new MACVerifier(key(secret)))) {
-                throw new UnauthorizedException("wrong signature");
+                throw new UnauthorizedException("invalid token signature");
             }
             claims = Json.mapper().readTree(signed.getPayload().toBytes());
         } catch (ParseException | JOSEException | RuntimeException e) {
             // Of all kinds, since the header is a stranger's.
-            throw new UnauthorizedException("bad token: " + e.getMessage());
+            throw new UnauthorizedException("malformed token: " + e.getMessage());
         }
         long second = now.getEpochSecond();
         long expires = Math.min(seconds(claims.path("exp")), Instant.MAX.getEpochSecond());
         if (second >= expires || second < seconds(claims.path("nbf"))) {
-            throw new UnauthorizedException("token without exp, expired or not yet valid");
+            throw new UnauthorizedException("the token is expired, not yet valid, or has no exp claim");
         }
         return new Jwt(claims, Instant.ofEpochSecond(expires), signature);
     }

@@ -67,9 +67,9 @@ public final class KnownUsers {
         try {
             look();
         } catch (MetadataException e) {
-            log.debug("not looked for changed users: {}", e.toString());
+            log.debug("Failed to check for user changes: {}", e.toString());
         } catch (RuntimeException e) {
-            log.error("cannot look for changed users", e);
+            log.error("Failed to check for user changes", e);
         }
     }
 

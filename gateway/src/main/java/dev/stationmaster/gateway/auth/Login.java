@@ -30,7 +30,7 @@ public final class Login {
 
         private static Duration of(long minutes) {
             if (minutes > Long.MAX_VALUE / MILLIS_IN_MINUTE) {
-                throw Refusal.invalid("a token lifetime of " + minutes + " minutes is too long (at most "
+                throw Refusal.invalid("Token lifetime of " + minutes + " minutes is too long (maximum: "
                         + Long.MAX_VALUE / MILLIS_IN_MINUTE + ")");
             }
             return Duration.ofMinutes(minutes);
@@ -64,7 +64,7 @@ public final class Login {
         /// Never shows a secret.
         @Override
         public String toString() {
-            return "Shown[" + username + " from " + address + "]";
+            return "user " + username + " from " + address;
         }
     }
 
@@ -97,10 +97,10 @@ public final class Login {
     public TokenPair authenticate(Shown shown, Lifetimes lifetimes, BooleanSupplier hasLeft) {
         Credentials credentials = shown.credentials();
         if (!mayBeRight(shown.address(), credentials)) {
-            throw new UnauthorizedException("wrong name or password of " + shown);
+            throw new UnauthorizedException("invalid username or password for " + shown);
         }
         if (hasLeft.getAsBoolean()) {
-            throw new UnauthorizedException(shown + " left while he waited for his turn");
+            throw new UnauthorizedException(shown + " disconnected while the login was queued");
         }
         return enter(credentials, lifetimes, UUID.randomUUID().toString());
     }
@@ -126,7 +126,7 @@ public final class Login {
     ///     now
     public TokenPair refresh(String refreshToken, Lifetimes lifetimes) {
         if (refreshToken.isEmpty()) {
-            throw new UnauthorizedException("no refresh token");
+            throw new UnauthorizedException("missing refresh token");
         }
         Tokens.Checked former = tokens.checkRefresh(refreshToken);
         revocations.check(former);

@@ -69,9 +69,9 @@ public final class Revocations {
         try {
             lookForLogouts();
         } catch (MetadataException e) {
-            log.debug("not looked for ended logins: {}", e.toString());
+            log.debug("Failed to check for revoked tokens: {}", e.toString());
         } catch (RuntimeException e) {
-            log.error("cannot look for ended logins", e);
+            log.error("Failed to check for revoked tokens", e);
         } finally {
             lookedAt = clock.instant();
             isLooking.set(false);

@@ -56,7 +56,7 @@ public final class Sessions implements AutoCloseable {
     /// @throws BrokerException when no broker answers
     public Session login(Credentials credentials, Instant expires) {
         if (credentials.password().isEmpty() && credentials.connectionToken().isEmpty()) {
-            throw new UnauthorizedException("neither password nor token given");
+            throw new UnauthorizedException("a password or a connection token is required");
         }
         Session session = open(credentials);
         Entry proved = new Entry(expires, clock.instant());
@@ -157,7 +157,7 @@ public final class Sessions implements AutoCloseable {
                     .min(Comparator.comparing(e -> e.getValue().used))
                     .orElseThrow();
             if (entries.remove(oldest.getKey(), oldest.getValue())) {
-                log.debug("closing the least recently used of more than {} sessions", SESSIONS_MAX);
+                log.debug("Session limit of {} reached; closing the least recently used session", SESSIONS_MAX);
                 close(oldest.getValue());
             }
         }

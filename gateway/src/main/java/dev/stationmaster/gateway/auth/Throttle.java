@@ -35,7 +35,8 @@ final class Throttle {
             long seconds = Duration.between(now, former.until).plusMillis(999).toSeconds();
             throw Refusal.tooOften(
                     "SM-LOGIN-THROTTLED",
-                    "Too many wrong passwords for " + name + " from " + address + "; try again in " + seconds + " s",
+                    "Too many failed login attempts for " + name + " from " + address + "; try again in " + seconds
+                            + " s",
                     seconds);
         }
     }

@@ -64,7 +64,7 @@ public final class Tokens {
     /// @throws IllegalArgumentException when a secret is empty: anybody could sign then
     public Tokens(String secret, String refreshSecret, Optional<Credentials> nameless, Clock clock) {
         if (secret.isBlank() || refreshSecret.isBlank() || secret.equals(refreshSecret)) {
-            throw new IllegalArgumentException("jwtSecret and refreshJwtSecret must be set, and differ");
+            throw new IllegalArgumentException("jwtSecret and refreshJwtSecret must be set and must differ");
         }
         this.secret = secret.getBytes(StandardCharsets.UTF_8);
         this.refreshSecret = refreshSecret.getBytes(StandardCharsets.UTF_8);
@@ -118,7 +118,7 @@ public final class Tokens {
     private Checked checkUnknownAccess(String token) {
         Jwt jwt = Jwt.verify(token, secret, clock.instant());
         if (jwt.claims().has("token_exp")) {
-            throw new UnauthorizedException("a refresh token is no access token");
+            throw new UnauthorizedException("a refresh token cannot be used as an access token");
         }
         return checked(jwt, seal);
     }
@@ -150,7 +150,8 @@ public final class Tokens {
     }
 
     private Checked nameless(Jwt jwt) {
-        Credentials credentials = nameless.orElseThrow(() -> new UnauthorizedException("token without username"));
+        Credentials credentials =
+                nameless.orElseThrow(() -> new UnauthorizedException("the token has no username claim"));
         Instant expires = jwt.expiresAt();
         Duration rest = Duration.between(clock.instant(), expires);
         return new Checked(credentials, expires, NAMELESS + jwt.signature(), rest);

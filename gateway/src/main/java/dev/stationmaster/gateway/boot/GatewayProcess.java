@@ -60,7 +60,7 @@ final class GatewayProcess {
         } catch (NewerFormatException e) {
             return fail(out, 1, "SM-DATA-VERSION", String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            log.error("start failed", e);
+            log.error("Failed to start the gateway", e);
             return fail(out, 1, "SM-GATEWAY-FAILED", String.valueOf(e.getMessage()));
         }
         CountDownLatch end = new CountDownLatch(1);
@@ -68,7 +68,7 @@ final class GatewayProcess {
         Thread hook = new Thread(() -> stop(end, closed), "stop");
         Runtime.getRuntime().addShutdownHook(hook);
         announce(gateway, warnings, out);
-        log.info("started with {}, {}", config, settings);
+        log.info("Gateway started with {}, {}", config, settings);
         awaitEnd(in, end);
         close(gateway);
         closed.countDown();
@@ -89,7 +89,7 @@ final class GatewayProcess {
 
     private static void awaitEnd(InputStream in, CountDownLatch end) {
         ParentWatch.start(in, () -> {
-            log.info("standard input ended, so does the gateway");
+            log.info("Standard input was closed; shutting down");
             end.countDown();
         });
         try {

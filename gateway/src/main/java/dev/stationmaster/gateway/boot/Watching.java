@@ -77,7 +77,7 @@ record Watching(
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            log.debug("{} stays: {}", folder, e.toString());
+            log.debug("Failed to delete {}: {}", folder, e.toString());
         }
     }
 }

@@ -60,7 +60,7 @@ public sealed interface PayloadEdit {
     record RenameField(FieldPath field, String name) implements PayloadEdit {
         public RenameField {
             if (FieldPath.isIndex(field.steps().getLast())) {
-                throw new IllegalArgumentException(field + " is an element of a list and has no name");
+                throw new IllegalArgumentException(field + " is an array element and cannot be renamed");
             }
         }
 
@@ -89,8 +89,8 @@ public sealed interface PayloadEdit {
                     if (at == text.length() || text.charAt(at) == 'Q') {
                         throw new IllegalArgumentException(
                                 at == text.length()
-                                        ? "expected a sign behind the last \\"
-                                        : "expected a \\ before each sign that is meant as it is, not \\Q");
+                                        ? "expected a character after the final \\"
+                                        : "\\Q is not supported; escape each literal character with \\");
                     }
                     plain.append(text.charAt(at) == '/' ? "" : "\\");
                 }
@@ -108,10 +108,10 @@ public sealed interface PayloadEdit {
                 // It also matches nothing, so that a group that is not there shows at once.
                 Pattern.compile("(?:" + regex + ")|").matcher("").replaceAll(replacement);
             } catch (PatternSyntaxException e) {
-                throw new IllegalArgumentException("no regular expression: " + e.getDescription(), e);
+                throw new IllegalArgumentException("invalid regular expression: " + e.getDescription(), e);
             } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
                 throw new IllegalArgumentException(
-                        "the replacement " + replacement + " names a group that the expression does not have", e);
+                        "the replacement " + replacement + " refers to a capture group that does not exist", e);
             }
         }
 

@@ -34,7 +34,8 @@ final class PayloadEditParser {
 
     PayloadEdit parse() {
         if (text.length() > LENGTH_MAX) {
-            throw wrong(LENGTH_MAX, "expected the end, for an edit has 4,000 signs at most", null);
+            throw wrong(
+                    LENGTH_MAX, "edit of " + text.length() + " characters exceeds the limit of " + LENGTH_MAX, null);
         }
         int start = text.length() - text.stripLeading().length();
         if (start == text.length()) {
@@ -74,7 +75,7 @@ final class PayloadEditParser {
             return new SetField(field, text.substring(from));
         }
         if (!field(call.start(2), call.end(2)).equals(field)) {
-            throw wrong(call.start(2), "expected " + field + ", for a field is converted where it is", null);
+            throw wrong(call.start(2), "expected " + field + ", because a field can only be converted in place", null);
         }
         return new ConvertField(field, FieldType.valueOf(call.group(1).toUpperCase(Locale.ROOT)));
     }
@@ -82,16 +83,16 @@ final class PayloadEditParser {
     private PayloadEdit rename(FieldPath field, int from) {
         FieldPath name = field(from, text.length());
         if (name.steps().size() > 1 || FieldPath.isIndex(name.steps().getFirst())) {
-            throw wrong(from, "expected the new name alone, for the field stays where it is", null);
+            throw wrong(from, "expected a name without a path, because renaming cannot move a field", null);
         }
         return checked(0, () -> new RenameField(field, name.steps().getFirst()));
     }
 
     private PayloadEdit replace(int from) {
         int middle = slash(from, "expected / between expression and replacement");
-        int end = slash(middle + 1, "expected / behind the replacement");
+        int end = slash(middle + 1, "expected / after the replacement");
         if (end + 1 < text.length()) {
-            throw wrong(end + 1, "expected the end; a / inside is written as \\/", null);
+            throw wrong(end + 1, "unexpected text after the replacement; write a literal / as \\/", null);
         }
         return checked(from, () -> new ReplaceText(text.substring(from, middle), text.substring(middle + 1, end)));
     }
@@ -141,6 +142,6 @@ final class PayloadEditParser {
     }
 
     private static IllegalArgumentException wrong(int at, String expected, @Nullable Exception cause) {
-        return new IllegalArgumentException("sign " + (at + 1) + ": " + expected, cause);
+        return new IllegalArgumentException("character " + (at + 1) + ": " + expected, cause);
     }
 }

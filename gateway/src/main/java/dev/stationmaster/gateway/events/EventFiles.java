@@ -52,7 +52,7 @@ final class EventFiles implements AutoCloseable {
                 read(file, file.equals(files.getLast()), events);
             }
         } catch (IOException e) {
-            log.warn("events of before cannot be read: {}", e.toString());
+            log.warn("Failed to read stored events: {}", e.toString());
             events.clear();
         }
         return events;
@@ -67,7 +67,7 @@ final class EventFiles implements AutoCloseable {
                 try {
                     events.add(Json.mapper().readValue(bytes, from, at - from, EventView.class));
                 } catch (JacksonException e) {
-                    log.warn("{} has an unreadable line at {}; what was before is forgotten", file, from);
+                    log.warn("{} has a corrupt line at offset {}; earlier events are discarded", file, from);
                     events.clear();
                 }
                 from = at + 1;
@@ -107,7 +107,7 @@ final class EventFiles implements AutoCloseable {
             failing = false;
         } catch (IOException e) {
             if (!failing) {
-                log.warn("events cannot be kept in {}: {}", directory, e.toString());
+                log.warn("Failed to write events to {}: {}", directory, e.toString());
             }
             failing = true;
         }
@@ -149,7 +149,7 @@ final class EventFiles implements AutoCloseable {
                 channel.close();
             }
         } catch (IOException e) {
-            log.debug("closing {}: {}", directory, e.toString());
+            log.debug("Failed to close {}: {}", directory, e.toString());
         }
     }
 }

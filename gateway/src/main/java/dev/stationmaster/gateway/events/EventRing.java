@@ -69,7 +69,7 @@ final class EventRing {
     private Slot at(int index) {
         Slot slot = slots[(first + index) % slots.length];
         if (slot == null) {
-            throw new IllegalStateException("no event at " + index + " of " + count);
+            throw new IllegalStateException("event index " + index + " is out of range for " + count + " events");
         }
         return slot;
     }
@@ -99,7 +99,10 @@ final class EventRing {
             out.writeBytes(bytes(
                     "gap",
                     last,
-                    new EventView.Gap(position, "Events after number " + position + " are gone; read the state anew")));
+                    new EventView.Gap(
+                            position,
+                            "Some events after ID " + position
+                                    + " are no longer available; reload the current state")));
         }
         while (next < count && out.size() < PAGE_BYTES_MAX) {
             Slot slot = at(next++);

@@ -309,7 +309,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private void giveUp(Exchange exchange) {
         if (exchange.claimAnswer()) {
             abandon(exchange);
-            finish(writeWhole(site.refusal(504, "The answer took too long"), false, exchange.isHead()), false);
+            finish(writeWhole(site.refusal(504, "The request timed out"), false, exchange.isHead()), false);
         }
     }
 
@@ -433,7 +433,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     /// Nobody waits for its answer any longer.
     private static void abandon(Exchange exchange) {
         exchange.presence.leave();
-        exchange.body.fail(new BodyException(400, "The body ended before its announced end"));
+        exchange.body.fail(new BodyException(400, "The request body is incomplete"));
         if (!exchange.isStarted) {
             exchange.body.release();
         }
@@ -477,21 +477,20 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         if (response.body() instanceof Response.Body.Bytes(byte[] bytes)) {
             return channel.writeAndFlush(AnswerHead.whole(response, bytes, staysOpen, isHead));
         }
-        throw new IllegalStateException(
-                "an answer of status " + response.status() + " given early may not be a stream");
+        throw new IllegalStateException("an early response (status " + response.status() + ") cannot be streamed");
     }
 
     private void onLoop(Runnable task) {
         try {
             channel.eventLoop().execute(task);
         } catch (RejectedExecutionException _) {
-            log.debug("{} is closed, for the gateway stops", channel);
+            log.debug("Closed {} because the gateway is stopping", channel);
         }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        log.debug("closing {}: {}", channel, cause.toString());
+        log.debug("Closing {}: {}", channel, cause.toString());
         ctx.close();
     }
 }

@@ -27,10 +27,10 @@ final class Flow {
             awaitRoom();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("stopped while the answer was written");
+            throw new InterruptedIOException("interrupted while writing the response");
         }
         if (!channel.isActive()) {
-            throw new IOException("the caller left before the end of the answer");
+            throw new IOException("the client disconnected before the response was complete");
         }
     }
 
@@ -46,7 +46,7 @@ final class Flow {
                 end = System.nanoTime() + readerTime.toNanos();
             } else {
                 channel.close();
-                throw new IOException("the caller has read nothing for " + readerTime.toSeconds() + " s");
+                throw new IOException("the client has not read the response for " + readerTime.toSeconds() + " s");
             }
         }
     }

@@ -49,15 +49,16 @@ public final class Request {
     public String pathValue(String name) {
         String value = admitted.pathValues().get(name);
         if (value == null) {
-            throw new IllegalArgumentException("the route has no {" + name + "}");
+            throw new IllegalArgumentException("the route has no path parameter {" + name + "}");
         }
         return value;
     }
 
     /// Who is calling, as the site's [Site#judge] found out; on routes that need a token there is always one.
     public <T> T caller(Class<T> type) {
-        return type.cast(
-                admitted.caller().orElseThrow(() -> new IllegalStateException(path() + " is open to everybody")));
+        return type.cast(admitted.caller()
+                .orElseThrow(
+                        () -> new IllegalStateException(path() + " is an unauthenticated route and has no caller")));
     }
 
     /// The whole body, unpacked; empty when there was none, and on routes that stream it.

@@ -94,7 +94,7 @@ final class RequestBody extends InputStream {
     /// @throws BodyException 503 when all bodies together hold too much
     synchronized void hold(long bytes) throws BodyException {
         if (!admission.tryHold(bytes)) {
-            throw new BodyException(503, "Too many requests with large bodies at once; try again");
+            throw new BodyException(503, "Too many concurrent requests with large bodies; try again later");
         }
         held += bytes;
     }
@@ -175,7 +175,7 @@ final class RequestBody extends InputStream {
                 wait();
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("stopped while the body was read");
+                throw new InterruptedIOException("interrupted while reading the request body");
             }
         }
     }

@@ -111,7 +111,7 @@ public record Route(
         Route route = of(method, path, _ -> {
             throw Refusal.notYet(path);
         });
-        return route.described(Description.NONE.says("Not there yet").notYet());
+        return route.described(Description.NONE.says("Not implemented").notYet());
     }
 
     private Route described(Description better) {

@@ -54,7 +54,7 @@ public record Target(String path, List<String> parts, Map<String, List<String>> 
                 return end;
             }
         }
-        throw new MalformedTargetException("The request target must begin with a slash, or be a whole URL");
+        throw new MalformedTargetException("The request target must start with a slash or be an absolute URL");
     }
 
     private static List<String> parts(String path) throws MalformedTargetException {
@@ -80,7 +80,7 @@ public record Target(String path, List<String> parts, Map<String, List<String>> 
             }
         }
         if (part.isEmpty() || part.equals(".") || part.equals("..")) {
-            throw new MalformedTargetException("The path must have no empty part, and none of dots alone");
+            throw new MalformedTargetException("The path must not contain empty, '.' or '..' segments");
         }
         if (!isSentRight(raw)) {
             throw new MalformedTargetException("The path contains a character that must be percent-encoded");

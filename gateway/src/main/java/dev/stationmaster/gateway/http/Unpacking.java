@@ -42,7 +42,8 @@ final class Unpacking {
         }
         if (!isKnown && codings.contains("br")) {
             throw new BodyException(
-                    415, "Content-Encoding br is supported after the login alone; use gzip, deflate or none");
+                    415,
+                    "Content-Encoding br is supported only for authenticated requests; use gzip, deflate or no compression");
         }
         turn.lock();
         try {
@@ -73,7 +74,8 @@ final class Unpacking {
             case "br" -> new BrotliInputStream(new ByteArrayInputStream(body));
             default ->
                 throw new BodyException(
-                        415, "Content-Encoding " + coding + " is not supported; use gzip, deflate, br or none");
+                        415,
+                        "Content-Encoding " + coding + " is not supported; use gzip, deflate, br or no compression");
         };
     }
 

@@ -26,11 +26,11 @@ final class Worker {
         try {
             byte[] body = route.streamsBody() ? NONE : whole(exchange);
             if (!admission.tryStart(exchange.head, route.access())) {
-                return site.refusal(503, "Too many requests at once; try again");
+                return site.refusal(503, "Too many concurrent requests; try again later");
             }
             try {
                 if (exchange.presence.isGone()) {
-                    return site.refusal(503, "The caller left while he waited for his turn");
+                    return site.refusal(503, "The caller disconnected while the login was queued");
                 }
                 return site.answer(
                         new Request(exchange.head, exchange.admitted, body, exchange.body, exchange.presence));
@@ -72,14 +72,14 @@ final class Worker {
             return true;
         } catch (IOException e) {
             log.debug(
-                    "{} {} ended early: {}",
+                    "{} {}: response aborted: {}",
                     exchange.head.method(),
                     exchange.head.target().path(),
                     e.toString());
         } catch (Throwable e) {
             if (!exchange.presence.isGone()) {
                 log.error(
-                        "{} {} failed in the middle of its answer",
+                        "{} {} failed while writing the response",
                         exchange.head.method(),
                         exchange.head.target().path(),
                         e);

@@ -30,10 +30,10 @@ import tools.jackson.databind.type.LogicalType;
 /// meant; the refusal names field, value and what is expected. Absent and `null` are the same.
 public final class Bodies {
     private static final int SHOWN_MAX = 60;
-    private static final String NUMBER = "a whole number";
-    private static final String TEXT = "a text";
+    private static final String NUMBER = "an integer";
+    private static final String TEXT = "a string";
     private static final String FLAG = "true or false";
-    private static final String LIST = "a list";
+    private static final String LIST = "an array";
     private static final String OBJECT = "an object";
 
     private static final JsonMapper STRICT = Json.mapper()
@@ -68,22 +68,22 @@ public final class Bodies {
             throw Refusal.invalid(
                     e.getCause() instanceof IllegalArgumentException own
                             ? String.valueOf(own.getMessage())
-                            : "The body is not what this call takes");
+                            : "The request body is invalid");
         } catch (JacksonException e) {
-            throw Refusal.invalid("The body is not JSON" + where(e.getLocation()));
+            throw Refusal.invalid("The request body is not valid JSON" + where(e.getLocation()));
         }
-        throw Refusal.invalid("This call needs a JSON object as its body");
+        throw Refusal.invalid("The request body must be a JSON object");
     }
 
     private static String where(@Nullable TokenStreamLocation place) {
         return place == null || place.getLineNr() < 1
                 ? ""
-                : ": see line " + place.getLineNr() + ", column " + place.getColumnNr();
+                : " at line " + place.getLineNr() + ", column " + place.getColumnNr();
     }
 
     private static Refusal mismatch(byte[] body, JacksonException e, String expected) {
         if (body.length == 0) {
-            return Refusal.invalid("This call needs a JSON object as its body");
+            return Refusal.invalid("The request body must be a JSON object");
         }
         JsonNode value = Json.mapper().readTree(body);
         StringBuilder field = new StringBuilder();
@@ -92,7 +92,7 @@ public final class Bodies {
             value = name == null ? value.path(step.getIndex()) : value.path(name);
             field.append(name == null ? "[" + step.getIndex() + "]" : (field.isEmpty() ? "" : ".") + name);
         }
-        return wrong(field.isEmpty() ? "The body" : field.toString(), value, expected);
+        return wrong(field.isEmpty() ? "The request body" : field.toString(), value, expected);
     }
 
     private static String expected(Class<?> type) {
@@ -115,7 +115,7 @@ public final class Bodies {
 
     private static String range(Class<?> type) {
         boolean isInt = type == int.class || type == Integer.class;
-        return NUMBER + " from " + (isInt ? Integer.MIN_VALUE : Long.MIN_VALUE) + " to "
+        return NUMBER + " between " + (isInt ? Integer.MIN_VALUE : Long.MIN_VALUE) + " and "
                 + (isInt ? Integer.MAX_VALUE : Long.MAX_VALUE);
     }
 
@@ -233,7 +233,7 @@ public final class Bodies {
             throw wrong(name, value, NUMBER);
         }
         if (!value.canConvertToLong() || value.longValue() < min || value.longValue() > max) {
-            throw wrong(name, value, NUMBER + " from " + min + " to " + max);
+            throw wrong(name, value, NUMBER + " between " + min + " and " + max);
         }
         return value.longValue();
     }

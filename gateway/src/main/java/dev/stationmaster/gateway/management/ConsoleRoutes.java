@@ -39,51 +39,54 @@ public final class ConsoleRoutes {
     private static final Parameter.Text NODE_ACTION = Parameter.oneOf("action", "kill", "stop", "start", "replace");
     private static final Parameter.Text DETAIL = Parameter.oneOf("detail", "whole", "brief")
             .or("whole")
-            .means("`brief` leaves `groups`, `partitions` and `events` empty");
-    private static final Parameter.Text AFTER = Parameter.text("after").means("`next` of the page before");
+            .means("With `brief`, `groups`, `partitions` and `events` are empty");
+    private static final Parameter.Text AFTER =
+            Parameter.text("after").means("Pagination cursor: `next` from the previous page");
     private static final Parameter.Whole STATIONS =
-            Parameter.count("limit").or(StationsQuery.LIMIT_MAX).means("Rows at most; there may be fewer");
-    private static final Parameter.Whole HISTORY =
-            Parameter.seconds("history", 0, Integer.MAX_VALUE).or(900).means("Seconds of history, at most 900");
+            Parameter.count("limit").or(StationsQuery.LIMIT_MAX).means("Maximum number of results");
+    private static final Parameter.Whole HISTORY = Parameter.seconds("history", 0, Integer.MAX_VALUE)
+            .or(900)
+            .means("Length of the history in seconds, or a duration such as `5m`; at most 900 seconds are returned");
     private static final Parameter.Whole PARTITION =
-            Parameter.count("partition").or(0).means("Number of a partition; 0 for all, where there can be several");
+            Parameter.count("partition").or(0).means("Partition number; when listing, 0 selects all partitions");
     private static final Parameter.Whole SEQUENCE = Parameter.whole("sequence", 0, Long.MAX_VALUE);
     private static final Parameter.Text FROM = Parameter.text("from")
             .or("newest")
-            .means("`newest`, `oldest`, `seq:` with a sequence, `time:` with milliseconds since 1970, or `next` of the"
-                    + " page before");
+            .means(
+                    "Start position: `newest`, `oldest`, `seq:N`, `time:T` (epoch milliseconds, an ISO 8601 time, or an age such as `15m`; UTC by default), or `next` from the previous page");
     private static final Parameter.Whole MESSAGES =
-            Parameter.count("limit").or(100).means("Messages at most; there may be fewer");
+            Parameter.count("limit").or(100).means("Maximum number of messages");
     private static final Parameter.Text WHERE = Parameter.text("where")
             .or("")
-            .means("Only those that match, such as `amount > 100 and headers.region = \"eu\"`; a page then ends after"
-                    + " 0.1 s, whatever was found. Times without a zone are UTC");
+            .means(
+                    "Filter expression, such as `amount > 100 and headers.region = \"eu\"`. Each page scans for at most 0.1 s and may be empty. Times without an offset are UTC");
     private static final Parameter.Whole WAIT = Parameter.seconds("wait", 0, 5)
             .or(0)
-            .means("Seconds to wait for a message where there is none yet, upwards; `next` is then always there, so"
-                    + " that a caller can follow");
-    private static final Parameter.Text STATION = Parameter.text("station").means("Only those of this station");
-    private static final Parameter.Text GROUP = Parameter.text("group").means("Only those that this group failed");
+            .means(
+                    "Long polling: seconds to wait for a new message when reading forward. The response then always includes `next`");
+    private static final Parameter.Text STATION = Parameter.text("station").means("Filter by station");
+    private static final Parameter.Text GROUP =
+            Parameter.text("group").means("Filter by the consumer group that failed to process the message");
     private static final Parameter.Text CAUSE = Parameter.text("cause")
             .means(
-                    "Only those of this cause, as the list of causes has it; empty for those that ran out of deliveries");
-    private static final Parameter.Text TEXT =
-            Parameter.text("text").means("Only those with this text in their reason or payload");
-    private static final Parameter.Text PAGE = Parameter.text("after").or("").means("`next` of the page before");
+                    "Filter by cause, as listed in `causes`; an empty value selects dead letters that reached max deliveries");
+    private static final Parameter.Text TEXT = Parameter.text("text").means("Filter by text in the reason or payload");
+    private static final Parameter.Text PAGE =
+            Parameter.text("after").or("").means("Pagination cursor: `next` from the previous page");
     private static final Parameter.Whole LETTERS =
-            Parameter.count("limit").or(1_000).means("Dead letters at most, up to 1,000");
+            Parameter.count("limit").or(1_000).means("Maximum number of dead letters, up to 1,000");
     private static final Parameter.Whole CAUSE_IDS = Parameter.whole("causeIds", 0, DeadLettersView.CAUSE_IDS_MAX)
             .or(DeadLettersView.CAUSE_IDS_MAX)
-            .means("How many ids each cause lists at most, newest first");
+            .means("Maximum number of IDs listed for each cause, newest first");
     private static final Parameter.Whole LETTER = Parameter.whole("id", 0, Long.MAX_VALUE);
     private static final Parameter.Whole JOB = Parameter.whole("job", 0, Long.MAX_VALUE);
 
     /// What a station has for life, and why.
     private static final Map<String, String> FIXED = Map.of(
-            "name", "clients and the subjects of its messages have it",
-            "partitions", "keys would lead elsewhere, and the order of their messages would be lost",
-            "replicas", "its messages are with the nodes that were chosen for so many copies",
-            "storage", "its messages would have to be stored anew");
+            "name", "clients and message subjects refer to it",
+            "partitions", "partition keys would map to different partitions, which breaks message order",
+            "replicas", "replicas are assigned to nodes when the station is created",
+            "storage", "all stored messages would have to be rewritten");
 
     private final ClusterQuery cluster;
     private final StationsQuery stations;
@@ -124,16 +127,16 @@ public final class ConsoleRoutes {
                                         DETAIL.of(request).equals("brief")
                                                 ? cluster.view().brief()
                                                 : cluster.view()))
-                        .says("The cluster as one picture")
+                        .says("Get the cluster status")
                         .with(DETAIL)
                         .answers(ClusterView.class))
                 .add(Route.post("/api/console/nodes/{node}/{action}", this::node)
-                        .says("Has the supervisor stop, kill or start a node, or replace its disk")
+                        .says("Stop, kill or start a node, or replace its disk")
                         .with(NODE, NODE_ACTION)
                         .answers(DoneView.class)
                         .refuses(400, 404, 406, 501))
                 .add(Route.get("/api/console/connect", request -> json(connect.apply(request.caller(Caller.class))))
-                        .says("Where a client of the caller connects to")
+                        .says("Get the connection details for clients")
                         .answers(ConnectView.class));
         addStations(router);
         addMessages(router);
@@ -145,50 +148,50 @@ public final class ConsoleRoutes {
                                 "/api/console/stations",
                                 request -> json(stations.view(
                                         AFTER.of(request), STATIONS.countOf(request), Caller.rights(request))))
-                        .says("A page of stations, by name")
+                        .says("List stations, sorted by name")
                         .with(AFTER, STATIONS)
                         .answers(StationsView.class)
                         .refuses(400))
                 .add(Route.post("/api/console/stations", this::create)
-                        .says("Makes a station")
+                        .says("Create a station")
                         .takes(StationRequest.class)
                         .answers(DoneView.class)
                         .refuses(400, 406, 409))
                 .add(Route.get(
                                 "/api/console/stations/{name}",
                                 request -> json(station.view(request.pathValue("name"), HISTORY.countOf(request))))
-                        .says("A station: settings, clients, partitions, and what went wrong")
+                        .says("Get a station with its settings, clients, partitions and problems")
                         .with(HISTORY)
                         .answers(StationView.class)
                         .refuses(400, 404))
                 .add(Route.post("/api/console/stations/{name}", this::change)
-                        .says("Changes what can be changed of a station, or says what that would remove")
+                        .says("Update a station, or preview which messages the update would delete")
                         .takes(StationChange.class)
                         .answers(StationChange.Done.class)
                         .refuses(400, 404, 406))
                 .add(Route.delete("/api/console/stations/{name}", this::remove)
-                        .says("Removes a station with all of its messages")
+                        .says("Delete a station and all its messages")
                         .answers(DoneView.class)
                         .refuses(404, 406))
                 .add(Route.post("/api/console/stations/{name}/purge", this::purge)
-                        .says("Deletes all messages of a station")
+                        .says("Purge all messages from a station")
                         .answers(PurgedView.class)
                         .refuses(404, 406));
     }
 
     private void addMessages(Router router) {
         router.add(Route.get("/api/console/stations/{name}/messages", this::page)
-                        .says("A page of stored messages; reading moves no cursor")
+                        .says("List stored messages without consuming them")
                         .with(PARTITION, FROM, MESSAGES, WHERE, WAIT)
                         .answers(MessagesView.class)
                         .refuses(400, 404))
                 .add(Route.get("/api/console/stations/{name}/messages/{partition}/{sequence}", this::message)
-                        .says("One stored message, whole")
+                        .says("Get a stored message with its full payload")
                         .with(PARTITION, SEQUENCE)
                         .answers(MessagesView.Message.class)
                         .refuses(400, 404))
                 .add(Route.post("/api/console/stations/{name}/messages", this::produce)
-                        .says("Sends a message to a station")
+                        .says("Produce a message to a station")
                         .takes(ProduceRequest.class)
                         .answers(ProduceRequest.Produced.class)
                         .refuses(400, 404, 406, 413));
@@ -196,40 +199,40 @@ public final class ConsoleRoutes {
 
     private void addDeadLetters(Router router) {
         router.add(Route.get("/api/console/deadletters", this::letters)
-                        .says("A page of dead letters, newest first, and what they have in common")
+                        .says("List dead letters, newest first, and their causes")
                         .with(STATION, GROUP, CAUSE, TEXT, PAGE, LETTERS, CAUSE_IDS)
                         .answers(DeadLettersView.class)
                         .refuses(400))
                 .add(Route.get(
                                 "/api/console/deadletters/{id}",
                                 request -> json(deadLetters.whole(LETTER.of(request), messages::fields)))
-                        .says("One dead letter, whole")
+                        .says("Get a dead letter with its full payload")
                         .with(LETTER)
                         .answers(DeadLettersView.Whole.class)
                         .refuses(400, 404))
                 .add(Route.post(
                                 "/api/console/deadletters/resend",
                                 request -> json(deadLetters.resend(selection(request), user(request))))
-                        .says("Sends dead letters again to the groups that failed them")
+                        .says("Resend dead letters to the consumer groups that failed to process them")
                         .takes(LetterSelection.class)
                         .answers(DeadLettersView.Resent.class)
                         .refuses(400, 406))
                 .add(Route.get(
                                 "/api/console/deadletters/resend/{job}",
                                 request -> json(deadLetters.resent(JOB.of(request))))
-                        .says("How far such a resend is")
+                        .says("Get the progress of a resend")
                         .with(JOB)
                         .answers(DeadLettersView.Resent.class)
                         .refuses(400, 404))
                 .add(Route.post("/api/console/deadletters/retention", this::keepLetters)
-                        .says("Sets how long dead letters are kept")
+                        .says("Set the retention of dead letters")
                         .takes(DeadLettersView.Keeping.class)
                         .answers(DoneView.class)
                         .refuses(400))
                 .add(Route.post(
                                 "/api/console/deadletters/drop",
                                 request -> json(deadLetters.drop(selection(request), user(request))))
-                        .says("Drops dead letters; for an hour that can be taken back")
+                        .says("Drop dead letters; can be undone for one hour")
                         .takes(LetterSelection.class)
                         .answers(DeadLettersView.Dropped.class)
                         .refuses(400));
@@ -274,7 +277,7 @@ public final class ConsoleRoutes {
         ObjectNode body = Bodies.object(request);
         FIXED.forEach((field, why) -> {
             if (body.hasNonNull(field)) {
-                throw Refusal.invalid(field + " of a station can not be changed: " + why);
+                throw Refusal.invalid("The " + field + " setting of a station cannot be changed: " + why);
             }
         });
         return json(editor.change(request.pathValue("name"), Bodies.read(request, StationChange.class)));

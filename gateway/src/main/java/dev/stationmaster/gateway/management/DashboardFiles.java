@@ -74,7 +74,7 @@ final class DashboardFiles {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
         }
     }
 
@@ -99,7 +99,7 @@ final class DashboardFiles {
                         404,
                         Json.bytes(Map.of(
                                 "message",
-                                "There is no " + name + " in this version of the dashboard; load the page anew")))
+                                "File " + name + " not found in this version of the dashboard; reload the page")))
                 : file;
     }
 }

@@ -17,7 +17,8 @@ import java.util.Objects;
 
 /// The dashboard: its page, its files, and the two calls that only it makes.
 public final class DashboardRoutes {
-    private static final Parameter.Text VERSION = Parameter.text("version").means("As the page has it");
+    private static final Parameter.Text VERSION =
+            Parameter.text("version").means("Version hash from the dashboard page");
     private static final Parameter.Text FILE = Parameter.text("file");
 
     private final Watch watch;
@@ -33,7 +34,7 @@ public final class DashboardRoutes {
         router.add(page("/"))
                 .add(Route.get("/web/{version}/{file}", request -> files.file(VERSION.of(request), FILE.of(request)))
                         .open()
-                        .says("A file of the dashboard")
+                        .says("Get a static file of the dashboard")
                         .with(VERSION, FILE)
                         .answers("text/javascript")
                         .answers("text/css")
@@ -42,12 +43,12 @@ public final class DashboardRoutes {
                         .refuses(404))
                 .add(Route.get("/live.json", _ -> Response.json(200, Json.bytes(live())))
                         .open()
-                        .says("Node and station counts and total message rates; needs no login")
+                        .says("Get node and station counts and total message rates; requires no login")
                         .answers(LiveView.class))
                 .add(Route.get(
                                 "/api/console/overview",
                                 request -> Response.json(200, Json.bytes(overview.view(Caller.rights(request)))))
-                        .says("The cluster on one page")
+                        .says("Get the cluster overview")
                         .answers(OverviewView.class));
     }
 
@@ -55,7 +56,7 @@ public final class DashboardRoutes {
     public Route page(String path) {
         return Route.get(path, request -> files.page(request.head()))
                 .open()
-                .says("The dashboard, for people with a browser")
+                .says("Get the dashboard page")
                 .answers("text/html");
     }
 

@@ -25,7 +25,7 @@ public final class EventRoutes {
     private static final Duration LENGTH_MAX = Duration.ofMinutes(30);
 
     private static final Parameter.Text AFTER =
-            Parameter.text("after").means("The same as Last-Event-ID, for who cannot set headers");
+            Parameter.text("after").means("Alternative to Last-Event-ID for clients that cannot set headers");
 
     private final Events events;
 
@@ -39,8 +39,8 @@ public final class EventRoutes {
 
     public void addTo(Router router) {
         router.add(Route.get("/api/console/events", this::follow)
-                .says("What happens in the cluster, as server-sent events without an end")
-                .with(Parameter.header("Last-Event-ID", "Number of the last event that the caller has"), AFTER)
+                .says("Stream cluster events as server-sent events")
+                .with(Parameter.header("Last-Event-ID", "ID of the last event received"), AFTER)
                 .answers("text/event-stream")
                 .refuses(400));
     }
@@ -85,7 +85,7 @@ public final class EventRoutes {
             return text.map(Long::valueOf);
         } catch (NumberFormatException _) {
             throw Refusal.invalid("Last-Event-ID " + text.orElse("")
-                    + " is no number of an event; leave it out to begin with the next");
+                    + " is not a valid event ID; omit it to receive only new events");
         }
     }
 }

@@ -27,11 +27,11 @@ import dev.stationmaster.gateway.undo.Undos;
 
 /// `/api/console/groups` and what takes changes back.
 public final class GroupRoutes {
-    private static final Parameter.Text STATION = Parameter.text("station").means("Only groups of this station");
+    private static final Parameter.Text STATION = Parameter.text("station").means("Filter by station");
     private static final Parameter.Whole LIMIT =
-            Parameter.count("limit").or(1_000).means("Groups at most; `total` says how many there are");
+            Parameter.count("limit").or(1_000).means("Maximum number of groups; `total` reports the full count");
     private static final Parameter.Whole PARTITION =
-            Parameter.count("partition").means("Number of a partition");
+            Parameter.count("partition").means("Partition number");
     private static final Parameter.Whole SEQUENCE = Parameter.whole("sequence", 0, Long.MAX_VALUE);
     private static final Parameter.Whole ID = Parameter.whole("id", 0, Long.MAX_VALUE);
 
@@ -65,51 +65,51 @@ public final class GroupRoutes {
                                 "/api/console/groups",
                                 request -> json(groups.view(
                                         STATION.maybeOf(request), LIMIT.countOf(request), Caller.rights(request))))
-                        .says("Consumer groups and how far they are behind, the worst first")
+                        .says("List consumer groups and their lag, worst first")
                         .with(STATION, LIMIT)
                         .answers(GroupsView.class)
                         .refuses(400))
                 .add(Route.post("/api/console/groups/reset", this::reset)
-                        .says("Puts consumer groups elsewhere in their stations, or says what that would do")
+                        .says("Reset the position of consumer groups, or preview the reset")
                         .takes(GroupReset.class)
                         .answers(GroupReset.Done.class)
                         .refuses(400, 404, 406))
                 .add(Route.get(
                                 "/api/console/groups/{station}/{group}",
                                 request -> json(group.view(request.pathValue("station"), request.pathValue("group"))))
-                        .says("A consumer group: its partitions, its members, and which messages are out")
+                        .says("Get a consumer group with its partitions, members and unacknowledged messages")
                         .answers(GroupView.class)
                         .refuses(404))
                 .add(Route.post("/api/console/groups/{station}/{group}", this::change)
-                        .says("Pauses a consumer group, lets it go on, or makes its order strict")
+                        .says("Pause or resume a consumer group, or enable strict ordering")
                         .takes(GroupChange.class)
                         .answers(DoneView.class)
                         .refuses(400, 404, 406))
                 .add(Route.delete("/api/console/groups/{station}/{group}", this::remove)
-                        .says("Removes a consumer group with its position")
+                        .says("Delete a consumer group and its position")
                         .answers(DoneView.class)
                         .refuses(404, 406))
                 .add(Route.get(
                                 "/api/console/groups/{station}/{group}/order",
                                 request -> json(order.view(request.pathValue("station"), request.pathValue("group"))))
-                        .says("The deliveries to a consumer group, and what they say of its order")
+                        .says("Get the recorded deliveries of a consumer group and an analysis of their order")
                         .answers(OrderView.class)
                         .refuses(404))
                 .add(Route.get(
                                 "/api/console/stations/{name}/messages/{partition}/{sequence}/journey",
                                 request -> json(journey.view(
                                         request.pathValue("name"), PARTITION.countOf(request), SEQUENCE.of(request))))
-                        .says("What became of a message, in each consumer group")
+                        .says("Get the delivery history of a message in each consumer group")
                         .with(PARTITION, SEQUENCE)
                         .answers(JourneyView.class)
                         .refuses(400, 404))
                 .add(Route.post("/api/console/stations/{name}/recording", this::record)
-                        .says("Says when the deliveries of a station are recorded")
+                        .says("Set when the deliveries of a station are recorded")
                         .takes(RecordingRequest.class)
                         .answers(DoneView.class)
                         .refuses(400))
                 .add(Route.post("/api/console/undo/{id}", request -> json(undos.undo(ID.of(request))))
-                        .says("Takes back a reset of groups, a drop of dead letters or a new version of a schema")
+                        .says("Undo a group reset, a dead-letter drop or a schema version activation")
                         .with(ID)
                         .answers(UndoneView.class)
                         .refuses(400, 404));

@@ -12,8 +12,9 @@ import dev.stationmaster.gateway.station.StationHistoryQuery;
 
 /// `/api/console/history/*`.
 public final class HistoryRoutes {
-    private static final Parameter.Whole SECONDS =
-            Parameter.seconds("seconds", 1, 604_800).or(900).means("How far back");
+    private static final Parameter.Whole SECONDS = Parameter.seconds("seconds", 1, 604_800)
+            .or(900)
+            .means("Length of the history in seconds, or a duration such as `2h`");
 
     private final StationHistoryQuery station;
     private final NodesHistoryQuery nodes;
@@ -27,12 +28,12 @@ public final class HistoryRoutes {
         router.add(Route.get(
                                 "/api/console/history/stations/{name}",
                                 request -> json(station.view(request.pathValue("name"), SECONDS.of(request))))
-                        .says("A station's figures over time")
+                        .says("Get the metrics history of a station")
                         .with(SECONDS)
                         .answers(StationHistoryView.class)
                         .refuses(400, 404))
                 .add(Route.get("/api/console/history/nodes", request -> json(nodes.view(SECONDS.of(request))))
-                        .says("The figures of the nodes over time")
+                        .says("Get the metrics history of all nodes")
                         .with(SECONDS)
                         .answers(NodesHistoryView.class)
                         .refuses(400));

@@ -20,14 +20,15 @@ import dev.stationmaster.gateway.jobs.Jobs;
 public final class JobRoutes {
     private static final Parameter.Whole ID = Parameter.whole("id", 0, Long.MAX_VALUE);
     private static final Parameter.Text ACTION = Parameter.oneOf("action", "pause", "resume", "cancel");
-    private static final Parameter.Whole BEFORE =
-            Parameter.whole("before", 0, Long.MAX_VALUE).or(Long.MAX_VALUE).means("`next` of the page before");
+    private static final Parameter.Whole BEFORE = Parameter.whole("before", 0, Long.MAX_VALUE)
+            .or(Long.MAX_VALUE)
+            .means("Pagination cursor: `next` from the previous page");
     private static final Parameter.Whole AFTER =
-            Parameter.whole("after", 0, Long.MAX_VALUE).or(0).means("`next` of the page before");
+            Parameter.whole("after", 0, Long.MAX_VALUE).or(0).means("Pagination cursor: `next` from the previous page");
     private static final Parameter.Whole LIMIT =
-            Parameter.count("limit").or(100).means("Rows at most; there may be fewer");
+            Parameter.count("limit").or(100).means("Maximum number of results");
     private static final Parameter.Text RESULT =
-            Parameter.text("result").means("Only those that ended so: done, skipped or failed");
+            Parameter.text("result").means("Filter by result: done, skipped or failed");
 
     private static final int TASKS_MAX = 100;
 
@@ -43,27 +44,27 @@ public final class JobRoutes {
         router.add(Route.get(
                                 "/api/console/jobs",
                                 request -> json(jobs.list(BEFORE.of(request), LIMIT.countOf(request))))
-                        .says("What the gateway works on and has worked on, newest first")
+                        .says("List jobs, newest first")
                         .with(BEFORE, LIMIT)
                         .answers(JobsView.class)
                         .refuses(400))
                 .add(Route.post("/api/console/jobs", this::start)
-                        .says("Starts a job, or says what it would do")
+                        .says("Start a job, or preview it with a dry run")
                         .takes(JobRequest.class)
                         .answers(JobView.class)
                         .refuses(400, 404, 406))
                 .add(Route.get("/api/console/jobs/{id}", request -> json(jobs.get(ID.of(request))))
-                        .says("How far a job is")
+                        .says("Get the progress of a job")
                         .with(ID)
                         .answers(JobView.class)
                         .refuses(400, 404))
                 .add(Route.get("/api/console/jobs/{id}/outcomes", this::outcomes)
-                        .says("What became of each item of a job")
+                        .says("List the result of each item of a job")
                         .with(ID, RESULT, AFTER, LIMIT)
                         .answers(JobOutcomesView.class)
                         .refuses(400, 404))
                 .add(Route.post("/api/console/jobs/{id}/{action}", this::change)
-                        .says("Pauses a job, lets it go on, or ends it")
+                        .says("Pause, resume or cancel a job")
                         .with(ID, ACTION)
                         .answers(JobView.class)
                         .refuses(400, 404, 406))
@@ -71,12 +72,12 @@ public final class JobRoutes {
                                 "/api/asyncTasks/getAsyncTasks",
                                 _ -> json(TaskForm.All.of(
                                         jobs.list(Long.MAX_VALUE, TASKS_MAX).jobs())))
-                        .says("What the gateway works on, and the last that it has worked on")
+                        .says("List running and recently finished jobs")
                         .answers(TaskForm.All.class))
                 .add(Route.get(
                                 "/api/console/activity",
                                 request -> json(audit.list(BEFORE.of(request), LIMIT.countOf(request))))
-                        .says("Who changed what, newest first")
+                        .says("List audit log entries, newest first")
                         .with(BEFORE, LIMIT)
                         .answers(ActivityView.class)
                         .refuses(400));

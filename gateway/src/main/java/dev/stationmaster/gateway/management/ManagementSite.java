@@ -137,7 +137,7 @@ public final class ManagementSite implements Site {
     private Response notFound(Head head) {
         String path = head.target().path();
         return isConsole(head)
-                ? Response.json(404, Json.bytes(new ErrorView("SM-ROUTE-UNKNOWN", "No such call: " + path)))
+                ? Response.json(404, Json.bytes(new ErrorView("SM-ROUTE-UNKNOWN", "Endpoint not found: " + path)))
                 : Response.json(404, Json.bytes(Map.of("message", "Not found")));
     }
 
@@ -149,7 +149,7 @@ public final class ManagementSite implements Site {
         log.error("{} {} failed", request.method(), request.path(), failure);
         return isConsole(request.head())
                 ? Response.json(
-                        500, Json.bytes(new ErrorView("SM-SERVER-ERROR", "Server error; see the gateway's log")))
+                        500, Json.bytes(new ErrorView("SM-SERVER-ERROR", "Internal server error; see the gateway log")))
                 : Response.json(500, Json.bytes(Map.of("message", "Server error")));
     }
 

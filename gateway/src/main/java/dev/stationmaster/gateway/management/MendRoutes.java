@@ -21,15 +21,15 @@ public final class MendRoutes {
 
     public void addTo(Router router) {
         router.add(Route.get("/api/console/deadletters/{id}/compare", request -> json(query.compare(ID.of(request))))
-                        .says("A dead letter beside the last good message of its station, and edits that would make it"
-                                + " alike")
+                        .says(
+                                "Compare a dead letter with the latest successfully processed message of its station, and suggest edits")
                         .with(ID)
                         .answers(LetterComparison.class)
                         .refuses(400, 404))
                 .add(Route.post(
                                 "/api/console/deadletters/preview",
                                 request -> json(query.preview(Bodies.read(request, MendPreview.Request.class))))
-                        .says("What edits would make of some dead letters; changes nothing")
+                        .says("Preview edits to dead letters without applying them")
                         .takes(MendPreview.Request.class)
                         .answers(MendPreview.class)
                         .refuses(400));

@@ -18,17 +18,16 @@ import java.util.List;
 /// Messages of a station that are taken along or deleted.
 public final class MessageRoutes {
     private static final Parameter.Whole PARTITION =
-            Parameter.count("partition").or(0).means("Number of a partition; 0 for all");
+            Parameter.count("partition").or(0).means("Partition number; 0 selects all partitions");
     private static final Parameter.Text FROM = Parameter.text("from")
             .or("oldest")
-            .means("`oldest`, `seq:` with a sequence, `time:` with milliseconds since 1970, or `next` of the page"
-                    + " before");
+            .means(
+                    "Start position: `oldest`, `seq:N`, `time:T` (epoch milliseconds, an ISO 8601 time, or an age such as `15m`; UTC by default), or `next` from the previous page");
     private static final Parameter.Text UNTIL = Parameter.text("until")
             .or("newest")
-            .means("The last one: `newest` for that of now, `seq:` with a sequence, `time:` with milliseconds since"
-                    + " 1970, or `until` of the page before");
+            .means("End position, inclusive: `newest`, `seq:N`, `time:T`, or `until` from the previous page");
     private static final Parameter.Text WHERE =
-            Parameter.text("where").or("").means("Only those that match, as in a page of messages");
+            Parameter.text("where").or("").means("Filter expression, with the same syntax as for listing messages");
 
     private final ExportQuery export;
     private final MessageRemoval removal;
@@ -40,12 +39,12 @@ public final class MessageRoutes {
 
     public void addTo(Router router) {
         router.add(Route.get("/api/console/stations/{name}/export", this::export)
-                        .says("The next messages of an export, whole, from old to new; reading moves no cursor")
+                        .says("Export a page of messages with full payloads, oldest first, without consuming them")
                         .with(PARTITION, FROM, UNTIL, WHERE)
                         .answers(ExportView.class)
                         .refuses(400, 404))
                 .add(Route.post("/api/console/stations/{name}/messages/delete", this::delete)
-                        .says("Deletes single messages of a station")
+                        .says("Delete individual messages from a station")
                         .takes(DeleteMessages.class)
                         .answers(DeleteMessages.Done.class)
                         .refuses(400, 404, 406));
@@ -65,11 +64,12 @@ public final class MessageRoutes {
         List<MessagePlace> messages = Bodies.read(request, DeleteMessages.class).messages();
         if (messages == null || messages.isEmpty() || messages.size() > DeleteMessages.AT_ONCE) {
             throw Refusal.invalid("messages has " + (messages == null ? 0 : messages.size())
-                    + " of them (expected: 1 to " + DeleteMessages.AT_ONCE + ")");
+                    + " entries (expected: 1 to " + DeleteMessages.AT_ONCE + ")");
         }
         for (MessagePlace message : messages) {
             if (message == null || message.sequence() < 1) {
-                throw Refusal.invalid("messages names " + message + " (expected: partition and sequence, each from 1)");
+                throw Refusal.invalid("messages contains the invalid entry " + message
+                        + " (expected: partition and sequence of at least 1)");
             }
         }
         return json(removal.delete(request.pathValue("name"), messages));

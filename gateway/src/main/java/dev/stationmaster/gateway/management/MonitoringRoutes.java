@@ -27,7 +27,7 @@ public final class MonitoringRoutes {
     private static final Parameter.Text STATION = Parameter.text("station_name").required();
     private static final Parameter.Text PARTITION = Parameter.text("partition_number")
             .or("-1")
-            .means("Number of one partition; -1 for all, as is what is no number");
+            .means("Partition number; -1 or a non-numeric value selects all partitions");
 
     private final Watch watch;
     private final StationForms forms;
@@ -47,26 +47,26 @@ public final class MonitoringRoutes {
     public void addTo(Router router) {
         router.add(Route.get("/api/status", _ -> json(new AnswerForms.Message("Ok")))
                         .open()
-                        .says("Answers as long as this gateway does")
+                        .says("Check that the gateway is running")
                         .answers(AnswerForms.Message.class))
                 .add(Route.get(
                                 "/api/monitoring/getClusterInfo",
                                 _ -> json(new AnswerForms.ClusterInfo(API_LEVEL, build)))
                         .open()
-                        .says("The level of this API, and the version of the program")
+                        .says("Get the API level and the product version")
                         .answers(AnswerForms.ClusterInfo.class))
                 .add(Route.get("/api/monitoring/getMainOverviewData", _ -> json(main()))
-                        .says("The whole cluster at a glance")
+                        .says("Get the cluster overview")
                         .answers(MainOverview.class))
                 .add(Route.get("/api/monitoring/getStationOverviewData", this::station)
-                        .says("Clients, messages and dead letters of a station")
+                        .says("Get the clients, messages and dead letters of a station")
                         .with(STATION, PARTITION)
                         .answers(OverviewForm.class)
                         .refuses(400, 406))
                 .add(Route.get(
                                 "/api/monitoring/getAvailableReplicas",
                                 _ -> json(new AnswerForms.AvailableReplicas(nodesUp())))
-                        .says("How many replicas a station can have")
+                        .says("Get the maximum number of replicas for a station")
                         .answers(AnswerForms.AvailableReplicas.class));
     }
 

@@ -21,21 +21,21 @@ public final class NotificationRoutes {
 
     public void addTo(Router router) {
         router.add(Route.get("/api/console/notifications", _ -> json(notifier.list()))
-                        .says("Addresses that are told of what needs somebody, and whether they work")
+                        .says("List webhooks and their delivery status")
                         .answers(NotificationsView.class))
                 .add(Route.post("/api/console/notifications", this::put)
-                        .says("Adds such an address, or changes the one of that name")
+                        .says("Create a webhook, or update the one with this name")
                         .takes(NotificationRequest.class)
                         .answers(NotificationsView.Target.class)
                         .refuses(400, 406))
                 .add(Route.delete("/api/console/notifications/{name}", this::remove)
-                        .says("Removes such an address")
+                        .says("Delete a webhook")
                         .answers(DoneView.class)
                         .refuses(404))
                 .add(Route.post(
                                 "/api/console/notifications/{name}/test",
                                 request -> json(notifier.test(request.pathValue("name"))))
-                        .says("Sends a notice to such an address now, and tells what it answered")
+                        .says("Send a test notification to a webhook and return its response")
                         .answers(NotificationsView.Tried.class)
                         .refuses(404));
     }

@@ -31,15 +31,17 @@ final class Refusals {
                 new Refusal(
                         Refusal.Kind.UNAVAILABLE,
                         "SM-BROKERS-UNAVAILABLE",
-                        "No broker can serve this now; try again in a moment");
+                        "No broker is available for this request; try again shortly");
             case LOST, TIMEOUT ->
                 new Refusal(
                         Refusal.Kind.TIMEOUT,
                         "SM-BROKERS-TIMEOUT",
-                        "The brokers did not answer in time; look whether it was done, and try again");
+                        "The request to the brokers timed out; check whether it took effect before retrying");
             case TOO_LARGE ->
                 new Refusal(
-                        Refusal.Kind.TOO_LARGE, "SM-MESSAGE-TOO-LARGE", "The message is larger than the brokers take");
+                        Refusal.Kind.TOO_LARGE,
+                        "SM-MESSAGE-TOO-LARGE",
+                        "The message exceeds the maximum message size of the brokers");
             case LOGIN_REFUSED, PERMISSION, REFUSED ->
                 new Refusal(Refusal.Kind.REFUSED, "SM-BROKERS-REFUSED", e.text().replaceFirst("^(nats|memphis): ", ""));
         };
@@ -48,9 +50,7 @@ final class Refusals {
     private static Refusal ofMetadata(MetadataException e) {
         return e.kind() == MetadataException.Kind.UNAVAILABLE
                 ? new Refusal(
-                        Refusal.Kind.UNAVAILABLE,
-                        e.code(),
-                        "The metadata database cannot be reached; try again in a moment")
-                : new Refusal(Refusal.Kind.REFUSED, e.code(), "The metadata database refused the request");
+                        Refusal.Kind.UNAVAILABLE, e.code(), "The metadata database is unavailable; try again shortly")
+                : new Refusal(Refusal.Kind.REFUSED, e.code(), "The metadata database rejected the request");
     }
 }

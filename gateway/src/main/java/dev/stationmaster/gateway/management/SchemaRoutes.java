@@ -45,47 +45,46 @@ public final class SchemaRoutes {
 
     public void addTo(Router router) {
         router.add(Route.get("/api/console/schemas", _ -> json(schemas.all()))
-                        .says("All schemas, and the stations that have them")
+                        .says("List schemas and the stations they are attached to")
                         .answers(SchemasView.class))
                 .add(Route.post(
                                 "/api/console/schemas",
                                 request -> json(admin.put(Bodies.read(request, SchemaRequest.class), user(request))))
-                        .says("Makes a schema, or a new version of one, or says what is wrong with it and what it"
-                                + " changes")
+                        .says("Create a schema or a new version; a dry run reports errors and changes")
                         .takes(SchemaRequest.class)
                         .answers(SchemaRequest.Answer.class)
                         .refuses(400, 406, 409))
                 .add(Route.get("/api/console/schemas/{name}", request -> json(schemas.view(request.pathValue("name"))))
-                        .says("A schema with its versions, and what each changed")
+                        .says("Get a schema with its versions and the changes in each")
                         .answers(SchemaView.class)
                         .refuses(404))
                 .add(Route.delete("/api/console/schemas/{name}", this::remove)
-                        .says("Removes a schema that no station has")
+                        .says("Delete a schema that is not attached to any station")
                         .answers(DoneView.class)
                         .refuses(404, 406))
                 .add(Route.post("/api/console/schemas/{name}/activate", this::activate)
-                        .says("Puts a version in force, also for clients that are connected")
+                        .says("Activate a schema version, including for connected clients")
                         .takes(SchemaActivation.class)
                         .answers(SchemaActivation.Done.class)
                         .refuses(400, 404, 406))
                 .add(Route.post("/api/console/schemas/{name}/try", this::attempt)
-                        .says("Says which messages would fit a version")
+                        .says("Validate messages against a schema version")
                         .takes(SchemaTrial.Request.class)
                         .answers(SchemaTrial.class)
                         .refuses(400, 404, 406))
                 .add(Route.get(
                                 "/api/console/stations/{name}/schema",
                                 request -> json(readings.history(request.pathValue("name"))))
-                        .says("Which version of which schema was in force from which sequence on")
+                        .says("Get the schema history of a station by sequence")
                         .answers(SchemaHistoryView.class)
                         .refuses(404))
                 .add(Route.post("/api/console/stations/{name}/fields", this::fields)
-                        .says("Reads a payload by any version of a schema, or by a text that is sent along")
+                        .says("Decode a payload with a schema version or an inline schema definition")
                         .takes(PayloadFields.Request.class)
                         .answers(PayloadFields.class)
                         .refuses(400, 404, 406))
                 .add(Route.post("/api/console/stations/{name}/schema", this::attach)
-                        .says("Attaches a schema to a station, takes it off, or says who checks")
+                        .says("Attach or detach the schema of a station, or set whether the brokers enforce it")
                         .takes(StationSchema.class)
                         .answers(DoneView.class)
                         .refuses(400, 404, 406));
@@ -103,7 +102,7 @@ public final class SchemaRoutes {
     private Response activate(Request request) {
         Integer version = Bodies.read(request, SchemaActivation.class).version();
         if (version == null) {
-            throw Refusal.invalid("version is missing (expected: the number of a version)");
+            throw Refusal.invalid("version is required");
         }
         return json(admin.activate(request.pathValue("name"), version, user(request)));
     }

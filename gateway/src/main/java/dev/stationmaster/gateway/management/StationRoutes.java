@@ -32,12 +32,12 @@ import tools.jackson.databind.node.ObjectNode;
 /// `/api/stations/*`.
 public final class StationRoutes {
     private static final Response DONE = Response.json(200, Json.bytes(new AnswerForms.Done()));
-    private static final Parameter.Text LETTER = Parameter.text("message_id").means("Id of the dead letter");
+    private static final Parameter.Text LETTER = Parameter.text("message_id").means("ID of the dead letter");
     private static final Parameter.Text STATION = Parameter.text("station_name");
     private static final Parameter.Text IS_DLS =
-            Parameter.text("is_dls").means("`true` for a dead letter, which is not there yet");
+            Parameter.text("is_dls").means("`true` to get a dead letter instead of a stored message");
     private static final Parameter.Text PARTITION =
-            Parameter.text("partition_number").or("-1").means("Number of the partition; the first by default");
+            Parameter.text("partition_number").or("-1").means("Partition number; defaults to the first partition");
     private static final Parameter.Text SEQUENCE =
             Parameter.text("message_seq").or("-1").means("Sequence of the message");
 
@@ -67,65 +67,66 @@ public final class StationRoutes {
         router.add(Route.get(
                                 "/api/stations/getStation",
                                 request -> json(forms.details(stations.get(STATION.of(request)))))
-                        .says("A station and its settings")
+                        .says("Get a station and its settings")
                         .with(STATION)
                         .answers(StationForm.Details.class)
                         .refuses(406))
                 .add(Route.get("/api/stations/getStations", _ -> json(forms.withCounts()))
-                        .says("All stations with their messages and dead letters")
+                        .says("List stations with their message and dead-letter counts")
                         .answers(StationForm.All.class))
                 .add(Route.get("/api/stations/getAllStations", _ -> json(forms.light()))
-                        .says("All stations, as a plain list")
+                        .says("List stations")
                         .answers(StationForm.Light[].class))
                 .add(Route.post("/api/stations/createStation", this::create)
-                        .says("Makes a station")
+                        .says("Create a station")
                         .takes(RequestForms.CreateStation.class)
                         .answers(StationForm.Created.class)
                         .refuses(400, 406, 501))
                 .add(Route.delete("/api/stations/removeStation", this::remove)
-                        .says("Removes stations with all of their messages")
+                        .says("Delete stations and all their messages")
                         .takes(RequestForms.RemoveStations.class)
                         .answers(AnswerForms.Done.class)
                         .refuses(400, 406))
                 .add(Route.delete("/api/stations/purgeStation", this::purge)
-                        .says("Deletes messages or dead letters of a station")
+                        .says("Purge the messages or dead letters of a station")
                         .takes(RequestForms.Purge.class)
                         .answers(AnswerForms.Done.class)
                         .refuses(400, 406))
                 .add(Route.put("/api/stations/updateDlsConfig", this::updateDls)
-                        .says("Sets what a station keeps as dead letters")
+                        .says("Set which kinds of dead letters a station stores")
                         .takes(RequestForms.UpdateDls.class)
                         .answers(AnswerForms.DlsSwitches.class)
                         .refuses(400, 406))
                 .add(Route.post("/api/stations/attachDlsStation", this::attachDls)
-                        .says("Copies dead letters of stations to another one, which is made when it is missing")
+                        .says(
+                                "Attach a dead-letter station, which receives copies of dead letters and is created if missing")
                         .takes(RequestForms.DlsStation.class)
                         .answers(StationForm.Created.class)
                         .refuses(400, 406))
                 .add(Route.delete("/api/stations/detachDlsStation", this::detachDls)
-                        .says("Ends that")
+                        .says("Detach the dead-letter station")
                         .takes(RequestForms.DlsStation.class)
                         .answers(AnswerForms.Done.class)
                         .refuses(400, 406))
                 .add(Route.get("/api/stations/getMessageDetails", this::message)
-                        .says("One stored message, whole")
+                        .says("Get a stored message with its full payload")
                         .with(STATION, IS_DLS, PARTITION, SEQUENCE, LETTER)
                         .answers(LetterForm.class)
                         .refuses(406))
                 .add(Route.get(
                                 "/api/stations/getPoisonMessageJourney",
                                 request -> json(letters.letter(number(LETTER.of(request)))))
-                        .says("A dead letter, and the groups that failed it")
+                        .says("Get a dead letter and the consumer groups that failed to process it")
                         .with(LETTER)
                         .answers(LetterForm.class)
                         .refuses(406))
                 .add(Route.post("/api/stations/resendPoisonMessages", this::resend)
-                        .says("Sends dead letters again to the groups that failed them")
+                        .says("Resend dead letters to the consumer groups that failed to process them")
                         .takes(RequestForms.Resend.class)
                         .answers(AnswerForms.Done.class)
                         .refuses(400, 406))
                 .add(Route.post("/api/stations/dropDlsMessages", this::drop)
-                        .says("Deletes dead letters")
+                        .says("Drop dead letters")
                         .takes(RequestForms.Drop.class)
                         .answers(AnswerForms.Done.class)
                         .refuses(400));
@@ -206,8 +207,8 @@ public final class StationRoutes {
                 .toList();
         for (long partition : asked) {
             if (known.stream().noneMatch(one -> one == partition)) {
-                throw Refusal.invalid(
-                        "partitions_list has " + partition + " (expected: [-1] for all, or some of " + known + ")");
+                throw Refusal.invalid("partitions_list contains the unknown partition " + partition
+                        + " (expected: [-1] for all, or any of " + known + ")");
             }
         }
         return asked.stream().map(Long::intValue).toList();

@@ -26,9 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// `/api/tags/*`.
 public final class TagRoutes {
-    private static final Parameter.Text KIND = Parameter.text("entity_type")
-            .or("")
-            .means("`station`, `schema` or `user`: only tags of such; all by default");
+    private static final Parameter.Text KIND =
+            Parameter.text("entity_type").or("").means("Filter by entity type: `station`, `schema` or `user`");
 
     private final StationAdmin stations;
     private final MetadataStores metadata;
@@ -42,25 +41,25 @@ public final class TagRoutes {
 
     public void addTo(Router router) {
         router.add(Route.post("/api/tags/createNewTag", this::create)
-                        .says("Makes a tag that hangs on nothing yet")
+                        .says("Create a tag without assigning it")
                         .takes(TagForm.class)
                         .answers(AnswerForms.CreatedTag.class)
                         .refuses(400, 406))
                 .add(Route.get("/api/tags/getTags", request -> forms(all(KIND.of(request))))
-                        .says("All tags")
+                        .says("List tags")
                         .with(KIND)
                         .answers(TagForm[].class)
                         .refuses(406))
                 .add(Route.get("/api/tags/getUsedTags", _ -> forms(tags.used()))
-                        .says("Tags that hang on something")
+                        .says("List tags that are in use")
                         .answers(TagForm[].class))
                 .add(Route.delete("/api/tags/removeTag", this::remove)
-                        .says("Takes a tag off; the tag itself stays")
+                        .says("Remove a tag from a station, schema or user without deleting the tag")
                         .takes(RequestForms.RemoveTag.class)
                         .answers(TagForm[].class)
                         .refuses(400, 406))
                 .add(Route.put("/api/tags/updateTagsForEntity", this::update)
-                        .says("Hangs tags on something and takes others off")
+                        .says("Add and remove the tags of a station, schema or user")
                         .takes(RequestForms.UpdateTags.class)
                         .answers(TagForm[].class)
                         .refuses(400, 406));

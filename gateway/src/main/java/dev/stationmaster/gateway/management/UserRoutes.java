@@ -36,28 +36,28 @@ public final class UserRoutes {
     public void addTo(Router router) {
         router.add(Route.post("/api/usermgmt/login", this::login)
                         .login()
-                        .says("Logs a user of the console in")
+                        .says("Log in as a management user")
                         .takes(RequestForms.Login.class)
                         .answers(SessionView.class)
                         .refuses(400, 401, 429))
                 .add(Route.post("/api/usermgmt/refreshToken", this::refresh)
                         .login()
-                        .says("Gives a new token to who has the cookie of a login")
-                        .with(Parameter.header("Cookie", COOKIE + "=…, as the login set it"))
+                        .says("Get a new access token with the refresh cookie")
+                        .with(Parameter.header("Cookie", COOKIE + "=…, as set by the login response"))
                         .answers(SessionView.class)
                         .refuses(401))
                 .add(Route.post(
                                 "/api/console/logout",
                                 request -> withCookies(request, Response.json(200, Json.bytes(DoneView.OK)), "", 0))
                         .open()
-                        .says("Ends a browser's session: takes back the cookie of its login")
+                        .says("Log out a browser by clearing its refresh cookie")
                         .answers(DoneView.class))
                 .add(Route.get("/api/usermgmt/getSignUpFlag", _ -> json(new AnswerForms.SignUpFlag(false)))
                         .open()
-                        .says("Whether somebody may sign up")
+                        .says("Check whether sign-up is enabled")
                         .answers(AnswerForms.SignUpFlag.class))
                 .add(Route.post("/api/usermgmt/sendTrace", _ -> json(new AnswerForms.Done()))
-                        .says("Takes what older consoles tell of each click, and drops it")
+                        .says("Accept and discard usage analytics from older clients")
                         .answers(AnswerForms.Done.class));
     }
 

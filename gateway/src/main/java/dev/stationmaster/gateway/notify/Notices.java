@@ -60,8 +60,8 @@ final class Notices {
 
     /// A consumer group that lags.
     static Notice lags(String station, String group, long lag, String since, long atMillis) {
-        String text =
-                "Group " + group + " is " + lag + " messages behind in " + station + ", and has been for " + since;
+        String text = "Group " + group + " is " + lag + " messages behind in " + station + " and has been lagging for "
+                + since;
         return new Notice(NoticeKind.LAG, text, false, atMillis, station, group, null, lag, null, null, null);
     }
 
@@ -76,7 +76,7 @@ final class Notices {
     }
 
     static Notice test(long atMillis) {
-        String text = "This is a test: Stationmaster can reach you here";
+        String text = "This is a test notification from Stationmaster";
         return new Notice(NoticeKind.TEST, text, false, atMillis, null, null, null, null, null, null, null);
     }
 
@@ -122,7 +122,7 @@ final class Notices {
             case LAG ->
                 new Notice(
                         NoticeKind.LAG,
-                        "More consumer groups lag, or have caught up, than are told one by one",
+                        "More consumer groups are lagging or have caught up; there are too many to list individually",
                         false,
                         notice.atMillis(),
                         null,

@@ -108,7 +108,7 @@ public final class Notifier implements AutoCloseable {
         try {
             for (long round = 0; ; round++) {
                 if (!isAdopted || round % SETTINGS_ROUNDS == 0) {
-                    trying("notification targets", this::adopt);
+                    trying("webhooks", this::adopt);
                 }
                 if (isAdopted) {
                     look();
@@ -134,9 +134,9 @@ public final class Notifier implements AutoCloseable {
         try {
             look.run();
         } catch (MetadataException e) {
-            log.debug("{} are not known now: {}", what, e.toString());
+            log.debug("Failed to read {}: {}", what, e.toString());
         } catch (RuntimeException e) {
-            log.warn("a look at {} failed: {}", what, e.toString());
+            log.warn("Failed to check {} for notifications: {}", what, e.toString());
         }
     }
 
@@ -206,7 +206,7 @@ public final class Notifier implements AutoCloseable {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     "SM-NOTIFICATIONS-FULL",
-                    "There are " + known.size() + " targets (expected: at most " + TARGETS_MAX + "); remove one first");
+                    "The limit of " + TARGETS_MAX + " webhooks is reached; delete one first");
         }
         targets.put(target);
         adopt();
@@ -243,7 +243,7 @@ public final class Notifier implements AutoCloseable {
     }
 
     private static Refusal unknown(String name) {
-        return new Refusal(Refusal.Kind.UNKNOWN, "SM-NOTIFICATION-UNKNOWN", "There is no notification target " + name);
+        return new Refusal(Refusal.Kind.UNKNOWN, "SM-NOTIFICATION-UNKNOWN", "Webhook " + name + " not found");
     }
 
     @Override

@@ -143,7 +143,7 @@ final class Outlet implements AutoCloseable {
             settle(notice, webhook.send(to, to.linked(notice)));
             onChange.run();
         } catch (RuntimeException e) {
-            log.warn("a notice for {} is lost", target(), e);
+            log.warn("Failed to send a notification to webhook {}; it was dropped", target(), e);
         }
     }
 
@@ -194,7 +194,11 @@ final class Outlet implements AutoCloseable {
                 return;
             }
             int lost = backlog.clear() + 1;
-            log.warn("{} notices for {} are dropped, as none arrived for 10 minutes: {}", lost, target, failure);
+            log.warn(
+                    "Dropped {} notifications for webhook {} after 10 minutes of failed attempts: {}",
+                    lost,
+                    target,
+                    failure);
             forgive();
         } finally {
             lock.unlock();
@@ -213,7 +217,7 @@ final class Outlet implements AutoCloseable {
         }
         if (failures == 0) {
             failingSince = now;
-            log.info("{} takes no notices and is tried again: {}", target, answer.problem());
+            log.info("Failed to notify webhook {}: {}; will retry", target, answer.problem());
         }
         failures++;
         throttledMillis = now;
@@ -302,7 +306,7 @@ final class Outlet implements AutoCloseable {
     void awaitEnd() {
         try {
             if (!thread.join(END_WAIT)) {
-                log.debug("{} is still being told", target());
+                log.debug("A request to webhook {} is still in progress", target());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

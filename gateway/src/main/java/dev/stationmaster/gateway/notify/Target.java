@@ -82,9 +82,9 @@ record Target(
     static String nameOf(NotificationRequest request) {
         String name = request.name() == null ? "" : request.name().strip();
         if (!NAME.matcher(name).matches()) {
-            throw Refusal.invalid("name is '" + ChatText.truncate(name, 80)
-                    + "' (expected: 1 to 64 letters, digits, spaces, dots, dashes and underscores, with a letter or digit"
-                    + " at both ends)");
+            throw Refusal.invalid(
+                    "name is '" + ChatText.truncate(name, 80)
+                            + "' (expected: 1 to 64 letters, digits, spaces, dots, dashes and underscores, starting and ending with a letter or digit)");
         }
         return name;
     }
@@ -122,11 +122,11 @@ record Target(
         List<NoticeKind> kinds = words.stream()
                 .distinct()
                 .map(word -> NoticeKind.of(word)
-                        .orElseThrow(() -> Refusal.invalid("kinds has '" + word + "' (expected: "
+                        .orElseThrow(() -> Refusal.invalid("kinds contains the unknown value '" + word + "' (expected: "
                                 + ALL.stream().map(NoticeKind::word).collect(Collectors.joining(", ")) + ")")))
                 .toList();
         if (kinds.isEmpty()) {
-            throw Refusal.invalid("kinds is empty (expected: what to tell, or nothing for all)");
+            throw Refusal.invalid("kinds must not be empty; omit it to select all kinds");
         }
         return kinds;
     }
@@ -134,7 +134,7 @@ record Target(
     private static long number(String field, @Nullable Long wish, long otherwise, long max) {
         long number = wish == null ? otherwise : wish;
         if (number < 1 || number > max) {
-            throw Refusal.invalid(field + " is " + number + " (expected: a whole number from 1 to " + max + ")");
+            throw Refusal.invalid(field + " is " + number + " (expected: an integer between 1 and " + max + ")");
         }
         return number;
     }

@@ -54,7 +54,7 @@ final class Targets {
             if (address.isPresent()) {
                 return Optional.of(Target.of(with(kept, name, address.get()), Optional.empty()));
             }
-            complain(name, "its address was sealed with another JWT_SECRET");
+            complain(name, "its URL was encrypted with a different JWT_SECRET");
         } catch (JacksonException | Refusal e) {
             complain(name, e.toString());
         }
@@ -71,7 +71,7 @@ final class Targets {
 
     private void complain(String name, String why) {
         if (unreadable.add(name)) {
-            log.warn("notification target {} is told nothing until it is added anew: {}", name, why);
+            log.warn("Webhook {} is disabled until it is added again: {}", name, why);
         }
     }
 

@@ -52,7 +52,7 @@ public final class OpenApi {
         OpenApi document = new OpenApi(title, version, router, refusals);
         router.add(Route.get(PATH, _ -> Response.json(200, document.bytes()))
                 .open()
-                .says("This document: what can be called here, as OpenAPI 3.1")
+                .says("Get this OpenAPI 3.1 document")
                 .answers(Object.class));
     }
 
@@ -105,14 +105,15 @@ public final class OpenApi {
         }
         ObjectNode responses = operation.putObject("responses");
         for (Description.Answer answer : description.answers()) {
-            ObjectNode content = response(responses, Integer.toString(answer.status()), "The answer");
+            ObjectNode content =
+                    response(responses, Integer.toString(answer.status()), answer.status() < 400 ? "Success" : "Error");
             addTo(content, answer.content().mediaType(), answer.content().form(), schemas);
         }
         for (int status : statuses(route)) {
             ObjectNode content = response(responses, Integer.toString(status), meaning(status));
             refusals.forms(route, status).forEach(form -> addTo(content, mediaType(form), form, schemas));
         }
-        ObjectNode content = response(responses, "default", "Refused, or failed, for another reason");
+        ObjectNode content = response(responses, "default", "Other error");
         refusals.forms(route, 0).forEach(form -> addTo(content, mediaType(form), form, schemas));
         return operation;
     }
@@ -151,20 +152,20 @@ public final class OpenApi {
 
     private static String meaning(int status) {
         return switch (status) {
-            case 400 -> "The request is not what this call takes";
-            case 401 -> "No login, or one that has ended";
-            case 403 -> "This login may not do that";
-            case 404 -> "There is nothing of that name";
-            case 406 -> "Not possible; the text is for the user";
-            case 409 -> "It is there already";
-            case 413 -> "Too large";
-            case 415 -> "A content type that this call does not take";
-            case 429 -> "Too many attempts; wait before the next";
-            case 501 -> "Not there in this version, or not where this gateway runs";
-            case 503 -> "Brokers or database are away; try again";
-            case 504 -> "The brokers did not answer in time; it may have been done";
-            case 555 -> "The text is no schema";
-            default -> throw new IllegalArgumentException("nobody said what status " + status + " means");
+            case 400 -> "Invalid request";
+            case 401 -> "Missing, invalid or expired credentials";
+            case 403 -> "Permission denied";
+            case 404 -> "The resource does not exist";
+            case 406 -> "Request rejected; the message gives the reason";
+            case 409 -> "Already exists";
+            case 413 -> "Request body or message too large";
+            case 415 -> "Unsupported content type";
+            case 429 -> "Too many requests; retry after the time in Retry-After";
+            case 501 -> "Not implemented in this version or deployment";
+            case 503 -> "The brokers or the database are unavailable; try again";
+            case 504 -> "The brokers timed out; the request may have taken effect";
+            case 555 -> "Invalid schema definition";
+            default -> throw new IllegalArgumentException("status " + status + " has no description");
         };
     }
 

@@ -74,12 +74,12 @@ final class Call {
     }
 
     void manages() {
-        demand(rights.manages(), "manage the cluster: that is for users without a role");
+        demand(rights.manages(), "manage the cluster, which requires a user without a role");
     }
 
     void demand(boolean isMet, String what) {
         if (!isMet) {
-            throw Refusal.forbidden("User " + rights.user() + " may not " + what);
+            throw Refusal.forbidden("User " + rights.user() + " is not allowed to " + what);
         }
     }
 }

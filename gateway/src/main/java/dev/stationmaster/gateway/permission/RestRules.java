@@ -30,7 +30,7 @@ public final class RestRules {
             case "/stations/{station}/tail" -> new Call(request, surely(user)).reads(station);
             default ->
                 throw new IllegalStateException(
-                        "nobody said who may call " + request.route().path());
+                        "No permission rule is defined for " + request.route().path());
         }
     }
 
@@ -46,7 +46,7 @@ public final class RestRules {
             throw new Refusal(
                     Refusal.Kind.UNAVAILABLE,
                     e.code(),
-                    "What " + user + " may do is not known while the database is away");
+                    "Cannot check the permissions of user " + user + " while the database is unavailable");
         }
     }
 }

@@ -58,7 +58,7 @@ public final class Rules {
         Rights rights = call.rights();
         call.demand(
                 rights.kind() == UserKind.ROOT || rights.user().equals(whose.toLowerCase(Locale.ROOT)),
-                "change the passwords of others: root does that");
+                "change the passwords of other users; only root can");
     }
 
     private void on(Consumer<Call> rule, String... routes) {
@@ -226,7 +226,7 @@ public final class Rules {
 
     private void undoes(Call call) {
         List<String> touched = orAll(undos.touches(number(call.path("id"))));
-        call.demand(touched.stream().allMatch(call.rights()::mayWrite), "write to all that this takes back");
+        call.demand(touched.stream().allMatch(call.rights()::mayWrite), "write to everything that this undo affects");
     }
 
     private void readsMessageOrLetter(Call call) {
@@ -239,7 +239,8 @@ public final class Rules {
 
     private void readsLetters(Call call, List<String> ids) {
         call.demand(
-                stationsOf(ids).stream().allMatch(call.rights()::mayRead), "read these dead letters, or one is gone");
+                stationsOf(ids).stream().allMatch(call.rights()::mayRead),
+                "read these dead letters, or one of them no longer exists");
     }
 
     private void changesLetters(Call call, List<String> ids, String station) {
@@ -248,7 +249,9 @@ public final class Rules {
 
     /// What is in a letter shows in another station, in what an edit says of it, and in whether a search finds it.
     private static void changesLettersOf(Call call, Collection<String> stations) {
-        call.demand(stations.stream().allMatch(call.rights()::mayWrite), "change these dead letters, or one is gone");
+        call.demand(
+                stations.stream().allMatch(call.rights()::mayWrite),
+                "change these dead letters, or one of them no longer exists");
         String target = call.text("toStation");
         boolean leaves = !target.isEmpty() && !target.equals(JobRequest.HOME);
         if (leaves) {
@@ -270,7 +273,7 @@ public final class Rules {
     }
 
     private void readsJob(Call call, String id) {
-        call.demand(call.rights().readsAll() || isOwnJob(call, id), "see the jobs of others");
+        call.demand(call.rights().readsAll() || isOwnJob(call, id), "view the jobs of other users");
     }
 
     /// As if he started it now, with the letters that are left: his role may be narrower than it was.
@@ -303,7 +306,7 @@ public final class Rules {
             call.writes(schema);
             call.demand(
                     attached.having(schema.toLowerCase(Locale.ROOT)).stream().allMatch(call.rights()::mayWrite),
-                    "write to every station that has schema " + schema);
+                    "write to every station that uses schema " + schema);
         }
     }
 

@@ -56,16 +56,16 @@ public final class UserAdmin {
     public UserRequest.Done add(UserRequest request, User.Profile profile) throws InterruptedException {
         String name = Objects.requireNonNullElse(request.name(), "").toLowerCase(Locale.ROOT);
         if (!NAME.matcher(name).matches()) {
-            throw refused("the name is \"" + name + "\" (expected: 1 to 60 of a-z, 0-9, _ . and -)");
+            throw refused("Invalid username \"" + name + "\" (expected: 1 to 60 characters from a-z, 0-9, _ . and -)");
         }
         UserKind kind = Objects.requireNonNullElse(request.kind(), UserKind.APPLICATION);
         if (kind == UserKind.ROOT) {
-            throw refused("the kind is root (expected: application or management)");
+            throw refused("Cannot create a user of kind root (expected: application or management)");
         }
-        checkLength("the full name", profile.fullName(), 30);
-        checkLength("the team", profile.team(), 20);
-        checkLength("the position", profile.position(), 30);
-        checkLength("the description", profile.description(), 100);
+        checkLength("The full name", profile.fullName(), 30);
+        checkLength("The team", profile.team(), 20);
+        checkLength("The position", profile.position(), 30);
+        checkLength("The description", profile.description(), 100);
         Optional<Permissions> permissions = Optional.ofNullable(request.role()).map(UserAdmin::permissions);
         String password = givenOrMade(request.password());
         User user = User.create(name, User.UserType.valueOf(kind.name()), PasswordHash.of(password));
@@ -80,7 +80,7 @@ public final class UserAdmin {
     public void setRole(String name, Optional<Role> role) throws InterruptedException {
         User user = get(name);
         if (user.type() == User.UserType.ROOT) {
-            throw refused("Root may do everything, and can have no role");
+            throw refused("The root user always has full access and cannot be assigned a role");
         }
         if (!users.setPermissions(user.name(), role.map(UserAdmin::permissions))) {
             throw unknown(name);
@@ -92,7 +92,8 @@ public final class UserAdmin {
         User user = get(name);
         boolean isDefault = user.type() == User.UserType.ROOT && PasswordRule.DEFAULT.equals(wish.password());
         if (isDefault && !isLoopback()) {
-            throw refused("The default password would let anybody in on " + host + "; it is for the loopback alone");
+            throw refused(
+                    "The default password is not allowed on " + host + "; it can be used only on the loopback address");
         }
         String password = isDefault ? PasswordRule.DEFAULT : givenOrMade(wish.password());
         store(user, password);
@@ -106,7 +107,7 @@ public final class UserAdmin {
             try {
                 supervisor.maybeSetRootPassword(password);
             } catch (Refusal e) {
-                log.warn("root's new password is not kept in the data directory: {}", e.text());
+                log.warn("Failed to save the new root password in the data directory: {}", e.text());
             }
         }
         if (!users.setPasswordHash(user.name(), PasswordHash.of(password))) {
@@ -118,10 +119,10 @@ public final class UserAdmin {
     public void remove(String name, String by) throws InterruptedException {
         User user = get(name);
         if (user.type() == User.UserType.ROOT) {
-            throw refused("Root can not be removed");
+            throw refused("The root user cannot be deleted");
         }
         if (user.name().equals(by)) {
-            throw refused("You can not remove your own user, " + by);
+            throw refused("You cannot delete your own user (" + by + ")");
         }
         if (!users.remove(user.name())) {
             throw unknown(name);
@@ -150,11 +151,14 @@ public final class UserAdmin {
     private static Permissions permissions(Role role) {
         for (List<String> patterns : List.of(role.allowRead(), role.allowWrite(), role.denyRead(), role.denyWrite())) {
             if (patterns.size() > PATTERNS_MAX) {
-                throw refused("a list has " + patterns.size() + " patterns (expected: at most " + PATTERNS_MAX + ")");
+                throw refused(
+                        "A permission list of " + patterns.size() + " patterns exceeds the limit of " + PATTERNS_MAX);
             }
             for (String pattern : patterns) {
                 if (!STATIONS.matcher(pattern).matches()) {
-                    throw refused("a pattern is \"" + pattern + "\" (expected: 1 to 120 of a-z, 0-9, _ . - and *)");
+                    throw refused(
+                            "Invalid pattern \"" + pattern
+                                    + "\" (expected: 1 to 120 characters from a-z, 0-9, _ . - and *, optionally prefixed with $srv.)");
                 }
             }
         }

@@ -37,9 +37,9 @@ public final class UserNews {
                 throw new Refusal(
                         Refusal.Kind.TIMEOUT,
                         "SM-USER-NOT-SPREAD",
-                        "The change of user " + name + " is stored, but the brokers do not know it after "
+                        "The change to user " + name + " is saved, but the brokers did not apply it within "
                                 + PATIENCE.toSeconds()
-                                + " s; they will when most nodes run. Where a password was to be made, set another then");
+                                + " s. It takes effect once a quorum of nodes is running. If a password was being generated, set a new one afterward");
             }
             Thread.sleep(REST);
         }

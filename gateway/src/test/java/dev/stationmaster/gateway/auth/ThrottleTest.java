@@ -21,7 +21,7 @@ class ThrottleTest {
         fail("10.0.0.2", "root", 5);
         assertThatThrownBy(() -> throttle.check("10.0.0.2", "root"))
                 .isInstanceOf(Refusal.class)
-                .hasMessage("Too many wrong passwords for root from 10.0.0.2; try again in 1 s");
+                .hasMessage("Too many failed login attempts for root from 10.0.0.2; try again in 1 s");
         clock.now = clock.now.plus(Duration.ofSeconds(1));
         throttle.check("10.0.0.2", "root");
         throttle.succeeded("10.0.0.2", "root");

@@ -96,7 +96,7 @@ class GatewayProcessTest {
                 "garbage|gateway.json",
                 "{}|brokers is empty",
                 "{\"brokers\":[\"nats://x:1\"],\"internalUser\":\"u\",\"internalPassword\":\"p\"}|jwtSecret is missing",
-                "{\"ports\":{\"rest\":99999}}|ports.rest is 99999 (expected: 0..65535)",
+                "{\"ports\":{\"rest\":99999}}|ports.rest is 99999 (expected: 0 to 65535)",
             })
     void saysWhatIsWrongWithItsConfiguration(String text, String problem) throws IOException {
         Path file = Files.writeString(directory.resolve("gateway.json"), text);
@@ -113,7 +113,7 @@ class GatewayProcessTest {
         assertThat(run(environment, InputStream.nullInputStream(), "--config", config(0)))
                 .isEqualTo(2);
         assertThat(line().path("message").asString())
-                .isEqualTo("environment: HTTP_PORT is 99999 (expected: 0..65535);"
+                .isEqualTo("Invalid environment variables: HTTP_PORT is 99999 (expected: 0 to 65535);"
                         + " REST_GW_ACCESS_LOG is maybe (expected: true or false)");
     }
 
@@ -130,8 +130,8 @@ class GatewayProcessTest {
                 .isZero();
         assertThat(line().path("warnings").toString())
                 .isEqualTo(
-                        "[\"CONNECTION_TOKEN has no effect: `stationmaster up --token` sets a token; passwords always work\","
-                                + "\"CLOUD_ENV has no effect: there is one account\"]");
+                        "[\"CONNECTION_TOKEN has no effect: use `stationmaster up --token` to set a connection token; password login is always enabled\","
+                                + "\"CLOUD_ENV has no effect: only one account is supported\"]");
     }
 
     @Test
@@ -141,8 +141,9 @@ class GatewayProcessTest {
         assertThat(run(environment, InputStream.nullInputStream(), "--config", config(0)))
                 .isEqualTo(2);
         assertThat(line().path("message").asString())
-                .isEqualTo("environment: REFRESH_JWT_SECRET is the same as JWT_SECRET (expected: another secret);"
-                        + " ROOT_PASSWORD is not set (expected: that of root, whose nameless tokens are)");
+                .isEqualTo(
+                        "Invalid environment variables: REFRESH_JWT_SECRET is the same as JWT_SECRET (expected: a different secret);"
+                                + " ROOT_PASSWORD is not set (expected: the password of root, required by REST_GW_NAMELESS_TOKENS)");
     }
 
     @Test

@@ -37,22 +37,22 @@ class PayloadEditTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "` `|sign 1: expected an edit, such as amount=12.5, -trace, old->new or /regex/replacement/",
-                "amount|sign 7: expected = and a value, or -> and a new name",
-                "amount=|sign 8: expected a JSON value such as 12.5, \"text\", true or null, or number(…), text(…) or boolean(…)",
-                "amount=twelve|sign 8: expected a JSON value such as 12.5, \"text\", true or null, or number(…), text(…) or boolean(…)",
-                "amount=12 13|sign 11: expected the end of the value",
-                "amount=number(price)|sign 15: expected amount, for a field is converted where it is",
-                "two words=1|sign 5: expected the end of the field; quote names that contain special characters",
-                "-|sign 2: expected a field, such as amount or order.lines[0].amount",
-                "a.b->a.c|sign 6: expected the new name alone, for the field stays where it is",
-                "a[0]->b|sign 1: a[0] is an element of a list and has no name",
-                "/a|sign 3: expected / between expression and replacement",
-                "/a/b|sign 5: expected / behind the replacement",
-                "/a/b/g|sign 6: expected the end; a / inside is written as \\/",
-                "/(a/b/|sign 2: no regular expression: missing closing )",
-                "/a/$1/|sign 2: the replacement $1 names a group that the expression does not have",
-                "//b/|sign 2: expected a regular expression"
+                "` `|character 1: expected an edit, such as amount=12.5, -trace, old->new or /regex/replacement/",
+                "amount|character 7: expected = and a value, or -> and a new name",
+                "amount=|character 8: expected a JSON value such as 12.5, \"text\", true or null, or number(…), text(…) or boolean(…)",
+                "amount=twelve|character 8: expected a JSON value such as 12.5, \"text\", true or null, or number(…), text(…) or boolean(…)",
+                "amount=12 13|character 11: expected the end of the value",
+                "amount=number(price)|character 15: expected amount, because a field can only be converted in place",
+                "two words=1|character 5: expected the end of the field; quote names that contain special characters",
+                "-|character 2: expected a field, such as amount or order.lines[0].amount",
+                "a.b->a.c|character 6: expected a name without a path, because renaming cannot move a field",
+                "a[0]->b|character 1: a[0] is an array element and cannot be renamed",
+                "/a|character 3: expected / between expression and replacement",
+                "/a/b|character 5: expected / after the replacement",
+                "/a/b/g|character 6: unexpected text after the replacement; write a literal / as \\/",
+                "/(a/b/|character 2: invalid regular expression: missing closing )",
+                "/a/$1/|character 2: the replacement $1 refers to a capture group that does not exist",
+                "//b/|character 2: expected a regular expression"
             })
     void saysWhereALineIsWrongAndWhatWasExpected(String line, String message) {
         assertThatIllegalArgumentException()

@@ -29,7 +29,7 @@ class LagsTest {
         assertThat(at(0, 101L)).isEmpty();
         assertThat(at(59, 5_000L)).isEmpty();
         assertThat(at(60, 5_000L))
-                .containsExactly("Group billing is 5000 messages behind in orders, and has been for 60 s");
+                .containsExactly("Group billing is 5000 messages behind in orders and has been lagging for 60 s");
         assertThat(at(90, 6_000L)).isEmpty();
         assertThat(at(100, 90L)).as("behind the limit, but not there yet").isEmpty();
         assertThat(at(110, 101L)).isEmpty();

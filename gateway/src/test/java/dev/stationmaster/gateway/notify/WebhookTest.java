@@ -142,10 +142,11 @@ class WebhookTest {
         NotificationRequest kinds =
                 new NotificationRequest("a", "http://a/", null, List.of("lag", "test"), null, null, null);
         assertThatThrownBy(() -> Target.of(kinds, Optional.empty()))
-                .hasMessage("kinds has 'test' (expected: dead-letters, refused, lag, nodes, majority)");
+                .hasMessage(
+                        "kinds contains the unknown value 'test' (expected: dead-letters, refused, lag, nodes, majority)");
         NotificationRequest seconds = new NotificationRequest("a", "http://a/", null, null, null, 0L, null);
         assertThatThrownBy(() -> Target.of(seconds, Optional.empty()))
-                .hasMessage("lagSeconds is 0 (expected: a whole number from 1 to 86400)");
+                .hasMessage("lagSeconds is 0 (expected: an integer between 1 and 86400)");
         assertThatThrownBy(() -> target("http://a/", "xml")).hasMessage("form is 'xml' (expected: json or slack)");
     }
 

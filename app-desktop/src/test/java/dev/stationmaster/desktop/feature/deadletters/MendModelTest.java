@@ -67,7 +67,7 @@ class MendModelTest {
         int calls = link.calls.size();
         model.add("amount=");
         assertThat(model.stateProperty().get().notes().getFirst()).isEmpty();
-        assertThat(model.stateProperty().get().notes().getLast()).startsWith("sign 8: expected a JSON value");
+        assertThat(model.stateProperty().get().notes().getLast()).startsWith("character 8: expected a JSON value");
         assertThat(obstacle(model)).isEqualTo("Edit 2 cannot be read.");
         assertThat(model.edits()).isEmpty();
         assertThat(link.calls).hasSize(calls);
