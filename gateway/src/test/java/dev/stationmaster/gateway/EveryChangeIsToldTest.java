@@ -61,8 +61,8 @@ class EveryChangeIsToldTest {
                 "POST /api/console/stations/{name}",
                 "/api/console/stations/told",
                 "{\"addTags\":[\"billing\"]}",
-                "Changed station told");
-        example("DELETE /api/console/stations/{name}", "/api/console/stations/told", "", "Removed station told");
+                "Updated station told");
+        example("DELETE /api/console/stations/{name}", "/api/console/stations/told", "", "Deleted station told");
         example(
                 "POST /api/console/stations/{name}/purge",
                 "/api/console/stations/told/purge",
@@ -72,17 +72,17 @@ class EveryChangeIsToldTest {
                 "POST /api/console/stations/{name}/messages",
                 "/api/console/stations/told/messages",
                 "{\"text\":\"secret\"}",
-                "Sent a message to station told");
+                "Produced a message to station told");
         example(
                 "POST /api/console/stations/{name}/messages/delete",
                 "/api/console/stations/told/messages/delete",
                 "{\"messages\":[{\"partition\":1,\"sequence\":1},{\"partition\":1,\"sequence\":2}]}",
-                "Deleted 2 messages of station told");
+                "Deleted 2 messages from station told");
         example(
                 "POST /api/console/deadletters/resend",
                 "/api/console/deadletters/resend",
                 letters,
-                "Sent 1 dead letters again");
+                "Resent 1 dead letters");
         example(
                 "POST /api/console/deadletters/drop",
                 "/api/console/deadletters/drop",
@@ -92,7 +92,7 @@ class EveryChangeIsToldTest {
                 "POST /api/console/deadletters/retention",
                 "/api/console/deadletters/retention",
                 "{\"hours\":24}",
-                "Keeps dead letters for 24 hours");
+                "Set dead-letter retention to 24 hours");
         example(
                 "POST /api/console/jobs",
                 "/api/console/jobs",
@@ -107,49 +107,49 @@ class EveryChangeIsToldTest {
                 "POST /api/console/groups/{station}/{group}",
                 "/api/console/groups/told/billing",
                 "{\"paused\":true,\"strict\":true}",
-                "Changed group billing of station told");
+                "Updated consumer group billing on station told");
         example(
                 "DELETE /api/console/groups/{station}/{group}",
                 "/api/console/groups/told/billing",
                 "",
-                "Removed group billing of station told");
+                "Deleted consumer group billing on station told");
         example(
                 "POST /api/console/stations/{name}/recording",
                 "/api/console/stations/told/recording",
                 "{\"recording\":\"always\"}",
-                "Records deliveries of station told: always");
+                "Set delivery recording on station told to always");
         example(
                 "POST /api/console/schemas",
                 "/api/console/schemas",
                 "{\"name\":\"new\",\"kind\":\"avro\",\"text\":\"\\\"int\\\"\"}",
-                "Changed schema new");
-        example("DELETE /api/console/schemas/{name}", "/api/console/schemas/spare", "", "Removed schema spare");
+                "Saved schema new");
+        example("DELETE /api/console/schemas/{name}", "/api/console/schemas/spare", "", "Deleted schema spare");
         example(
                 "POST /api/console/schemas/{name}/activate",
                 "/api/console/schemas/shape/activate",
                 "{\"version\":1}",
-                "Put version 1 of schema shape in force");
+                "Activated version 1 of schema shape");
         example(
                 "POST /api/console/stations/{name}/schema",
                 "/api/console/stations/told/schema",
                 "{\"schema\":\"shape\"}",
-                "Changed the schema of station told: shape");
-        example("POST /api/console/undo/{id}", "/api/console/undo/{undo}", "", "Took back change {undo}");
+                "Set the schema of station told to 'shape'");
+        example("POST /api/console/undo/{id}", "/api/console/undo/{undo}", "", "Undid change {undo}");
         example(
                 "POST /api/console/notifications",
                 "/api/console/notifications",
                 "{\"name\":\"new\",\"address\":\"" + UNREACHABLE + "/secret\"}",
-                "Notifies new of what needs somebody");
+                "Saved notification target new");
         example(
                 "DELETE /api/console/notifications/{name}",
                 "/api/console/notifications/chat",
                 "",
-                "Notifies chat no longer");
+                "Deleted notification target chat");
         example(
                 "POST /api/console/notifications/{name}/test",
                 "/api/console/notifications/chat/test",
                 "",
-                "Sent a test notice to chat");
+                "Sent a test notification to chat");
         example("POST /api/console/jobs/{id}/{action}", "/api/console/jobs/{job}/cancel", "", "Job {job}: cancel");
         example(
                 "POST /api/stations/createStation",
@@ -160,7 +160,7 @@ class EveryChangeIsToldTest {
                 "DELETE /api/stations/removeStation",
                 "/api/stations/removeStation",
                 "{\"station_names\":[\"told\"]}",
-                "Removed station told");
+                "Deleted station told");
         example(
                 "DELETE /api/stations/purgeStation",
                 "/api/stations/purgeStation",
@@ -170,60 +170,60 @@ class EveryChangeIsToldTest {
                 "PUT /api/stations/updateDlsConfig",
                 "/api/stations/updateDlsConfig",
                 "{\"station_name\":\"told\",\"poison\":true,\"schemaverse\":false}",
-                "Set what station told keeps as dead letters: undelivered true, refused by schema false");
+                "Updated the dead-letter settings of station told: max deliveries true, schema violations false");
         String dls = "{\"name\":\"dead\",\"station_names\":[\"told\"]}";
         example(
                 "POST /api/stations/attachDlsStation",
                 "/api/stations/attachDlsStation",
                 dls,
-                "Copies dead letters of station told to dead");
+                "Attached dead-letter station dead to station told");
         example(
                 "DELETE /api/stations/detachDlsStation",
                 "/api/stations/detachDlsStation",
                 dls,
-                "Copies dead letters of station told no longer to dead");
+                "Detached dead-letter station dead from station told");
         example(
                 "POST /api/schemas/createNewSchema",
                 "/api/schemas/createNewSchema",
                 "{\"name\":\"older\",\"type\":\"avro\",\"schema_content\":\"\\\"int\\\"\"}",
-                "Changed schema older");
+                "Saved schema older");
         example(
                 "POST /api/schemas/createNewVersion",
                 "/api/schemas/createNewVersion",
                 "{\"schema_name\":\"shape\",\"schema_content\":\"\\\"long\\\"\"}",
-                "Changed schema shape");
+                "Saved schema shape");
         example(
                 "PUT /api/schemas/rollBackVersion",
                 "/api/schemas/rollBackVersion",
                 "{\"schema_name\":\"shape\",\"version_number\":1}",
-                "Put version 1 of schema shape in force");
+                "Activated version 1 of schema shape");
         example(
                 "DELETE /api/schemas/removeSchema",
                 "/api/schemas/removeSchema",
                 "{\"schema_names\":[\"spare\"]}",
-                "Removed schema spare");
+                "Deleted schema spare");
         example(
                 "POST /api/stations/useSchema",
                 "/api/stations/useSchema",
                 "{\"station_names\":[\"told\"],\"schema_name\":\"shape\"}",
-                "Changed the schema of station told: shape");
+                "Attached schema shape to station told");
         example(
                 "DELETE /api/stations/removeSchemaFromStation",
                 "/api/stations/removeSchemaFromStation",
                 "{\"station_name\":\"told\"}",
-                "Took the schema off station told");
+                "Detached the schema from station told");
         example("POST /api/console/users", "/api/console/users", "{\"name\":\"bea\"}", "Created user bea");
-        example("DELETE /api/console/users/{name}", "/api/console/users/ann", "", "Removed user ann");
+        example("DELETE /api/console/users/{name}", "/api/console/users/ann", "", "Deleted user ann");
         example(
                 "POST /api/console/users/{name}/role",
                 "/api/console/users/ann/role",
                 "{\"allowRead\":[\"a*\",\"b\"]}",
-                "Gave user ann a role: reads [a*, b] but not [], writes [] but not []");
+                "Set the role of user ann: allow read [a*, b], deny read [], allow write [], deny write []");
         example(
                 "DELETE /api/console/users/{name}/role",
                 "/api/console/users/ann/role",
                 "",
-                "Lets user ann do everything");
+                "Removed the role of user ann, who now has full access");
         example(
                 "POST /api/console/users/{name}/password",
                 "/api/console/users/ann/password",
@@ -238,7 +238,7 @@ class EveryChangeIsToldTest {
                 "DELETE /api/usermgmt/removeUser",
                 "/api/usermgmt/removeUser",
                 "{\"username\":\"ann\"}",
-                "Removed user ann");
+                "Deleted user ann");
         example(
                 "PUT /api/usermgmt/changePassword",
                 "/api/usermgmt/changePassword",
@@ -255,7 +255,7 @@ class EveryChangeIsToldTest {
                 "DELETE /api/tags/removeTag",
                 "/api/tags/removeTag",
                 "{\"name\":\"eu\"," + tagged,
-                "Took tag eu off station told");
+                "Removed tag eu from station told");
         example(
                 "PUT /api/tags/updateTagsForEntity",
                 "/api/tags/updateTagsForEntity",
@@ -265,7 +265,7 @@ class EveryChangeIsToldTest {
                 "POST /api/stations/resendPoisonMessages",
                 "/api/stations/resendPoisonMessages",
                 "{\"station_name\":\"told\",\"poison_message_ids\":[]}",
-                "Sent dead letters of station told again");
+                "Resent dead letters of station told");
         example(
                 "POST /api/stations/dropDlsMessages",
                 "/api/stations/dropDlsMessages",

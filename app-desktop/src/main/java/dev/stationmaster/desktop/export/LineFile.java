@@ -24,7 +24,7 @@ final class LineFile implements MessageFile {
     /// @param head what the file begins with
     LineFile(Path target, String head, Function<ExportView.Message, String> line) throws IOException {
         if (Files.isDirectory(target)) {
-            throw new IOException(target + " is a folder; name a file in it");
+            throw new IOException(target + " is a directory; specify a file");
         }
         this.target = target;
         this.line = line;
@@ -32,7 +32,7 @@ final class LineFile implements MessageFile {
         file = FileChannel.open(unfinished, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (!isOurs(file)) {
             file.close();
-            throw new IOException("another export writes to " + unfinished);
+            throw new IOException("another export is writing to " + unfinished);
         }
         file.truncate(0);
         out = new BufferedOutputStream(Channels.newOutputStream(file), 1 << 16);

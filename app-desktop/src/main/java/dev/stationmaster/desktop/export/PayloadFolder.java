@@ -22,13 +22,13 @@ final class PayloadFolder implements MessageFile {
         this.target = target;
         this.unfinished = MessageFile.unfinished(target);
         if (Files.exists(target) && !isEmpty(target)) {
-            throw new IOException(target + " has something in it; name a new folder");
+            throw new IOException(target + " already exists and is not an empty directory");
         }
         lockFile = MessageFile.unfinished(target.resolveSibling(target.getFileName() + ".lock"));
         lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (!LineFile.isOurs(lock)) {
-                throw new IOException("another export writes to " + unfinished);
+                throw new IOException("another export is writing to " + unfinished);
             }
             clear();
             Files.createDirectory(unfinished);
@@ -62,7 +62,8 @@ final class PayloadFolder implements MessageFile {
         try {
             Files.delete(unfinished);
         } catch (DirectoryNotEmptyException e) {
-            throw new IOException(unfinished + " has files in it that no export wrote; remove it", e);
+            throw new IOException(
+                    unfinished + " contains files that were not written by an export; remove it and try again", e);
         }
     }
 

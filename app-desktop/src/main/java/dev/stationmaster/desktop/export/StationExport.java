@@ -61,7 +61,7 @@ public final class StationExport {
             return new Done(messages, damaged);
         } catch (IOException failure) {
             if (messages == 0) {
-                throw LinkException.refused("SM-EXPORT", "cannot write " + target + ": " + reason(failure));
+                throw LinkException.refused("SM-EXPORT", "Failed to write " + target + ": " + reason(failure));
             }
             throw cut(file, reason(failure));
         } catch (LinkException failure) {
@@ -124,8 +124,9 @@ public final class StationExport {
                 "SM-EXPORT-CUT",
                 String.format(
                         Locale.ROOT,
-                        "the export ended after %,d messages and is not whole: %s; there is no %s, what came is in %s",
+                        "Export failed after %,d message%s: %s; %s was not written, and the partial output is in %s",
                         messages,
+                        messages == 1 ? "" : "s",
                         reason,
                         file.getFileName(),
                         MessageFile.unfinished(file)));
@@ -133,8 +134,8 @@ public final class StationExport {
 
     private static String reason(IOException failure) {
         return switch (failure) {
-            case NoSuchFileException missing -> "there is no folder for " + missing.getFile();
-            case AccessDeniedException denied -> "you may not write " + denied.getFile();
+            case NoSuchFileException missing -> "the parent directory does not exist: " + missing.getFile();
+            case AccessDeniedException denied -> "permission denied: " + denied.getFile();
             default -> String.valueOf(failure.getMessage());
         };
     }

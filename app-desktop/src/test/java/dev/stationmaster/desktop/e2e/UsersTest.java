@@ -243,7 +243,7 @@ class UsersTest {
         assertThat(removed.at("/connections/0/address").asString()).startsWith("127.0.0.1:");
         assertThat(following).succeedsWithin(HttpLogin.PATIENCE);
         assertThat(cluster.run("audit", "--all", "--by", "root").out().lines())
-                .anySatisfy(row -> assertThat(row).contains("Removed user shop", "\"address\":\"127.0.0.1\""));
+                .anySatisfy(row -> assertThat(row).contains("Deleted user shop", "\"address\":\"127.0.0.1\""));
     }
 
     @Test

@@ -101,8 +101,8 @@ class StationExportTest {
         });
         Path file = folder.resolve("taken");
         assertThatThrownBy(() -> export(format, file))
-                .hasMessage("the export ended after 1 messages and is not whole: Station orders does not exist; there"
-                        + " is no taken, what came is in " + file + ".part");
+                .hasMessage("Export failed after 1 message: Station orders does not exist; taken was not written, and"
+                        + " the partial output is in " + file + ".part");
         assertThat(names()).containsExactly("taken.part");
 
         answer(BYTES, "up:1=8", 1);
@@ -142,7 +142,8 @@ class StationExportTest {
                 .hasMessage("nobody answers");
         Path nowhere = folder.resolve("none/x");
         assertThatThrownBy(() -> export(ExportFormat.CSV, nowhere))
-                .hasMessage("cannot write " + nowhere + ": there is no folder for " + nowhere + ".part");
+                .hasMessage(
+                        "Failed to write " + nowhere + ": the parent directory does not exist: " + nowhere + ".part");
         assertThat(names()).isEmpty();
     }
 
@@ -152,7 +153,7 @@ class StationExportTest {
         Path file = folder.resolve("x");
         answer(TEXT, "up:2=3", 1);
         answers.add(() -> {
-            assertThatThrownBy(() -> export(format, file)).hasMessageContaining("another export writes to " + file);
+            assertThatThrownBy(() -> export(format, file)).hasMessageContaining("another export is writing to " + file);
             return new ExportView(List.of(BYTES), null, "up:1=9", 0, List.of());
         });
         answer(TEXT, null, 0);
@@ -163,7 +164,7 @@ class StationExportTest {
     @Test
     void aFolderIsNoFile() {
         assertThatThrownBy(() -> export(ExportFormat.JSONL, folder))
-                .hasMessageContaining(folder + " is a folder; name a file in it");
+                .hasMessageContaining(folder + " is a directory; specify a file");
     }
 
     @Test

@@ -191,13 +191,22 @@ public class PreviewLink implements ConsoleLink {
         List<EventView> events = wounded
                 ? List.of(
                         event(14, EventKind.NODE_DOWN, "node 3 killed"),
-                        event(13, EventKind.LEADER, "orders / 2: leader 3 → 2 in 640 ms"),
-                        event(13, EventKind.LEADER, "audit / 1: leader 3 → 2 in 655 ms"),
+                        event(
+                                13,
+                                EventKind.LEADER,
+                                "orders / 2: leader changed from node 3 to node 2 after 640 ms without a leader"),
+                        event(
+                                13,
+                                EventKind.LEADER,
+                                "audit / 1: leader changed from node 3 to node 2 after 655 ms without a leader"),
                         event(110, EventKind.NODE_UP, "emails / 1 on node 2: behind 812, catching up"),
                         event(900, EventKind.NODE_UP, "cluster ready in 6.1 s"))
                 : List.of(
                         event(7000, EventKind.NODE_UP, "node 3 joined"),
-                        event(7001, EventKind.LEADER, "orders: leader 1 → 2, none for 640 ms"),
+                        event(
+                                7001,
+                                EventKind.LEADER,
+                                "orders: leader changed from node 1 to node 2 after 640 ms without a leader"),
                         event(7040, EventKind.NODE_UP, "cluster ready in 6.1 s"));
         return new ClusterView(
                 "local",

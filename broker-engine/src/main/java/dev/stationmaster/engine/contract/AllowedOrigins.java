@@ -47,8 +47,8 @@ public record AllowedOrigins(boolean isLocal, List<String> configured) {
         } catch (URISyntaxException _) {
             // Answered below like every other text that is none.
         }
-        throw new IllegalArgumentException("allowed origin " + origin
-                + " is none (expected: http://name or https://name, and :port where it is not the usual one)");
+        throw new IllegalArgumentException("invalid allowed origin " + origin
+                + ": expected http://HOST[:PORT] or https://HOST[:PORT], without the default port");
     }
 
     /// Whether a page may call, and read what it is answered.

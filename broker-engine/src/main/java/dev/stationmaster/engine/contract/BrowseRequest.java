@@ -53,7 +53,7 @@ public record BrowseRequest(
 
     private static void check(String name, int value, int min, int max) {
         if (value < min || value > max) {
-            throw new IllegalArgumentException(name + " is " + value + " (expected: " + min + " to " + max + ")");
+            throw new IllegalArgumentException(name + " must be between " + min + " and " + max + ", but is " + value);
         }
     }
 }

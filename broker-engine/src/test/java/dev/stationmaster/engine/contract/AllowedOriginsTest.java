@@ -58,6 +58,6 @@ class AllowedOriginsTest {
     void namesAnEntryThatIsNoOrigin(String entry) {
         assertThatThrownBy(() -> AllowedOrigins.of("127.0.0.1", List.of(entry)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("allowed origin " + entry + " is none");
+                .hasMessageContaining("invalid allowed origin " + entry);
     }
 }

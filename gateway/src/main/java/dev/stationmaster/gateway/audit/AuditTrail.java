@@ -39,7 +39,7 @@ public final class AuditTrail implements AutoCloseable {
                         told.station(),
                         told.action(),
                         told.target(),
-                        isCertain ? told.message() : told.message() + " (it is not known whether that was done)",
+                        isCertain ? told.message() : told.message() + " (outcome unknown)",
                         user,
                         address,
                         now))

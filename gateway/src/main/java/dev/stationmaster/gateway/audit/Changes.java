@@ -33,28 +33,28 @@ public final class Changes {
             entry("POST /api/console/stations", Change.ofStation("station-create", "Created station {name}", "name")),
             entry(
                     "POST /api/console/stations/{name}",
-                    Change.ofStation("station-edit", "Changed station {name}", "name")
+                    Change.ofStation("station-edit", "Updated station {name}", "name")
                             .unless("dryRun")),
-            entry("DELETE /api/console/stations/{name}", Change.of("station-remove", "Removed station {name}", "name")),
+            entry("DELETE /api/console/stations/{name}", Change.of("station-remove", "Deleted station {name}", "name")),
             entry(
                     "POST /api/console/stations/{name}/purge",
                     Change.ofStation("station-purge", "Purged station {name}", "name")),
             entry(
                     "POST /api/console/stations/{name}/messages",
-                    Change.ofStation("message-produce", "Sent a message to station {name}", "name")
+                    Change.ofStation("message-produce", "Produced a message to station {name}", "name")
                             .unless("repeated")),
             entry(
                     "POST /api/console/stations/{name}/messages/delete",
-                    Change.ofStation("message-delete", "Deleted {#messages} messages of station {name}", "name")),
+                    Change.ofStation("message-delete", "Deleted {#messages} messages from station {name}", "name")),
             entry(
                     "POST /api/console/deadletters/resend",
-                    Change.of("dead-letter-resend", "Sent {#ids} dead letters again", "")),
+                    Change.of("dead-letter-resend", "Resent {#ids} dead letters", "")),
             entry(
                     "POST /api/console/deadletters/drop",
                     Change.of("dead-letter-drop", "Dropped {#ids} dead letters", "")),
             entry(
                     "POST /api/console/deadletters/retention",
-                    Change.of("dead-letter-keep", "Keeps dead letters for {hours} hours", "")),
+                    Change.of("dead-letter-keep", "Set dead-letter retention to {hours} hours", "")),
             entry(
                     "POST /api/console/jobs",
                     Change.of("job-start", "Started a job: {kind} {station}", "station")
@@ -65,40 +65,41 @@ public final class Changes {
                             .unless("dryRun")),
             entry(
                     "POST /api/console/groups/{station}/{group}",
-                    Change.ofStation("group-edit", "Changed group {group} of station {station}", "station")),
+                    Change.ofStation("group-edit", "Updated consumer group {group} on station {station}", "station")),
             entry(
                     "DELETE /api/console/groups/{station}/{group}",
-                    Change.ofStation("group-remove", "Removed group {group} of station {station}", "station")),
+                    Change.ofStation("group-remove", "Deleted consumer group {group} on station {station}", "station")),
             entry(
                     "POST /api/console/stations/{name}/recording",
-                    Change.ofStation("station-recording", "Records deliveries of station {name}: {recording}", "name")),
+                    Change.ofStation(
+                            "station-recording", "Set delivery recording on station {name} to {recording}", "name")),
             entry(
                     "POST /api/console/schemas",
-                    Change.of("schema-edit", "Changed schema {name}", "name").unless("dryRun")),
-            entry("DELETE /api/console/schemas/{name}", Change.of("schema-remove", "Removed schema {name}", "name")),
+                    Change.of("schema-edit", "Saved schema {name}", "name").unless("dryRun")),
+            entry("DELETE /api/console/schemas/{name}", Change.of("schema-remove", "Deleted schema {name}", "name")),
             entry(
                     "POST /api/console/schemas/{name}/activate",
-                    Change.of("schema-activate", "Put version {version} of schema {name} in force", "name")),
+                    Change.of("schema-activate", "Activated version {version} of schema {name}", "name")),
             entry(
                     "POST /api/console/stations/{name}/schema",
-                    Change.ofStation("station-schema", "Changed the schema of station {name}: {schema}", "name")),
-            entry("POST /api/console/undo/{id}", Change.of("undo", "Took back change {id}", "id")),
+                    Change.ofStation("station-schema", "Set the schema of station {name} to '{schema}'", "name")),
+            entry("POST /api/console/undo/{id}", Change.of("undo", "Undid change {id}", "id")),
             entry(
                     "POST /api/console/notifications",
-                    Change.of("notification-set", "Notifies {name} of what needs somebody", "name")),
+                    Change.of("notification-set", "Saved notification target {name}", "name")),
             entry(
                     "DELETE /api/console/notifications/{name}",
-                    Change.of("notification-remove", "Notifies {name} no longer", "name")),
+                    Change.of("notification-remove", "Deleted notification target {name}", "name")),
             entry(
                     "POST /api/console/notifications/{name}/test",
-                    Change.of("notification-test", "Sent a test notice to {name}", "name")),
+                    Change.of("notification-test", "Sent a test notification to {name}", "name")),
             entry("POST /api/console/jobs/{id}/{action}", Change.of("job-{action}", "Job {id}: {action}", "id")),
             entry(
                     "POST /api/stations/createStation",
                     Change.ofStation("station-create", "Created station {name}", "name")),
             entry(
                     "DELETE /api/stations/removeStation",
-                    Change.of("station-remove", "Removed station {station_names}", "station_names")),
+                    Change.of("station-remove", "Deleted station {station_names}", "station_names")),
             entry(
                     "DELETE /api/stations/purgeStation",
                     Change.ofStation("station-purge", "Purged station {station_name}", "station_name")),
@@ -106,53 +107,54 @@ public final class Changes {
                     "POST /api/stations/attachDlsStation",
                     Change.ofStation(
                             "station-edit",
-                            "Copies dead letters of station {station_names} to {name}",
+                            "Attached dead-letter station {name} to station {station_names}",
                             "station_names")),
             entry(
                     "DELETE /api/stations/detachDlsStation",
                     Change.ofStation(
                             "station-edit",
-                            "Copies dead letters of station {station_names} no longer to {name}",
+                            "Detached dead-letter station {name} from station {station_names}",
                             "station_names")),
-            entry("POST /api/schemas/createNewSchema", Change.of("schema-edit", "Changed schema {name}", "name")),
+            entry("POST /api/schemas/createNewSchema", Change.of("schema-edit", "Saved schema {name}", "name")),
             entry(
                     "POST /api/schemas/createNewVersion",
-                    Change.of("schema-edit", "Changed schema {schema_name}", "schema_name")),
+                    Change.of("schema-edit", "Saved schema {schema_name}", "schema_name")),
             entry(
                     "PUT /api/schemas/rollBackVersion",
                     Change.of(
                             "schema-activate",
-                            "Put version {version_number} of schema {schema_name} in force",
+                            "Activated version {version_number} of schema {schema_name}",
                             "schema_name")),
             entry(
                     "DELETE /api/schemas/removeSchema",
-                    Change.of("schema-remove", "Removed schema {schema_names}", "schema_names")),
+                    Change.of("schema-remove", "Deleted schema {schema_names}", "schema_names")),
             entry(
                     "POST /api/stations/useSchema",
                     Change.ofStation(
                             "station-schema",
-                            "Changed the schema of station {station_names}: {schema_name}",
+                            "Attached schema {schema_name} to station {station_names}",
                             "station_names")),
             entry(
                     "DELETE /api/stations/removeSchemaFromStation",
-                    Change.ofStation("station-schema", "Took the schema off station {station_name}", "station_name")),
+                    Change.ofStation(
+                            "station-schema", "Detached the schema from station {station_name}", "station_name")),
             entry("POST /api/console/users", Change.of("user-add", "Created user {name}", "name")),
-            entry("DELETE /api/console/users/{name}", Change.of("user-remove", "Removed user {name}", "name")),
+            entry("DELETE /api/console/users/{name}", Change.of("user-remove", "Deleted user {name}", "name")),
             entry(
                     "POST /api/console/users/{name}/role",
                     Change.of(
                             "user-role",
-                            "Gave user {name} a role: reads [{allowRead}] but not [{denyRead}], writes [{allowWrite}]"
-                                    + " but not [{denyWrite}]",
+                            "Set the role of user {name}: allow read [{allowRead}], deny read [{denyRead}],"
+                                    + " allow write [{allowWrite}], deny write [{denyWrite}]",
                             "name")),
             entry(
                     "DELETE /api/console/users/{name}/role",
-                    Change.of("user-role", "Lets user {name} do everything", "name")),
+                    Change.of("user-role", "Removed the role of user {name}, who now has full access", "name")),
             entry(
                     "POST /api/console/users/{name}/password",
                     Change.of("user-password", "Changed the password of user {name}", "name")),
             entry("POST /api/usermgmt/addUser", Change.of("user-add", "Created user {username}", "username")),
-            entry("DELETE /api/usermgmt/removeUser", Change.of("user-remove", "Removed user {username}", "username")),
+            entry("DELETE /api/usermgmt/removeUser", Change.of("user-remove", "Deleted user {username}", "username")),
             entry(
                     "PUT /api/usermgmt/changePassword",
                     Change.of("user-password", "Changed the password of user {username}", "username")),
@@ -162,7 +164,7 @@ public final class Changes {
             entry("POST /api/tags/createNewTag", Change.of("tag-create", "Created tag {name}", "name")),
             entry(
                     "DELETE /api/tags/removeTag",
-                    Change.of("tag-remove", "Took tag {name} off {entity_type} {entity_name}", "entity_name")),
+                    Change.of("tag-remove", "Removed tag {name} from {entity_type} {entity_name}", "entity_name")),
             entry(
                     "PUT /api/tags/updateTagsForEntity",
                     Change.of("tag-edit", "Changed the tags of {entity_type} {entity_name}", "entity_name")),
@@ -170,13 +172,13 @@ public final class Changes {
                     "PUT /api/stations/updateDlsConfig",
                     Change.ofStation(
                             "station-edit",
-                            "Set what station {station_name} keeps as dead letters: undelivered {poison}, refused by"
-                                    + " schema {schemaverse}",
+                            "Updated the dead-letter settings of station {station_name}: max deliveries {poison},"
+                                    + " schema violations {schemaverse}",
                             "station_name")),
             entry(
                     "POST /api/stations/resendPoisonMessages",
                     Change.ofStation(
-                            "dead-letter-resend", "Sent dead letters of station {station_name} again", "station_name")),
+                            "dead-letter-resend", "Resent dead letters of station {station_name}", "station_name")),
             entry(
                     "POST /api/stations/dropDlsMessages",
                     Change.ofStation(

@@ -37,7 +37,7 @@ final class ClusterMetrics {
             new HealthMetrics(cluster, out).collect();
             out.gauge(
                     "memphis_cluster_reading_age_seconds",
-                    "Time since a broker last reported on the cluster",
+                    "Time since the last cluster state report from a broker",
                     Map.of(),
                     picture.clusterAge().toMillis() / 1000.0);
             cluster(cluster);
@@ -53,7 +53,7 @@ final class ClusterMetrics {
     private void cluster(ClusterReply cluster) {
         out.gauge(
                 "memphis_cluster_nodes",
-                "Nodes of the cluster",
+                "Number of nodes in the cluster",
                 Map.of(),
                 cluster.nodeList().size());
         for (ClusterReply.Node node : cluster.nodeList()) {
@@ -62,10 +62,10 @@ final class ClusterMetrics {
             number("memphis_node_connections", "Client connections", labels, node.connections());
             number("memphis_node_in_messages", "Messages received from clients since start", labels, node.inMsgs());
             number("memphis_node_out_messages", "Messages sent to clients since start", labels, node.outMsgs());
-            number("memphis_node_memory_bytes", "Memory of the process", labels, node.memoryBytes());
-            number("memphis_node_disk_bytes", "Bytes of the node's data", labels, node.diskBytes());
-            number("memphis_node_disk_free_bytes", "Free bytes on its disk", labels, node.diskFreeBytes());
-            number("memphis_node_cpu_percent", "Processor time of the process", labels, node.cpuPercent());
+            number("memphis_node_memory_bytes", "Memory used by the broker process", labels, node.memoryBytes());
+            number("memphis_node_disk_bytes", "Disk space used by the node's data", labels, node.diskBytes());
+            number("memphis_node_disk_free_bytes", "Free space on the node's disk", labels, node.diskFreeBytes());
+            number("memphis_node_cpu_percent", "CPU usage of the broker process", labels, node.cpuPercent());
             deadLetters(labels, node.deadLetters());
         }
     }
@@ -73,9 +73,13 @@ final class ClusterMetrics {
     private void deadLetters(Map<String, String> labels, ClusterReply.@Nullable DeadLetters letters) {
         if (letters != null) {
             out.counter(
-                    "memphis_dls_added_total", "Dead letters recorded since the node's start", labels, letters.added());
-            out.counter("memphis_dls_resent_total", "Dead letters sent again", labels, letters.resent());
-            out.gauge("memphis_dls_waiting", "Dead letters not yet recorded or copied", labels, letters.waiting());
+                    "memphis_dls_added_total", "Dead letters recorded since the node started", labels, letters.added());
+            out.counter("memphis_dls_resent_total", "Dead letters resent", labels, letters.resent());
+            out.gauge(
+                    "memphis_dls_waiting",
+                    "Dead letters waiting to be stored or copied to a dead-letter station",
+                    labels,
+                    letters.waiting());
         }
     }
 
@@ -88,11 +92,12 @@ final class ClusterMetrics {
     private void servers(ClusterReply cluster) {
         ServerTotals.of(cluster, picture).forEach((node, totals) -> {
             Map<String, String> labels = server(node);
-            out.gauge("memphis_server_total_streams", "Streams", labels, totals.streams());
+            out.gauge("memphis_server_total_streams", "Number of streams", labels, totals.streams());
             if (!totals.complete()) {
                 return;
             }
-            out.gauge("memphis_server_total_consumers", "Consumers of all streams", labels, totals.consumers());
+            out.gauge(
+                    "memphis_server_total_consumers", "Number of consumers on all streams", labels, totals.consumers());
             out.gauge("memphis_server_total_messages", "Messages stored", labels, totals.messages());
             out.gauge("memphis_server_total_message_bytes", "Bytes stored", labels, totals.bytes());
         });
@@ -116,17 +121,20 @@ final class ClusterMetrics {
             Map<String, String> labels = new LinkedHashMap<>();
             labels.put("account", ACCOUNT);
             labels.put("station", station.name());
-            out.gauge("memphis_dls_messages", "Dead letters held", labels, counts.getOrDefault(station.name(), 0L));
+            out.gauge("memphis_dls_messages", "Dead letters stored", labels, counts.getOrDefault(station.name(), 0L));
         });
     }
 
     private void stream(StationFigures station, StationFigures.OnPartition on, GroupStats.Stream stream) {
         Map<String, String> labels =
                 stationLabels(station.name(), on.partition().partition());
-        out.gauge("memphis_station_messages", "Messages stored now", labels, stream.messages());
-        out.gauge("memphis_station_bytes", "Bytes stored now", labels, stream.bytes());
+        out.gauge("memphis_station_messages", "Messages currently stored", labels, stream.messages());
+        out.gauge("memphis_station_bytes", "Bytes currently stored", labels, stream.bytes());
         out.counter(
-                "memphis_station_produced_messages_total", "Messages accepted by the log", labels, stream.lastSeq());
+                "memphis_station_produced_messages_total",
+                "Messages produced to the partition",
+                labels,
+                stream.lastSeq());
         Map<String, String> jsz = streamLabels(on.leader(), stream.stream());
         out.gauge("memphis_stream_total_messages", "Messages stored", jsz, stream.messages());
         out.gauge("memphis_stream_total_bytes", "Bytes stored", jsz, stream.bytes());
@@ -134,7 +142,7 @@ final class ClusterMetrics {
         out.gauge("memphis_stream_last_seq", "Last sequence", jsz, stream.lastSeq());
         out.gauge(
                 "memphis_stream_consumer_count",
-                "Consumers",
+                "Number of consumers",
                 jsz,
                 stream.consumerList().size());
     }
@@ -148,13 +156,17 @@ final class ClusterMetrics {
                 "Messages delivered, including redeliveries",
                 labels,
                 consumer.delivered());
-        out.gauge("memphis_cg_lag_messages", "Undelivered and ack pending", labels, consumer.lag());
-        out.gauge("memphis_cg_pending_messages", "Not yet delivered", labels, consumer.undelivered());
-        out.gauge("memphis_cg_ack_pending_messages", "Delivered, not settled", labels, consumer.ackPending());
+        out.gauge("memphis_cg_lag_messages", "Lag: undelivered plus unacknowledged messages", labels, consumer.lag());
+        out.gauge("memphis_cg_pending_messages", "Messages not yet delivered", labels, consumer.undelivered());
+        out.gauge(
+                "memphis_cg_ack_pending_messages",
+                "Messages delivered but unacknowledged",
+                labels,
+                consumer.ackPending());
         Long oldest = consumer.oldestUnsettledMillis();
         out.gauge(
                 "memphis_cg_lag_seconds",
-                "Age of the oldest unsettled message",
+                "Age of the oldest unacknowledged message",
                 labels,
                 oldest == null ? 0 : Math.max(0, (picture.sample().atMillis() - oldest) / 1000.0));
         leaderCounter("memphis_cg_acked_total", "Messages acknowledged", labels, consumer.acked());
@@ -183,13 +195,29 @@ final class ClusterMetrics {
         labels.put("consumer_leader", nodeName(partition.leader()));
         labels.put("is_consumer_leader", "true");
         labels.put("consumer_desc", "");
-        out.gauge("memphis_consumer_delivered_consumer_seq", "Deliveries", labels, consumer.delivered());
-        out.gauge("memphis_consumer_delivered_stream_seq", "Last delivered", labels, consumer.deliveredSeq());
-        out.gauge("memphis_consumer_num_ack_pending", "Delivered, not settled", labels, consumer.ackPending());
-        out.gauge("memphis_consumer_num_redelivered", "Redelivered", labels, consumer.redelivered());
-        out.gauge("memphis_consumer_num_waiting", "Waiting pulls", labels, consumer.waiting());
-        out.gauge("memphis_consumer_num_pending", "Not yet delivered", labels, consumer.undelivered());
-        out.gauge("memphis_consumer_ack_floor_stream_seq", "Ack floor", labels, consumer.ackFloorSeq());
+        out.gauge(
+                "memphis_consumer_delivered_consumer_seq",
+                "Consumer sequence of the last delivery",
+                labels,
+                consumer.delivered());
+        out.gauge(
+                "memphis_consumer_delivered_stream_seq",
+                "Stream sequence of the last delivered message",
+                labels,
+                consumer.deliveredSeq());
+        out.gauge(
+                "memphis_consumer_num_ack_pending",
+                "Messages delivered but unacknowledged",
+                labels,
+                consumer.ackPending());
+        out.gauge("memphis_consumer_num_redelivered", "Redelivered messages", labels, consumer.redelivered());
+        out.gauge("memphis_consumer_num_waiting", "Pull requests waiting for messages", labels, consumer.waiting());
+        out.gauge("memphis_consumer_num_pending", "Messages not yet delivered", labels, consumer.undelivered());
+        out.gauge(
+                "memphis_consumer_ack_floor_stream_seq",
+                "Stream sequence of the ack floor",
+                labels,
+                consumer.ackFloorSeq());
     }
 
     private static Map<String, String> stationLabels(String station, int partition) {

@@ -64,8 +64,8 @@ public final class ExporterSite implements Site {
         try {
             return request.route().handler().handle(request);
         } catch (Exception e) {
-            log.error("{} failed", request.path(), e);
-            return refusal(500, "Server error");
+            log.error("Request for {} failed", request.path(), e);
+            return refusal(500, "Internal server error");
         }
     }
 
@@ -76,7 +76,7 @@ public final class ExporterSite implements Site {
             monitors.collect(cluster);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return Response.text(503, "The gateway is stopping");
+            return Response.text(503, "The gateway is shutting down");
         }
         String page = cluster.text(prefixes) + own.text();
         return Response.bytes(200, CONTENT_TYPE, page.getBytes(StandardCharsets.UTF_8));

@@ -73,7 +73,11 @@ final class Exposition {
     /// @param prefixes emitted one after the other; all but the first are aliases
     String text(List<String> prefixes) {
         if (dropped > 0) {
-            gauge("memphis_exporter_series_dropped", "Series left out above the limit", Map.of(), dropped);
+            gauge(
+                    "memphis_exporter_series_dropped",
+                    "Series dropped because the series limit was reached",
+                    Map.of(),
+                    dropped);
         }
         StringBuilder page = new StringBuilder();
         for (String prefix : prefixes) {

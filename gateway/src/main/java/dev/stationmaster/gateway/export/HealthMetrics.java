@@ -24,10 +24,10 @@ final class HealthMetrics {
 
     private void node(ClusterReply.Node node) {
         Map<String, String> labels = Map.of("node", Integer.toString(node.id()));
-        verdict("memphis_node_up", "Whether the node responds to the others", labels, node.up());
+        verdict("memphis_node_up", "Whether the node is reachable from the other nodes", labels, node.up());
         verdict(
                 "memphis_node_healthy",
-                "Whether the node responds and reports no problem",
+                "Whether the node is reachable and reports no problems",
                 labels,
                 node.up() && cluster.problem(node).isEmpty());
         if (node.diskFull() != null) {
@@ -36,7 +36,7 @@ final class HealthMetrics {
         if (node.memoryRefusals() != null) {
             out.counter(
                     "memphis_node_memory_refused_messages_total",
-                    "Messages refused for lack of memory",
+                    "Messages rejected because the node was low on memory",
                     labels,
                     node.memoryRefusals());
         }
@@ -50,13 +50,17 @@ final class HealthMetrics {
     private void refusal(ClusterReply.Node node, String reason, boolean refusing) {
         verdict(
                 "memphis_node_refusing_writes",
-                "Whether the node refuses writes for lack of disk space or memory",
+                "Whether the node is rejecting writes because it is low on disk space or memory",
                 labels(node.id(), "reason", reason),
                 refusing);
     }
 
     private void repairs(Map<String, String> labels, NodeHealth.Replica replica) {
-        out.gauge("memphis_replica_damaged_records", "Damaged and not yet repaired", labels, replica.damagedRecords());
+        out.gauge(
+                "memphis_replica_damaged_records",
+                "Corrupt records not yet repaired",
+                labels,
+                replica.damagedRecords());
         out.counter(
                 "memphis_replica_repaired_records_total",
                 "Records restored from another replica",
@@ -64,7 +68,7 @@ final class HealthMetrics {
                 replica.repairedRecords());
         out.counter(
                 "memphis_replica_lost_messages_total",
-                "Messages of which no replica has an intact copy; each replica counts them",
+                "Messages lost because they are corrupt on every replica; reported by each replica",
                 labels,
                 replica.lostMessages());
         out.counter(
@@ -79,26 +83,26 @@ final class HealthMetrics {
                 replica.snapshotBytes());
         out.gauge(
                 "memphis_replica_snapshot_size_bytes",
-                "Size of the snapshot being installed, 0 for none",
+                "Size of the snapshot being installed, or 0 if none",
                 labels,
                 replica.snapshotBytesTotal());
     }
 
     private void group(ClusterReply.Group group) {
         Map<String, String> labels = Map.of("group", group.id());
-        out.gauge("memphis_raft_leader", "Node that leads the group, 0 for none", labels, group.leader());
+        out.gauge("memphis_raft_leader", "Node ID of the Raft group's leader, or 0 if none", labels, group.leader());
         if (group.count(ClusterReply.Member::isUp) > 0) {
-            out.gauge("memphis_raft_term", "Term of the group", labels, group.term());
+            out.gauge("memphis_raft_term", "Current term of the Raft group", labels, group.term());
         }
-        verdict("memphis_raft_has_quorum", "Whether most replicas are in sync", labels, group.hasQuorum());
+        verdict("memphis_raft_has_quorum", "Whether a majority of replicas is in sync", labels, group.hasQuorum());
         out.gauge(
                 "memphis_raft_replicas",
-                "Replicas of the group",
+                "Number of replicas in the Raft group",
                 labels,
                 group.memberList().size());
         out.gauge(
                 "memphis_raft_in_sync_replicas",
-                "Replicas that are known to be in sync",
+                "Number of in-sync replicas",
                 labels,
                 group.count(ClusterReply.Member::isInSync));
         for (ClusterReply.Member member : group.memberList()) {

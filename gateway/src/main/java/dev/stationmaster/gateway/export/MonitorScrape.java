@@ -50,7 +50,7 @@ final class MonitorScrape {
                 try {
                     add(answers.get(), out);
                 } catch (ExecutionException e) {
-                    log.debug("a monitoring port was not read: {}", e.toString());
+                    log.debug("Failed to scrape a monitoring port: {}", e.toString());
                 }
             }
         }
@@ -85,7 +85,7 @@ final class MonitorScrape {
         JsonNode varz = answers.byEndpoint.get("varz");
         out.gauge(
                 "memphis_up",
-                "Whether the node's monitoring port answered",
+                "Whether the node's monitoring port responded",
                 Map.of("monitor", answers.monitor),
                 varz == null ? 0 : 1);
         if (varz != null) {
@@ -110,7 +110,7 @@ final class MonitorScrape {
                 Map<String, String> labels = new LinkedHashMap<>();
                 labels.put("server_id", server);
                 labels.put("value", value.asString());
-                out.gauge(name, "From " + endpoint, labels, 1);
+                out.gauge(name, "From the monitoring endpoint " + endpoint, labels, 1);
             }
         });
     }
@@ -118,9 +118,9 @@ final class MonitorScrape {
     private static void number(String endpoint, String path, String name, double value, String server, Exposition out) {
         Map<String, String> labels = Map.of("server_id", server);
         if (endpoint.equals("connz") && CONNZ_COUNTERS.contains(path)) {
-            out.counter(name, "From connz", labels, value);
+            out.counter(name, "From the monitoring endpoint connz", labels, value);
         } else {
-            out.gauge(name, "From " + endpoint, labels, value);
+            out.gauge(name, "From the monitoring endpoint " + endpoint, labels, value);
         }
     }
 

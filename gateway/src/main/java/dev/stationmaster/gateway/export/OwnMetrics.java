@@ -40,14 +40,14 @@ public final class OwnMetrics {
 
     public void sessions(Supplier<Number> count) {
         Gauge.builder("memphis_rest_sessions", count)
-                .description("Broker connections of REST logins")
+                .description("Broker connections held for REST API users")
                 .register(registry);
     }
 
     /// @param counter is kept by somebody else: the registry does not hold it
     public <T> void droppedLetters(T counter, ToDoubleFunction<T> count) {
         FunctionCounter.builder("memphis_dls_dropped", counter, count)
-                .description("Dead letters that users removed")
+                .description("Dead letters dropped by users")
                 .register(registry);
     }
 

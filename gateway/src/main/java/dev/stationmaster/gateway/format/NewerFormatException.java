@@ -8,6 +8,6 @@ public final class NewerFormatException extends RuntimeException {
 
     NewerFormatException(Path file, long found, int supported) {
         super(file + " has format version " + found + ", but this release supports up to version " + supported
-                + "; start the newer Stationmaster that wrote it, or move the file away to start without it");
+                + "; run the newer release that wrote it, or move the file elsewhere to start without it");
     }
 }

@@ -260,7 +260,7 @@ public final class MessageBrowser {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     "SM-MESSAGE-DAMAGED",
-                    which + " is damaged on the disk of the node that leads it and cannot be shown");
+                    which + " is corrupt on the leader's disk and cannot be read");
         }
         return page.messages().stream()
                 .filter(message -> message.sequence() == sequence)
@@ -269,7 +269,7 @@ public final class MessageBrowser {
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.UNKNOWN,
                         "SM-MESSAGE-UNKNOWN",
-                        which + " does not exist; it was probably removed"));
+                        which + " does not exist; it may have been deleted or expired"));
     }
 
     private List<PartitionReader> readers(StationsReply.Station station, int partition) {

@@ -55,8 +55,8 @@ public final class MessageRemoval {
         station.partitions().forEach(partition -> streams.put(partition.partition(), partition.stream()));
         for (MessagePlace message : messages) {
             if (!streams.containsKey(message.partition())) {
-                throw Refusal.invalid("Partition " + message.partition() + " does not exist (expected: one of "
-                        + streams.keySet() + ")");
+                throw Refusal.invalid("Partition " + message.partition() + " does not exist; valid partitions are "
+                        + streams.keySet());
             }
         }
         Map<MessagePlace, Outcome> outcomes = outcomes(station.name(), streams, messages);
@@ -67,7 +67,7 @@ public final class MessageRemoval {
                     Refusal.Kind.UNAVAILABLE,
                     "SM-PARTITION-UNAVAILABLE",
                     "Partition " + left.getFirst().partition() + " of station " + station.name()
-                            + " has no leader that answers; try again in a moment");
+                            + " has no reachable leader; try again shortly");
         }
         return new DeleteMessages.Done(deleted.size(), with(Outcome.GONE, outcomes), left);
     }
@@ -132,10 +132,10 @@ public final class MessageRemoval {
         String text = error.path("description").asString("");
         return switch (error.path("err_code").asInt(0)) {
             case NOT_FOUND -> Outcome.GONE;
-            case SEALED -> throw forbidden(station, "is sealed (sealed)");
+            case SEALED -> throw forbidden(station, "is sealed; its messages cannot be deleted");
             case NOT_DELETED -> {
                 if (text.contains("not permitted")) {
-                    throw forbidden(station, "forbids deleting single messages (deny_delete)");
+                    throw forbidden(station, "does not allow deleting individual messages (deny_delete)");
                 }
                 // Beyond the last one: there never was such a message.
                 yield text.contains("EOF") ? Outcome.GONE : Outcome.LEFT;

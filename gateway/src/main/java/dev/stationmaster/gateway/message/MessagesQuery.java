@@ -228,7 +228,7 @@ public final class MessagesQuery {
 
     private int partition(PartitionChoice choice, List<Integer> partitions, int asked) {
         if (asked != 0 && !partitions.contains(asked)) {
-            throw Refusal.invalid("Partition " + asked + " does not exist (expected: one of " + partitions + ")");
+            throw Refusal.invalid("Partition " + asked + " does not exist; valid partitions are " + partitions);
         }
         return choice.of(partitions, turn);
     }
@@ -271,7 +271,7 @@ public final class MessagesQuery {
         try {
             return Base64.getDecoder().decode(request.payload() == null ? "" : request.payload());
         } catch (IllegalArgumentException _) {
-            throw Refusal.invalid("payload is not base64; send text in the field text");
+            throw Refusal.invalid("'payload' is not valid base64; use 'text' for a plain-text payload");
         }
     }
 }

@@ -23,10 +23,10 @@ record PartitionReader(BrokerLink link, StationsReply.Station station, StationsR
         return switch (page.result()) {
             case READ -> page;
             case UNKNOWN_STREAM -> throw Refusal.unknownStation(station.name());
-            case BUSY -> throw unavailable("is being read by many others");
-            case FAILED -> throw unavailable("cannot be read; the log of the node that leads it says why");
+            case BUSY -> throw unavailable("has too many concurrent reads");
+            case FAILED -> throw unavailable("could not be read (see the leader's log)");
             case NOT_ALLOWED, INVALID ->
-                throw new IllegalStateException("the brokers answer " + page.result() + " to " + request);
+                throw new IllegalStateException("The broker returned " + page.result() + " for " + request);
         };
     }
 
@@ -35,7 +35,7 @@ record PartitionReader(BrokerLink link, StationsReply.Station station, StationsR
             return link.request(BrowseRequest.SUBJECTS + partition.stream(), request, TIMEOUT);
         } catch (BrokerException e) {
             if (e.kind() == BrokerException.Kind.TIMEOUT) {
-                throw unavailable("has no leader that answers");
+                throw unavailable("has no reachable leader");
             }
             throw e;
         }
@@ -46,6 +46,6 @@ record PartitionReader(BrokerLink link, StationsReply.Station station, StationsR
                 Refusal.Kind.UNAVAILABLE,
                 "SM-PARTITION-UNAVAILABLE",
                 "Partition " + number() + " of station " + station.name() + " " + why
-                        + "; try again in a moment, or read another partition");
+                        + "; try again shortly, or read another partition");
     }
 }

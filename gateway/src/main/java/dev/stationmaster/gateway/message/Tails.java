@@ -50,14 +50,14 @@ public final class Tails {
     private static TreeMap<Integer, Long> sequences(String text) {
         BrowsePosition position = BrowsePosition.parse(text);
         if (position.kind() != BrowsePosition.Kind.UP) {
-            throw Refusal.invalid(text + " is no position of a tail; leave it out to begin with the next message");
+            throw Refusal.invalid("Invalid tail position '" + text + "'; omit it to start with the next message");
         }
         return position.next();
     }
 
     private static void check(BrokerLink caller, StationsReply.Station station) {
         if (!caller.isOpen()) {
-            throw new BrokerException(Kind.LOGIN_REFUSED, "the login does not count any longer");
+            throw new BrokerException(Kind.LOGIN_REFUSED, "the login is no longer valid");
         }
         var _ = held(caller, station.partitions().getFirst());
     }

@@ -55,13 +55,13 @@ final class ClusterChanges {
         long since = doubts.lostSince("node " + id, !up, former, atMillis);
         awaySince.put(id, since);
         if (former == 0 && since != 0) {
-            events.add(new NewEvent(atMillis, EventKind.NODE_DOWN, "Node " + id + " does not answer", About.node(id)));
+            events.add(new NewEvent(atMillis, EventKind.NODE_DOWN, "Node " + id + " is unreachable", About.node(id)));
         } else if (former != 0 && since == 0) {
             long away = atMillis - former;
             events.add(new NewEvent(
                     atMillis,
                     EventKind.NODE_UP,
-                    "Node " + id + " is back after " + Phrases.span(away),
+                    "Node " + id + " is reachable again after " + Phrases.span(away),
                     About.node(id),
                     away));
         }
@@ -97,12 +97,13 @@ final class ClusterChanges {
     private NewEvent leader(ClusterReply.Group group, Seen.Lead former) {
         Long pause = pause(group, former);
         String who = former.leader() == group.leader()
-                ? "leader " + group.leader() + " again"
-                : "leader " + former.leader() + " → " + group.leader();
+                ? "node " + group.leader() + " was re-elected leader"
+                : "leader changed from node " + former.leader() + " to node " + group.leader();
         return new NewEvent(
                 atMillis,
                 EventKind.LEADER,
-                names.of(List.of(group.id())) + ": " + who + (pause == null ? "" : ", none for " + Phrases.span(pause)),
+                names.of(List.of(group.id())) + ": " + who
+                        + (pause == null ? "" : " after " + Phrases.span(pause) + " without a leader"),
                 About.raftGroup(group.id()),
                 pause);
     }
@@ -129,12 +130,12 @@ final class ClusterChanges {
             events.add(new NewEvent(
                     atMillis,
                     EventKind.QUORUM_LOST,
-                    names.of(lost) + ": no quorum, most replicas are down or not in sync",
+                    names.of(lost) + ": no quorum; a majority of replicas is down or out of sync",
                     About.CLUSTER));
         }
         if (!back.isEmpty()) {
-            events.add(new NewEvent(
-                    atMillis, EventKind.QUORUM_BACK, names.of(back) + ": the quorum is restored", About.CLUSTER));
+            events.add(
+                    new NewEvent(atMillis, EventKind.QUORUM_BACK, names.of(back) + ": quorum restored", About.CLUSTER));
         }
     }
 

@@ -59,7 +59,7 @@ public record ClusterReply(
                 return health.reason();
             }
             return Boolean.TRUE.equals(diskFull)
-                    ? Optional.of("its disk is full: no messages are stored on it")
+                    ? Optional.of("its disk is full, so it cannot store messages")
                     : Optional.empty();
         }
     }

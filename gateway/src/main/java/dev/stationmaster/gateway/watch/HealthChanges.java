@@ -83,8 +83,8 @@ final class HealthChanges {
         long total = lostOn(most, group);
         long added = total - lostMessages.getOrDefault(group.id(), 0L);
         if (added > 0) {
-            String text = (added == 1 ? "1 message is" : added + " messages are")
-                    + " lost, because no replica has an intact copy: " + which(most, group, added);
+            String text = (added == 1 ? "1 message was" : added + " messages were")
+                    + " lost because no replica has an intact copy: " + which(most, group, added);
             events.add(new NewEvent(atMillis, EventKind.MESSAGES_LOST, text, About.raftGroup(group.id())));
         }
         if (added > 0 || (added < 0 && reporting.size() == group.memberList().size())) {

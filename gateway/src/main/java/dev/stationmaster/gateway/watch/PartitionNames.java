@@ -41,7 +41,7 @@ final class PartitionNames {
                 .flatMap(group -> byGroup.getOrDefault(group, List.of()).stream())
                 .toList();
         if (names.isEmpty()) {
-            return "The list of stations";
+            return "Cluster metadata";
         }
         return switch (names.size()) {
             case 1 -> names.getFirst();

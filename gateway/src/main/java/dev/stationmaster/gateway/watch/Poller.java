@@ -107,7 +107,7 @@ final class Poller {
         try {
             return future.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("asking the brokers failed", e.getCause());
+            throw new IllegalStateException("Failed to query the brokers", e.getCause());
         }
     }
 

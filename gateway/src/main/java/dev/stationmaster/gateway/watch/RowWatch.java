@@ -85,9 +85,9 @@ public final class RowWatch implements AutoCloseable {
                     look(System.currentTimeMillis());
                 } catch (MetadataException e) {
                     deadLetters = OptionalLong.empty();
-                    log.debug("the database does not answer: {}", e.toString());
+                    log.debug("The database is unreachable: {}", e.toString());
                 } catch (RuntimeException e) {
-                    log.warn("a look at clients and dead letters failed: {}", e.toString());
+                    log.warn("Failed to poll clients and dead letters: {}", e.toString());
                 }
                 TimeUnit.SECONDS.sleep(INTERVAL_SECONDS);
             }
@@ -152,15 +152,22 @@ public final class RowWatch implements AutoCloseable {
             Place place, List<String> former, List<String> now, long atMillis, List<NewEvent> found) {
         List<String> gone = without(former, now);
         List<String> come = without(now, former);
-        String to = place.group.isEmpty() ? place.station : "group " + place.group + " of " + place.station;
+        String to = place.group.isEmpty() ? place.station : "group " + place.group + " on " + place.station;
         About about = place.group.isEmpty() ? About.station(place.station) : About.group(place.station, place.group);
-        String what = place.group.isEmpty() ? "Producer " : "Member ";
+        String what = place.group.isEmpty() ? "Producer" : "Member";
         if (!gone.isEmpty()) {
-            found.add(new NewEvent(atMillis, EventKind.CLIENT_GONE, what + Phrases.some(gone) + " left " + to, about));
+            found.add(new NewEvent(
+                    atMillis,
+                    EventKind.CLIENT_GONE,
+                    what + (gone.size() == 1 ? " " : "s ") + Phrases.some(gone) + " left " + to,
+                    about));
         }
         if (!come.isEmpty()) {
             found.add(new NewEvent(
-                    atMillis, EventKind.CLIENT_CONNECTED, what + Phrases.some(come) + " joined " + to, about));
+                    atMillis,
+                    EventKind.CLIENT_CONNECTED,
+                    what + (come.size() == 1 ? " " : "s ") + Phrases.some(come) + " joined " + to,
+                    about));
         }
     }
 

@@ -38,7 +38,10 @@ public final class StateFile<T> {
             FORMAT.checkJson(file, json);
             return Optional.of(Json.read(json, type));
         } catch (IOException | JacksonException e) {
-            log.warn("{} cannot be read, changes of before are not told: {}", file, e.toString());
+            log.warn(
+                    "Failed to read {}; changes made while the gateway was down will not be reported: {}",
+                    file,
+                    e.toString());
             return Optional.empty();
         }
     }
@@ -51,7 +54,7 @@ public final class StateFile<T> {
             failing = false;
         } catch (IOException e) {
             if (!failing) {
-                log.warn("{} cannot be written: {}", file, e.toString());
+                log.warn("Failed to write {}: {}", file, e.toString());
             }
             failing = true;
         }

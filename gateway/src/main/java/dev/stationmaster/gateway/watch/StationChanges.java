@@ -54,7 +54,7 @@ final class StationChanges {
         if (!changed.isEmpty()) {
             add(
                     EventKind.STATION_CHANGED,
-                    "Station " + now.name() + " has another " + String.join(", ", changed),
+                    "Station " + now.name() + " was updated: " + String.join(", ", changed),
                     About.station(now.name()));
         }
     }
@@ -74,19 +74,19 @@ final class StationChanges {
         if (former.dlsPoison() != now.dlsPoison()
                 || former.dlsSchemaverse() != now.dlsSchemaverse()
                 || !Objects.equals(former.dlsStation(), now.dlsStation())) {
-            changed.add("rule for dead letters");
+            changed.add("dead-letter settings");
         }
         if (former.partitionList().size() != now.partitionList().size()) {
             changed.add("number of partitions");
         }
         if (former.replicas() != now.replicas()) {
-            changed.add("number of copies");
+            changed.add("number of replicas");
         }
         return changed;
     }
 
     private void removed(String station) {
-        add(EventKind.STATION_REMOVED, "Station " + station + " was removed", About.station(station));
+        add(EventKind.STATION_REMOVED, "Station " + station + " was deleted", About.station(station));
     }
 
     /// Groups are known only when every partition answered; `former` is null where they never were.
@@ -99,7 +99,7 @@ final class StationChanges {
         }
         if (now != null && former != null) {
             tell(EventKind.GROUP_CREATED, station.name(), without(now, former), "created");
-            tell(EventKind.GROUP_REMOVED, station.name(), without(former, now), "removed");
+            tell(EventKind.GROUP_REMOVED, station.name(), without(former, now), "deleted");
         }
     }
 
@@ -112,9 +112,9 @@ final class StationChanges {
     private void tell(EventKind kind, String station, List<String> names, String what) {
         if (names.size() == 1) {
             String name = names.getFirst();
-            add(kind, "Group " + name + " of " + station + " was " + what, About.group(station, name));
+            add(kind, "Group " + name + " on " + station + " was " + what, About.group(station, name));
         } else if (!names.isEmpty()) {
-            add(kind, "Groups " + Phrases.some(names) + " of " + station + " were " + what, About.station(station));
+            add(kind, "Groups " + Phrases.some(names) + " on " + station + " were " + what, About.station(station));
         }
     }
 

@@ -118,7 +118,7 @@ public final class Watch implements AutoCloseable {
         throw new Refusal(
                 Refusal.Kind.UNAVAILABLE,
                 "SM-BROKERS-UNAVAILABLE",
-                "The brokers did not report the state of station " + station + " in time; try again");
+                "Timed out waiting for the state of station " + station + "; try again");
     }
 
     private static boolean isMeasured(Picture picture, String station) {
@@ -195,7 +195,7 @@ public final class Watch implements AutoCloseable {
                 listedNanos = startNanos;
             }
         } catch (RuntimeException e) {
-            log.warn("a look at the cluster failed: {}", e.toString());
+            log.warn("Failed to poll the cluster state: {}", e.toString());
         }
         lock.lock();
         try {
@@ -230,8 +230,8 @@ public final class Watch implements AutoCloseable {
             events.tell(new NewEvent(
                     nowMillis,
                     EventKind.UNWATCHED,
-                    "Nothing was heard of the cluster for " + Phrases.span(seconds * 1000)
-                            + "; what came and went meanwhile is not told",
+                    "The cluster was not monitored for " + Phrases.span(seconds * 1000)
+                            + "; events from that period may be missing",
                     EventView.About.CLUSTER,
                     seconds * 1000));
         }

@@ -50,7 +50,7 @@ class AuditTrailTest {
         write("DELETE", "/api/stations/removeStation", true, Map.of("station_names", List.of("a", "b")));
         write("POST", "/api/console/deadletters/drop", true, Map.of("ids", List.of("1", "2", "3")));
         assertThat(messages())
-                .containsExactly("Dropped 3 dead letters", "Removed station b", "Removed station a", "Node 3: kill");
+                .containsExactly("Dropped 3 dead letters", "Deleted station b", "Deleted station a", "Node 3: kill");
         ActivityView.Entry kill = trail.list(Long.MAX_VALUE, 100).entries().getLast();
         assertThat(List.of(kill.action(), kill.target(), kill.user())).containsExactly("node-kill", "3", "ann");
     }
@@ -66,7 +66,7 @@ class AuditTrailTest {
     @Test
     void saysWhereItIsNotKnownWhatBecameOfIt() {
         write("DELETE", "/api/console/stations/{name}", false, Map.of("name", List.of("a$1\\{x}")));
-        assertThat(messages()).containsExactly("Removed station a$1\\{x} (it is not known whether that was done)");
+        assertThat(messages()).containsExactly("Deleted station a$1\\{x} (outcome unknown)");
     }
 
     @Test

@@ -383,12 +383,12 @@ class MessageBrowserTest {
 
         update("cut-1", "deny_delete");
         assertThatThrownBy(() -> removal.delete(cut, List.of(new MessagePlace(1, 2))))
-                .hasMessage("Station cut forbids deleting single messages (deny_delete)");
+                .hasMessage("Station cut does not allow deleting individual messages (deny_delete)");
         update("cut-1", "sealed");
         assertThatThrownBy(() -> removal.delete(cut, List.of(new MessagePlace(1, 2))))
-                .hasMessage("Station cut is sealed (sealed)");
+                .hasMessage("Station cut is sealed; its messages cannot be deleted");
         assertThatThrownBy(() -> removal.delete(cut, List.of(new MessagePlace(7, 2))))
-                .hasMessage("Partition 7 does not exist (expected: one of [1, 2])");
+                .hasMessage("Partition 7 does not exist; valid partitions are [1, 2]");
         assertThat(all(cut, "oldest", 10)).hasSize(4);
     }
 

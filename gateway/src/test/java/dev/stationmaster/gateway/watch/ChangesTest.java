@@ -173,10 +173,10 @@ class ChangesTest {
         look();
         assertThat(texts())
                 .containsExactly(
-                        "orders/1 and orders/2: leader 3 → 1, none for 2 s",
-                        "Node 3 does not answer",
-                        "orders/1 and orders/2: leader 1 → 2, none for 640 ms",
-                        "Node 3 is back after 5 s");
+                        "orders/1 and orders/2: leader changed from node 3 to node 1 after 2 s without a leader",
+                        "Node 3 is unreachable",
+                        "orders/1 and orders/2: leader changed from node 1 to node 2 after 640 ms without a leader",
+                        "Node 3 is reachable again after 5 s");
         EventView event = events.newest(1, e -> e.kind() == EventKind.LEADER).getFirst();
         assertThat(event.durationMillis()).isEqualTo(640);
         assertThat(event.about().raftGroup()).isEqualTo("r3-1");
@@ -191,11 +191,11 @@ class ChangesTest {
         look();
         assertThat(texts())
                 .containsExactly(
-                        "Node 1 does not answer",
-                        "Node 2 does not answer",
-                        "orders/1 and orders/2: no quorum, most replicas are down or not in sync",
-                        "Node 1 is back after 7 s",
-                        "orders/1 and orders/2: the quorum is restored");
+                        "Node 1 is unreachable",
+                        "Node 2 is unreachable",
+                        "orders/1 and orders/2: no quorum; a majority of replicas is down or out of sync",
+                        "Node 1 is reachable again after 7 s",
+                        "orders/1 and orders/2: quorum restored");
     }
 
     @Test
@@ -220,7 +220,7 @@ class ChangesTest {
         up[0] = false;
         behind.add(2);
         looks(6);
-        assertThat(texts()).contains("orders/1 and orders/2: no quorum, most replicas are down or not in sync");
+        assertThat(texts()).contains("orders/1 and orders/2: no quorum; a majority of replicas is down or out of sync");
     }
 
     @Test
@@ -233,8 +233,8 @@ class ChangesTest {
         looks(2);
         assertThat(texts())
                 .containsExactly(
-                        "1 message is lost, because no replica has an intact copy: orders/2 #17",
-                        "2 messages are lost, because no replica has an intact copy: orders/1 #4, orders/1 #5");
+                        "1 message was lost because no replica has an intact copy: orders/2 #17",
+                        "2 messages were lost because no replica has an intact copy: orders/1 #4, orders/1 #5");
     }
 
     @Test
@@ -251,14 +251,14 @@ class ChangesTest {
         look();
         assertThat(texts())
                 .containsExactly(
-                        "Group billing of orders was created",
+                        "Group billing on orders was created",
                         "Station audit was created by ana",
-                        "Station orders has another retention",
-                        "Groups a, b, c and 1 more of orders were created",
-                        "Group billing of orders was removed",
-                        "Station audit was removed",
+                        "Station orders was updated: retention",
+                        "Groups a, b, c and 1 more on orders were created",
+                        "Group billing on orders was deleted",
+                        "Station audit was deleted",
                         "Station audit was created by ana",
-                        "Station orders was removed");
+                        "Station orders was deleted");
     }
 
     @Test
@@ -267,7 +267,7 @@ class ChangesTest {
         looks(5);
         restart();
         look();
-        assertThat(texts()).containsExactly("Node 3 does not answer");
+        assertThat(texts()).containsExactly("Node 3 is unreachable");
         stations.add(station("audit", "2026-02-01T00:00:00Z", 60, 1));
         up[2] = true;
         clock += 60_000;
@@ -275,7 +275,9 @@ class ChangesTest {
         look();
         assertThat(texts())
                 .containsExactly(
-                        "Node 3 does not answer", "Station audit was created by ana", "Node 3 is back after 66 s");
+                        "Node 3 is unreachable",
+                        "Station audit was created by ana",
+                        "Node 3 is reachable again after 66 s");
     }
 
     @Test
@@ -314,7 +316,6 @@ class ChangesTest {
         changes.silence(clock + 5000);
         changes.silence(clock + 6000);
         assertThat(texts())
-                .containsExactlyInAnyOrder(
-                        "Node 1 does not answer", "Node 2 does not answer", "Node 3 does not answer");
+                .containsExactlyInAnyOrder("Node 1 is unreachable", "Node 2 is unreachable", "Node 3 is unreachable");
     }
 }

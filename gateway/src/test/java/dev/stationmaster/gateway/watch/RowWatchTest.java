@@ -80,8 +80,8 @@ class RowWatchTest {
                     }
                 }))
                 .containsExactly(
-                        "Member b-1 left group billing of orders",
-                        "Member x-0, x-1, x-2 and 2 more joined group billing of orders");
+                        "Member b-1 left group billing on orders",
+                        "Members x-0, x-1, x-2 and 2 more joined group billing on orders");
     }
 
     @Test
