@@ -146,7 +146,7 @@ public record NodeConfig(
         members = List.copyOf(members);
         allowedOrigins = List.copyOf(allowedOrigins);
         if (members.stream().noneMatch(member -> member.node() == node)) {
-            throw new IllegalArgumentException("node " + node + " is not among the members " + members);
+            throw new IllegalArgumentException("Node " + node + " is not one of the cluster members " + members);
         }
     }
 

@@ -35,7 +35,7 @@ public final class NodeConfigFile {
         try {
             Files.write(file, toJson(config).getBytes(StandardCharsets.UTF_8));
         } catch (IOException cause) {
-            throw new UncheckedIOException("cannot write node configuration " + file, cause);
+            throw new UncheckedIOException("Failed to write node configuration " + file, cause);
         }
     }
 

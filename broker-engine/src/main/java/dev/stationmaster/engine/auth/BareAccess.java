@@ -48,13 +48,13 @@ public final class BareAccess implements Authenticator {
                 accounts.put(user.name(), new Account(user.password(), permissions(user.rights())));
             } else {
                 NKey key = NKey.parse(user.nkey(), NKey.Kind.USER)
-                        .orElseThrow(() ->
-                                new IllegalArgumentException("nkey '" + user.nkey() + "' is no public key of a user"));
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "nkey '" + user.nkey() + "' is not a valid public user key"));
                 keyHolders.put(key.text(), new KeyHolder(key, permissions(user.rights())));
             }
         }
         if (!noAuthUser.isEmpty() && !accounts.containsKey(noAuthUser)) {
-            throw new IllegalArgumentException("no_auth_user '" + noAuthUser + "' is none of the users");
+            throw new IllegalArgumentException("no_auth_user '" + noAuthUser + "' is not a configured user");
         }
     }
 
@@ -112,7 +112,7 @@ public final class BareAccess implements Authenticator {
                 right -> done.accept(
                         right
                                 ? new Verdict.Granted(user, account.permissions(), false, spaces.of(user))
-                                : new Verdict.Denied("wrong password of user '" + user + "'")));
+                                : new Verdict.Denied("wrong password for user '" + user + "'")));
     }
 
     private Verdict checkKey(Proof proof) {
@@ -124,7 +124,7 @@ public final class BareAccess implements Authenticator {
                         holder.permissions(),
                         false,
                         spaces.of(holder.key().text()))
-                : new Verdict.Denied("unknown key or wrong signature of '" + proof.nkey() + "'");
+                : new Verdict.Denied("unknown nkey or invalid signature for nkey '" + proof.nkey() + "'");
     }
 
     private static Permissions permissions(Rights rights) {

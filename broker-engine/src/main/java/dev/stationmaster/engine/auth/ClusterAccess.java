@@ -46,7 +46,7 @@ public final class ClusterAccess implements Authenticator {
             done.accept(
                     PasswordCheck.same(access.internalPassword(), shown.password())
                             ? new Verdict.Granted(shown.user(), Permissions.ALL, true)
-                            : new Verdict.Denied("wrong password of the internal user"));
+                            : new Verdict.Denied("wrong password for the internal user"));
         } else if (tokenHash.isEmpty() || shown.token().isEmpty()) {
             byPassword(shown, done);
         } else {
@@ -67,11 +67,13 @@ public final class ClusterAccess implements Authenticator {
     private void byPassword(Credentials shown, Consumer<Verdict> done) {
         UserRef user = find(shown.user());
         if (user == null || !mayConnect(user) || user.passwordHash().isEmpty()) {
-            done.accept(new Verdict.Denied("user '" + shown.user() + "' is unknown or may not connect"));
+            done.accept(new Verdict.Denied(
+                    "user '" + shown.user() + "' does not exist or is not allowed to connect to the broker"));
             return;
         }
         if (!isNamedUserAllowed(shown.name())) {
-            done.accept(new Verdict.Denied("connection name '" + shown.name() + "' names no user that may connect"));
+            done.accept(new Verdict.Denied(
+                    "connection name '" + shown.name() + "' does not identify a user that is allowed to connect"));
             return;
         }
         passwords.check(
@@ -79,7 +81,7 @@ public final class ClusterAccess implements Authenticator {
                 user.passwordHash(),
                 shown.password(),
                 right -> done.accept(
-                        right ? granted(user) : new Verdict.Denied("wrong password of user '" + user.name() + "'")));
+                        right ? granted(user) : new Verdict.Denied("wrong password for user '" + user.name() + "'")));
     }
 
     private void byToken(Credentials shown, Consumer<Verdict> done) {
@@ -95,7 +97,8 @@ public final class ClusterAccess implements Authenticator {
         }
         UserRef user = find(named);
         if (user == null || !mayConnect(user)) {
-            done.accept(new Verdict.Denied("user '" + named + "' is unknown or may not connect"));
+            done.accept(new Verdict.Denied(
+                    "user '" + named + "' does not exist or is not allowed to connect to the broker"));
             return;
         }
         passwords.check(

@@ -28,7 +28,7 @@ public final class OperatorAccess implements Authenticator {
     public OperatorAccess(String operator, String systemAccount, Map<String, String> accounts, WallClock clock) {
         this.clock = clock;
         SignedClaims root = SignedClaims.parse(operator)
-                .orElseThrow(() -> new IllegalArgumentException("'operator' holds no JWT of an operator"));
+                .orElseThrow(() -> new IllegalArgumentException("'operator' is not a valid operator JWT"));
         List<NKey> trusted = keys(root, Kind.OPERATOR);
         String systemId =
                 systemAccount.isEmpty() ? root.nats().path("system_account").asString("") : systemAccount;
@@ -37,15 +37,15 @@ public final class OperatorAccess implements Authenticator {
             SignedClaims claims = SignedClaims.parse(jwt)
                     .filter(parsed -> parsed.subject().equals(id))
                     .filter(parsed -> trusted.stream().anyMatch(parsed::signedBy))
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            "'resolver_preload' has for account " + id + " no JWT that this operator signed"));
+                    .orElseThrow(() -> new IllegalArgumentException("The JWT of account " + id
+                            + " in 'resolver_preload' is invalid or not signed by the operator"));
             if (!id.equals(systemId)) {
                 served.add(claims);
             }
         });
         if (served.size() > 1) {
             throw new IllegalArgumentException("'resolver_preload' has " + served.size()
-                    + " accounts beside the system account; more than one is not there yet");
+                    + " accounts besides the system account, but only one is supported");
         }
         this.account = served.isEmpty() ? null : served.getFirst();
         this.accountKeys = served.isEmpty() ? List.of() : keys(served.getFirst(), Kind.ACCOUNT);
@@ -86,7 +86,7 @@ public final class OperatorAccess implements Authenticator {
         SignedClaims known = account;
         Optional<SignedClaims> claims = SignedClaims.parse(shown.proof().jwt());
         if (known == null || claims.isEmpty()) {
-            done.accept(new Verdict.Denied(known == null ? "no account is known" : "no JWT of a user"));
+            done.accept(new Verdict.Denied(known == null ? "no account is configured" : "missing or invalid user JWT"));
             return;
         }
         SignedClaims user = claims.get();

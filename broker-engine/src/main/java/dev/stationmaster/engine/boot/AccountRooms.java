@@ -297,7 +297,7 @@ final class AccountRooms implements AutoCloseable {
     private MetaMachine metaMachine() {
         MetaMachine machine = metaMachine;
         if (machine == null) {
-            throw new IllegalStateException("the meta group is not open yet");
+            throw new IllegalStateException("The metadata Raft group is not open yet");
         }
         return machine;
     }

@@ -113,7 +113,8 @@ public final class BrokerMain {
         if (file.cluster().isEmpty() && file.jetstream().enabled() && new ClusterFile(config.directory()).isThere()) {
             throw new StartFailure(
                     "SM-CLUSTER",
-                    "the store " + store + " belongs to a broker of a cluster, but the configuration has no 'cluster'");
+                    "Data directory " + store
+                            + " belongs to a cluster member, but the configuration has no 'cluster' section");
         }
         Node node = file.cluster()
                 .map(routes -> Node.routed(config, authenticator, terms, routes))
@@ -176,7 +177,7 @@ public final class BrokerMain {
             return asked.get().toAbsolutePath();
         }
         Path temporary = Files.createTempDirectory("stationmaster-broker-");
-        System.err.println("no --store given: keeping data in " + temporary);
+        System.err.println("No --store given; using temporary data directory " + temporary);
         return temporary;
     }
 
@@ -194,7 +195,7 @@ public final class BrokerMain {
         if (lock == null) {
             throw new StartFailure(
                     "SM-DATA-IN-USE",
-                    "the directory " + store + " is in use by another broker",
+                    "Data directory " + store + " is in use by another broker",
                     DIRECTORY_IN_USE,
                     null);
         }
@@ -214,12 +215,13 @@ public final class BrokerMain {
                 if (!NAMES.contains(arguments[at])) {
                     throw new StartFailure(
                             "SM-USAGE",
-                            "unknown flag " + arguments[at] + "; known are " + NAMES + " and " + JSON,
+                            "Unknown option " + arguments[at] + ". Expected one of: " + String.join(", ", NAMES) + ", "
+                                    + JSON,
                             2,
                             null);
                 }
                 if (at + 1 == arguments.length) {
-                    throw new StartFailure("SM-USAGE", arguments[at] + " needs a value", 2, null);
+                    throw new StartFailure("SM-USAGE", arguments[at] + " requires a value", 2, null);
                 }
                 given.put(arguments[at], arguments[at + 1]);
             }
@@ -238,7 +240,7 @@ public final class BrokerMain {
                 case "interval" -> NodeConfig.Sync.INTERVAL;
                 default ->
                     throw new StartFailure(
-                            "SM-USAGE", "--sync is " + word + ", but must be always or interval", 2, null);
+                            "SM-USAGE", "--sync must be 'always' or 'interval', but is '" + word + "'", 2, null);
             };
         }
 
@@ -255,7 +257,7 @@ public final class BrokerMain {
             } catch (NumberFormatException notANumber) {
                 // Said below.
             }
-            throw new StartFailure("SM-USAGE", flag + " is " + value + ", but must be 0 to 65535", 2, null);
+            throw new StartFailure("SM-USAGE", flag + " must be between 0 and 65535, but is '" + value + "'", 2, null);
         }
     }
 

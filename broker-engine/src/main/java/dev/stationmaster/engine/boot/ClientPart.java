@@ -159,7 +159,7 @@ final class ClientPart {
     void serve() throws InterruptedException {
         Claimed open = claimed;
         if (open == null) {
-            throw new IllegalStateException("the ports of clients are not claimed yet");
+            throw new IllegalStateException("The client ports are not bound yet");
         }
         parts.leafs().start(config, serverId, parts.board(), authenticator, open.streams(), open.loops(), started);
         open.server().start();
@@ -173,7 +173,9 @@ final class ClientPart {
             done.run();
             return;
         }
-        log.info("sending clients elsewhere within {}", terms.lameDuckDuration());
+        log.info(
+                "Entering lame duck mode; closing client connections within {} s",
+                terms.lameDuckDuration().toSeconds());
         open.server().lameDuck(terms.lameDuckGrace(), terms.lameDuckDuration());
         parts.timer()
                 .scheduleWithFixedDelay(

@@ -47,16 +47,16 @@ final class ClusterFile {
         if (!form.cluster().equals(cluster)) {
             throw new StartFailure(
                     "SM-CLUSTER",
-                    "the store " + store + " belongs to cluster '" + form.cluster() + "', but 'cluster.name' is '"
+                    "Data directory " + store + " belongs to cluster '" + form.cluster() + "', but 'cluster.name' is '"
                             + cluster + "'");
         }
         if (form.members().stream()
                 .noneMatch(seat -> seat.name().equals(name) && seat.diskId().equals(diskId))) {
             throw new StartFailure(
                     "SM-CLUSTER",
-                    "the store " + store + " belongs to cluster '" + cluster + "' of "
+                    "Data directory " + store + " belongs to cluster '" + cluster + "' with members "
                             + form.members().stream().map(Seat::name).toList() + ", but 'server_name' is '" + name
-                            + "' and the store's id is " + diskId);
+                            + "' and the disk ID is " + diskId);
         }
         return Optional.of(new Formed(form.id(), form.members()));
     }
@@ -71,11 +71,12 @@ final class ClusterFile {
             if (form == null || form.version() != VERSION) {
                 throw new StartFailure(
                         "SM-DATA",
-                        file + " has version " + (form == null ? 0 : form.version()) + ", known is " + VERSION);
+                        file + " has format version " + (form == null ? 0 : form.version())
+                                + ", but this release supports version " + VERSION);
             }
             return form;
         } catch (IOException | JacksonException cause) {
-            throw new StartFailure("SM-DATA", "cannot read " + file + ": " + cause.getMessage(), cause);
+            throw new StartFailure("SM-DATA", "Failed to read " + file + ": " + cause.getMessage(), cause);
         }
     }
 
@@ -83,7 +84,7 @@ final class ClusterFile {
         try {
             WholeFile.write(file, JSON.writeValueAsBytes(new Form(VERSION, cluster, formed.id(), formed.seats())));
         } catch (IOException cause) {
-            throw new StartFailure("SM-DATA", "cannot write " + file + ": " + cause.getMessage(), cause);
+            throw new StartFailure("SM-DATA", "Failed to write " + file + ": " + cause.getMessage(), cause);
         }
     }
 }

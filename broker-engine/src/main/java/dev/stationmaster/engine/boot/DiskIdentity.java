@@ -41,7 +41,7 @@ final class DiskIdentity {
         if (!found.equals(expected)) {
             throw new StartFailure(
                     "SM-DISK-IDENTITY",
-                    "the directory " + directory + " has disk id " + (found.isEmpty() ? "(none)" : found)
+                    "Data directory " + directory + " has disk ID " + (found.isEmpty() ? "(none)" : found)
                             + ", but the cluster recorded " + expected
                             + " for this node. If the recorded disk is lost, " + remedy);
         }
@@ -79,7 +79,7 @@ final class DiskIdentity {
             write(directory, id, null);
         } catch (IOException cause) {
             throw new StartFailure(
-                    "SM-DATA", "cannot write " + directory.resolve(FILE) + ": " + cause.getMessage(), cause);
+                    "SM-DATA", "Failed to write " + directory.resolve(FILE) + ": " + cause.getMessage(), cause);
         }
         return id;
     }
@@ -95,13 +95,13 @@ final class DiskIdentity {
             if (form == null
                     || !ID.matcher(id).matches()
                     || (form.checksum() != null && !form.checksum().equals(checksum(id)))) {
-                throw new StartFailure("SM-DATA", file + " is damaged: it does not hold a disk id as it was written");
+                throw new StartFailure("SM-DATA", file + " is damaged: it does not contain a valid disk ID");
             }
             return form;
         } catch (IOException cause) {
-            throw new StartFailure("SM-DATA", "cannot read " + file + ": " + cause.getMessage(), cause);
+            throw new StartFailure("SM-DATA", "Failed to read " + file + ": " + cause.getMessage(), cause);
         } catch (JacksonException cause) {
-            throw new StartFailure("SM-DATA", file + " is damaged: it is no JSON", cause);
+            throw new StartFailure("SM-DATA", file + " is damaged: it is not valid JSON", cause);
         }
     }
 

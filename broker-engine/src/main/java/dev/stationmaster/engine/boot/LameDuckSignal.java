@@ -21,7 +21,7 @@ final class LameDuckSignal {
     /// From now on the signal sends the node's clients away and then ends the process.
     static void install(Node node) {
         if (System.getenv(JVM_SIGNAL) == null) {
-            LOG.debug("SIGUSR2 is left to the JVM: {} is not set", JVM_SIGNAL);
+            LOG.debug("SIGUSR2 does not trigger lame duck mode because {} is not set", JVM_SIGNAL);
             return;
         }
         onSignal(() -> node.lameDuck(() -> Thread.ofPlatform().start(() -> System.exit(0))));
@@ -41,7 +41,7 @@ final class LameDuckSignal {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance("USR2"), handling);
         } catch (ReflectiveOperationException | RuntimeException unsupported) {
-            LOG.debug("SIGUSR2 cannot be used here: {}", unsupported.toString());
+            LOG.debug("SIGUSR2 is not supported on this platform: {}", unsupported.toString());
         }
     }
 }

@@ -170,6 +170,6 @@ final class Node implements AutoCloseable {
 
     /// A replica stopped by itself. The other members go on, and so do this node's other replicas.
     static void onBroken(GroupId group, String why) {
-        log.error("[{}] this replica stopped and will be reopened: {}", group, why);
+        log.error("[{}] Replica stopped and will be restarted: {}", group, why);
     }
 }

@@ -60,7 +60,7 @@ final class NodeDirectory {
         try {
             createOrRequireRaftState();
         } catch (IOException e) {
-            throw new StartFailure("SM-DATA", "cannot write to " + root + ": " + e, e);
+            throw new StartFailure("SM-DATA", "Failed to write to " + root + ": " + e, e);
         }
     }
 
@@ -75,7 +75,7 @@ final class NodeDirectory {
             } else if (!raft(group).exist()) {
                 throw new StartFailure(
                         "SM-RAFT-STATE-LOST",
-                        "the Raft state of group " + group + " is missing from "
+                        "The state of Raft group " + group + " is missing from "
                                 + raft(group).directory() + "; " + remedy());
             }
         }

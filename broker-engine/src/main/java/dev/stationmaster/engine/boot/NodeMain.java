@@ -18,7 +18,7 @@ public final class NodeMain {
 
     private static Program.Running start(String[] arguments) throws Exception {
         if (arguments.length != 2 || !arguments[0].equals("--config")) {
-            throw new StartFailure("SM-USAGE", "usage: --config FILE", 2, null);
+            throw new StartFailure("SM-USAGE", "Usage: --config FILE", 2, null);
         }
         NodeConfig file = NodeConfigFile.read(Path.of(arguments[1]));
         NodeConfig config =

@@ -73,7 +73,7 @@ final class Program {
             ready.put("pid", ProcessHandle.current().pid());
             say(out, json ? JSON.writeValueAsString(ready) : plain(ready));
             stop.await();
-            log().info("stopping");
+            log().info("Shutting down");
             running.node().close();
             return 0;
         } catch (InterruptedException interrupted) {
@@ -108,7 +108,7 @@ final class Program {
             }
         }
         if (code.equals(UNFORESEEN)) {
-            log().error("not started", failure);
+            log().error("Failed to start", failure);
         }
         Map<String, Object> error = new LinkedHashMap<>();
         error.put("event", "error");
@@ -138,7 +138,7 @@ final class Program {
     private static void awaitQuietly(CountDownLatch stopped) {
         try {
             if (!stopped.await(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
-                log().warn("not stopped after {} s, ending anyway", STOP_SECONDS_MAX);
+                log().warn("Shutdown did not finish within {} s; exiting anyway", STOP_SECONDS_MAX);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

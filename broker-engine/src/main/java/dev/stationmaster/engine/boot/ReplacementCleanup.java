@@ -42,7 +42,9 @@ final class ReplacementCleanup implements AutoCloseable {
                 close();
             } else if (directory.hasJoined()) {
                 directory.deleteReplaced();
-                LOG.info("this node has joined all its groups; deleted its old replicas in {}", directory.replaced());
+                LOG.info(
+                        "This node has rejoined all its Raft groups; deleted its old replicas in {}",
+                        directory.replaced());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

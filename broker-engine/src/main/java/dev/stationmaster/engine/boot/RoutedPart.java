@@ -62,8 +62,9 @@ final class RoutedPart implements RouteCluster.Listener {
         if (terms.jetstream() && file.isOfSingleBroker() && !settings.routes().isEmpty()) {
             throw new StartFailure(
                     "SM-CLUSTER",
-                    "the store " + alone.directory() + " keeps streams of a broker by itself; with 'cluster.routes' "
-                            + settings.routes() + " it must be empty at first");
+                    "Data directory " + alone.directory()
+                            + " contains streams of a standalone broker; to join the cluster at " + settings.routes()
+                            + ", start with an empty directory");
         }
         this.before =
                 terms.jetstream() ? file.read(settings.name(), alone.serverName(), alone.secret()) : Optional.empty();
@@ -83,7 +84,7 @@ final class RoutedPart implements RouteCluster.Listener {
                 this::routes,
                 this::described,
                 terms.jetstream()
-                        ? Optional.of("JetStream waits for the brokers that 'cluster.routes' names")
+                        ? Optional.of("JetStream is waiting for the brokers listed in 'cluster.routes'")
                         : Optional.empty());
     }
 
@@ -99,7 +100,7 @@ final class RoutedPart implements RouteCluster.Listener {
             throw new StartFailure(
                     "SM-CLUSTER",
                     "'cluster.raft_port' is " + settings.raftPort().getAsInt() + ", but cluster '" + settings.name()
-                            + "' was formed with " + kept.get() + " for broker '" + alone.serverName() + "'",
+                            + "' was formed with port " + kept.get() + " for broker '" + alone.serverName() + "'",
                     2,
                     null);
         }
@@ -118,8 +119,7 @@ final class RoutedPart implements RouteCluster.Listener {
         }
         throw new StartFailure(
                 "SM-PORT-TAKEN",
-                "no free port for replicas between " + RAFT_PORT_LEAST + " and " + RAFT_PORT_MOST
-                        + "; name one as 'cluster.raft_port'",
+                "No free Raft port between " + RAFT_PORT_LEAST + " and " + RAFT_PORT_MOST + "; set 'cluster.raft_port'",
                 3,
                 null);
     }
@@ -172,7 +172,11 @@ final class RoutedPart implements RouteCluster.Listener {
                 }
                 open(formed);
             } catch (Exception failure) {
-                log.error("streams of cluster '{}' are not opened: {}", settings.name(), failure.getMessage(), failure);
+                log.error(
+                        "Failed to open the streams of cluster '{}': {}",
+                        settings.name(),
+                        failure.getMessage(),
+                        failure);
             }
         });
     }
@@ -180,7 +184,7 @@ final class RoutedPart implements RouteCluster.Listener {
     private void open(Formed formed) throws Exception {
         Opener how = opener;
         if (how == null) {
-            throw new IllegalStateException("not started");
+            throw new IllegalStateException("The broker has not started yet");
         }
         if (!refused.isEmpty()) {
             board.withdraw(refused);

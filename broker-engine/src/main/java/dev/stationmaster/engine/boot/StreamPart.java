@@ -276,7 +276,8 @@ final class StreamPart {
         }
         // Without names: the monitoring port needs no login.
         if (!copyProblems().isEmpty()) {
-            problems.add(new Finding(Finding.METADATA, "some users or schemas did not reach the nodes; see its log"));
+            problems.add(new Finding(
+                    Finding.METADATA, "some users or schemas could not be replicated to the nodes; see the node log"));
         }
         workers()
                 .flatMap(worker -> worker.problem().stream())
@@ -303,7 +304,9 @@ final class StreamPart {
         for (Home other : terms.homes().subList(1, terms.homes().size())) {
             String name = other.space().account();
             if (!isAlone()) {
-                log.warn("account '{}' gets no JetStream: in a cluster it is there for one account", name);
+                log.warn(
+                        "JetStream is disabled for account '{}': a cluster supports JetStream for only one account",
+                        name);
                 NoJetStream.serve(parts.board(), other.space().prefix());
                 continue;
             }
@@ -370,9 +373,9 @@ final class StreamPart {
                         TimeUnit.MILLISECONDS);
         if (!ready.await(CLUSTER_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
             log.warn(
-                    "after {} the cluster has {}; taking clients anyway",
-                    CLUSTER_WAIT_MAX,
-                    first.isReady() ? "no users yet" : "no leader");
+                    "Cluster is not ready after {} s ({}); accepting client connections anyway",
+                    CLUSTER_WAIT_MAX.toSeconds(),
+                    first.isReady() ? "users not loaded yet" : "no leader");
         }
         looking.cancel(false);
     }

@@ -46,7 +46,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
             factory.init(file.isPresent() ? store : null);
             return new Known(certificates, (X509ExtendedTrustManager) factory.getTrustManagers()[0]);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("every JDK has JKS and PKIX", e);
+            throw new IllegalStateException("JKS or PKIX is not available in this JDK", e);
         }
     }
 
@@ -73,7 +73,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("the name of the server is not known");
+        throw new CertificateException("Cannot verify the certificate: the server's host name is unknown");
     }
 
     @Override
@@ -88,7 +88,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("this end takes no clients");
+        throw new CertificateException("This trust manager does not verify client certificates");
     }
 
     @Override

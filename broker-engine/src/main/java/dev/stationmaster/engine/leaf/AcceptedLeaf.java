@@ -30,7 +30,7 @@ final class AcceptedLeaf extends LeafSession {
     void onConnected() {
         if (number == 0) {
             put(LeafFrames.error("maximum connections exceeded"));
-            end("there are as many leaf connections as there can be, " + Leafs.MOST);
+            end("the limit of " + Leafs.MOST + " leaf node connections is reached");
             return;
         }
         put(leafs.words().info(number, listen.host(), port, nonce, ""));
@@ -49,7 +49,7 @@ final class AcceptedLeaf extends LeafSession {
         asked = true;
         if (said.has("lang")) {
             put(LeafFrames.error("attempted to connect to leaf node port"));
-            end("a client has dialled the port of leaf connections");
+            end("a client connected to the leaf node port");
             return;
         }
         Credentials shown = new Credentials(

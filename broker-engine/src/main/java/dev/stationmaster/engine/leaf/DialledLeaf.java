@@ -47,12 +47,12 @@ final class DialledLeaf extends LeafSession {
             introduced = true;
             if (info.path("client_id").asLong(0) == 0 || !info.has("leafnode_urls")) {
                 dialler.waitLonger();
-                end(address + " is no port for leaf connections");
+                end(address + " is not a leaf node port");
                 return;
             }
             if (info.path("tls_required").asBoolean(false)) {
                 dialler.waitLonger();
-                end(address + " wants TLS, which leaf connections do not have yet");
+                end(address + " requires TLS, which is not supported for leaf node connections");
                 return;
             }
             peer = info.path("server_name").asString("");
@@ -79,7 +79,7 @@ final class DialledLeaf extends LeafSession {
 
     @Override
     void onConnect(JsonNode connect) {
-        end("it sends CONNECT, as who dials does");
+        end("unexpected CONNECT from the remote server");
     }
 
     @Override

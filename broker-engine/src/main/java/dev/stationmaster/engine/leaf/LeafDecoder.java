@@ -33,10 +33,12 @@ final class LeafDecoder {
         while (true) {
             int length = in.bytesBefore((byte) '\n');
             if (length < 0) {
-                return in.readableBytes() > LINE_BYTES_MAX ? new LeafOp.Violation("a line is too long") : null;
+                return in.readableBytes() > LINE_BYTES_MAX
+                        ? new LeafOp.Violation("protocol line exceeds the limit of " + LINE_BYTES_MAX + " bytes")
+                        : null;
             }
             if (length > LINE_BYTES_MAX) {
-                return new LeafOp.Violation("a line is too long");
+                return new LeafOp.Violation("protocol line exceeds the limit of " + LINE_BYTES_MAX + " bytes");
             }
             String line = in.readCharSequence(length, StandardCharsets.UTF_8).toString();
             in.skipBytes(1);
@@ -67,7 +69,7 @@ final class LeafDecoder {
                 default -> new LeafOp.Violation("unknown operation '" + shortened(word) + "'");
             };
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            return new LeafOp.Violation("malformed '" + shortened(line) + "'");
+            return new LeafOp.Violation("malformed protocol line '" + shortened(line) + "'");
         }
     }
 
@@ -86,12 +88,12 @@ final class LeafDecoder {
         int sizes = withHeaders ? 2 : 1;
         int end = words.length - sizes;
         if (end < 1) {
-            return new LeafOp.Violation("a message has no subject");
+            return new LeafOp.Violation("message has no subject");
         }
         int bytes = Integer.parseInt(words[words.length - 1]);
         int headerBytes = withHeaders ? Integer.parseInt(words[end]) : 0;
         if (bytes < 0 || headerBytes < 0 || headerBytes > bytes) {
-            return new LeafOp.Violation("sizes of a message are wrong");
+            return new LeafOp.Violation("invalid message header or payload size");
         }
         if (bytes > payloadBytesMax) {
             return new LeafOp.Violation("maximum payload exceeded");
@@ -101,7 +103,7 @@ final class LeafDecoder {
         if (end > 2) {
             boolean replies = words[1].equals("+");
             if (!replies && !words[1].equals("|")) {
-                return new LeafOp.Violation("malformed queues of a message");
+                return new LeafOp.Violation("malformed queue group list in message");
             }
             reply = replies ? words[2] : "";
             queues = List.copyOf(Arrays.asList(words).subList(replies ? 3 : 2, end));
@@ -120,7 +122,7 @@ final class LeafDecoder {
         in.readBytes(headers).readBytes(payload);
         head = null;
         if (in.readByte() != '\r' || in.readByte() != '\n') {
-            return new LeafOp.Violation("a message is longer than it says");
+            return new LeafOp.Violation("message is longer than its declared size");
         }
         String reply = begun.reply();
         int shown = reply.startsWith(ACK) ? reply.lastIndexOf('@') : -1;

@@ -46,7 +46,10 @@ final class LeafDialler {
         }
         int number = leafs.takeNumber();
         if (number == 0) {
-            LOG.warn("no leaf connection to {}: there are {} already", remote.addresses(), Leafs.MOST);
+            LOG.warn(
+                    "Failed to connect to leaf node remote {}: the limit of {} leaf node connections is reached",
+                    remote.addresses(),
+                    Leafs.MOST);
             again();
             return;
         }
@@ -70,7 +73,7 @@ final class LeafDialler {
                     }
                     String failure = String.valueOf(done.cause().getMessage());
                     if (!failure.equals(lastFailure)) {
-                        LOG.warn("no leaf connection to {}: {}", address, failure);
+                        LOG.warn("Failed to connect to leaf node remote {}: {}", address, failure);
                         lastFailure = failure;
                     }
                     onEnd(number);

@@ -94,7 +94,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
                 .schedule(
                         () -> {
                             if (joined == null) {
-                                end("no handshake in " + HANDSHAKE_SECONDS + " s");
+                                end("handshake timed out after " + HANDSHAKE_SECONDS + " s");
                             }
                         },
                         HANDSHAKE_SECONDS,
@@ -132,7 +132,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
                         || ((isAccepted() || granted.maySubscribe(pattern, queue))
                                 && noImports.stream().noneMatch(each -> SubjectPattern.isSubset(pattern, each))));
         joined = new Joined(space, peer, leafs.identity(user, peer), granted, interest, noExports);
-        LOG.info("leaf {} '{}' joined account {}", number, peer, space.account());
+        LOG.info("Leaf node {} '{}' connected to account {}", number, peer, space.account());
         leafs.join(this);
         schedulePing();
     }
@@ -164,7 +164,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
                 // That something came is all that counts.
             }
             case LeafOp.Complaint(String text) -> {
-                LOG.warn("leaf {} says: {}", number, text);
+                LOG.warn("Leaf node {} reported an error: {}", number, text);
                 onError(text);
             }
             case LeafOp.Violation(String problem) -> {
@@ -190,7 +190,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
         try {
             then.accept(LeafWords.parse(json));
         } catch (JacksonException e) {
-            end("what it says of itself is no JSON");
+            end("its INFO or CONNECT is not valid JSON");
         }
     }
 
@@ -202,7 +202,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
                     "Loop detected for leafnode account=\"" + with.space().account() + "\"";
             put(LeafFrames.error(problem));
             onError(problem);
-            end("its messages come back to this broker");
+            end("routing loop detected");
             return;
         }
         boolean may = probe || !isAccepted() || with.granted().maySubscribe(pattern, interest.queue());
@@ -298,7 +298,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
     final void put(byte[] frame) {
         LeafOutbox out = outbox;
         if (out != null && !out.put(frame)) {
-            end("it takes too little of what waits for it");
+            end("slow consumer (outbound buffer is full)");
         }
     }
 
@@ -306,7 +306,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
     final void end(String why) {
         Channel open = channel;
         if (open != null && open.isActive()) {
-            LOG.warn("leaf {} '{}' is closed: {}", number, peer(), why);
+            LOG.warn("Closed the connection to leaf node {} '{}': {}", number, peer(), why);
             open.eventLoop().execute(open::close);
         }
     }
@@ -332,7 +332,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
                             // Who is not read from, because streams are behind, cannot be heard.
                             pings = open.config().isAutoRead() ? pings + 1 : 0;
                             if (pings > PINGS_MAX) {
-                                end("it does not answer");
+                                end("stale connection (no response to pings)");
                             } else {
                                 put(LeafFrames.PING);
                                 schedulePing();
@@ -352,9 +352,9 @@ abstract class LeafSession extends ByteToMessageDecoder {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof IOException) {
-            LOG.info("leaf {} '{}' is gone: {}", number, peer(), cause.getMessage());
+            LOG.info("Leaf node {} '{}' disconnected: {}", number, peer(), cause.getMessage());
         } else {
-            LOG.error("leaf {} '{}' failed", number, peer(), cause);
+            LOG.error("Connection to leaf node {} '{}' failed", number, peer(), cause);
         }
         context.close();
     }

@@ -118,12 +118,12 @@ public final class Leafs implements RemoteDelivery, InterestListener, AutoClosea
     private SubjectSpace account(String name) {
         return accounts.apply(name.isEmpty() ? "$G" : name)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "account '" + name + "' of leaf connections is not among the accounts"));
+                        "Account '" + name + "' in 'leafnodes' is not defined in 'accounts'"));
     }
 
     private void listen(LeafSettings.Listen listen) {
         listen.users().forEach(user -> account(user.account()));
-        Listener listener = new Listener("leaf connections", loops, new ChannelInitializer<Channel>() {
+        Listener listener = new Listener("leaf node", loops, new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
                 channel.pipeline().addLast("leaf", new AcceptedLeaf(Leafs.this, takeNumber(), listen, port));
@@ -133,7 +133,7 @@ public final class Leafs implements RemoteDelivery, InterestListener, AutoClosea
         port = listener.port();
         listeners.add(listener);
         listener.start();
-        LOG.info("serving leaf connections on {}:{}", listen.host(), port);
+        LOG.info("Listening for leaf node connections on {}:{}", listen.host(), port);
     }
 
     /// -1 when none is served.
@@ -232,7 +232,7 @@ public final class Leafs implements RemoteDelivery, InterestListener, AutoClosea
                     && other.peer().equals(peer)
                     && space.equals(other.space())) {
                 other.put(LeafFrames.error("Duplicate Remote LeafNode Connection"));
-                other.end("the same server has connected again");
+                other.end("replaced by a new connection from the same server");
             }
         }
     }

@@ -30,8 +30,8 @@ final class FixedMembers implements Membership {
     @Override
     public Admission admit(LinkFrame frame, byte[] challenge, String remoteHost) {
         if (!(frame instanceof LinkFrame.Hello hello)) {
-            return Admission.refused(
-                    "a proof was expected, not " + frame.getClass().getSimpleName());
+            return Admission.refused("expected an authentication frame, but received "
+                    + frame.getClass().getSimpleName());
         }
         boolean member = config.members().stream().anyMatch(known -> known.node() == hello.node());
         byte[] expected = proof.ofDialler(hello.node(), hello.lane(), challenge, hello.nonce());
@@ -39,8 +39,8 @@ final class FixedMembers implements Membership {
                 || hello.node() == config.node()
                 || !hello.cluster().equals(config.clusterName())
                 || !LinkProof.same(expected, hello.proof())) {
-            return Admission.refused(
-                    "node " + hello.node() + " of cluster " + hello.cluster() + " is not one of this cluster");
+            return Admission.refused("node " + hello.node() + " of cluster " + hello.cluster()
+                    + " is not a member of this cluster, or has the wrong cluster secret");
         }
         byte[] own = proof.ofDialled(config.node(), challenge, hello.nonce());
         return Admission.taken(hello.node(), hello.lane(), new LinkFrame.Welcome(config.node(), own));
@@ -83,8 +83,8 @@ final class FixedMembers implements Membership {
             }
             return Optional.of(
                     answer instanceof LinkFrame.Welcome welcome
-                            ? "the other side is node " + welcome.node() + " of another cluster"
-                            : "unexpected " + answer.getClass().getSimpleName());
+                            ? "the peer is node " + welcome.node() + " of a different cluster"
+                            : "unexpected frame " + answer.getClass().getSimpleName());
         }
     }
 }

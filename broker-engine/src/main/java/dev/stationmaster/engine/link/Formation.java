@@ -69,16 +69,16 @@ final class Formation {
         String members = names(seats);
         return Optional.of(
                 seats.stream().anyMatch(seat -> seat.name().equals(card.name()))
-                        ? "broker '" + card.name() + "' comes with store '" + card.diskId()
-                                + "', but cluster '" + own.cluster() + "' was formed with '"
+                        ? "broker '" + card.name() + "' has disk ID '" + card.diskId()
+                                + "', but cluster '" + own.cluster() + "' was formed with disk ID '"
                                 + seats.stream()
                                         .filter(seat -> seat.name().equals(card.name()))
                                         .findFirst()
                                         .orElseThrow()
                                         .diskId()
-                                + "': bring its store back"
-                        : "broker '" + card.name() + "' is none of the members of cluster '" + own.cluster()
-                                + "', which are " + members + "; members with JetStream cannot be added yet");
+                                + "'; restore its original data directory"
+                        : "broker '" + card.name() + "' is not a member of cluster '" + own.cluster() + "' (members: "
+                                + members + "); adding members to a JetStream cluster is not supported");
     }
 
     private static String names(List<Seat> seats) {
@@ -103,8 +103,9 @@ final class Formation {
 
     void heard(String from, LinkFrame.Assembly assembly) {
         if (isFormed() && !assembly.id().isEmpty() && !assembly.id().equals(id)) {
-            complain("cluster '" + own.cluster() + "' was formed by " + names(seats) + ", but broker '" + from
-                    + "' is of one formed by " + names(assembly.seats()) + "; empty the store of one of them");
+            complain("Cluster '" + own.cluster() + "' was formed by " + names(seats) + ", but broker '" + from
+                    + "' belongs to a cluster formed by " + names(assembly.seats())
+                    + "; clear the data directory of the broker that is in the wrong cluster");
         }
         heard.put(from, assembly);
     }
@@ -156,8 +157,8 @@ final class Formation {
 
     private boolean isPossible(List<Seat> planned) {
         if (planned.size() > MEMBERS_MAX) {
-            complain("cluster '" + own.cluster() + "' with JetStream has " + planned.size() + " brokers, "
-                    + names(planned) + ", but can have 1 to " + MEMBERS_MAX);
+            complain("Cluster '" + own.cluster() + "' has " + planned.size() + " brokers (" + names(planned)
+                    + "), but a JetStream cluster must have between 1 and " + MEMBERS_MAX);
         }
         return planned.size() <= MEMBERS_MAX;
     }
@@ -166,9 +167,9 @@ final class Formation {
         if (formed.seats().stream().anyMatch(seat -> seat.isOf(own.name(), own.diskId()))) {
             form(new Formed(formed.id(), formed.seats()));
         } else {
-            complain("cluster '" + own.cluster() + "' was formed by " + names(formed.seats()) + ", without broker '"
-                    + own.name() + "' with store '" + own.diskId()
-                    + "'; name all brokers in 'cluster.routes' of each before the first start");
+            complain("Cluster '" + own.cluster() + "' was formed by " + names(formed.seats()) + ", without broker '"
+                    + own.name() + "' (disk ID '" + own.diskId()
+                    + "'); list all brokers in each broker's 'cluster.routes' before the first start");
         }
     }
 
@@ -190,7 +191,7 @@ final class Formation {
         }
         id = formed.id();
         seats = List.copyOf(dialled);
-        log.info("cluster '{}' is formed by {}", own.cluster(), names(dialled));
+        log.info("Formed cluster '{}' with members {}", own.cluster(), names(dialled));
         onFormed.accept(new Formed(id, dialled));
         tellAll.accept(told());
     }
@@ -203,7 +204,7 @@ final class Formation {
             keys(planned).forEach(key -> digest.update((":" + key).getBytes(StandardCharsets.UTF_8)));
             return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this JDK", e);
         }
     }
 

@@ -81,8 +81,8 @@ final class Heartbeat extends ChannelInboundHandlerAdapter {
         heard = false;
         if (dead) {
             expectNothing();
-            String text =
-                    "nothing heard for " + every.multipliedBy(Silence.LOOKS_MAX).toMillis() + " ms";
+            String text = "no heartbeat received for "
+                    + every.multipliedBy(Silence.LOOKS_MAX).toMillis() + " ms";
             context.pipeline().fireExceptionCaught(new SocketTimeoutException(text));
         } else if (sent != null) {
             context.channel().writeAndFlush(new LinkFrame.Ping());

@@ -63,7 +63,7 @@ final class IncomingLink extends SimpleChannelInboundHandler<LinkFrame> {
                 .schedule(
                         () -> {
                             if (!answered && context.channel().isActive()) {
-                                refuse(context, "no proof within " + PROOF_SECONDS_MAX + " s");
+                                refuse(context, "authentication timed out after " + PROOF_SECONDS_MAX + " s");
                             }
                         },
                         PROOF_SECONDS_MAX,
@@ -97,7 +97,7 @@ final class IncomingLink extends SimpleChannelInboundHandler<LinkFrame> {
                 context.writeAndFlush(new LinkFrame.Pong());
             }
             case LinkFrame.News news -> members.onNews(slot, news);
-            default -> refuse(context, "unexpected " + frame.getClass().getSimpleName());
+            default -> refuse(context, "unexpected frame " + frame.getClass().getSimpleName());
         }
     }
 
@@ -148,7 +148,8 @@ final class IncomingLink extends SimpleChannelInboundHandler<LinkFrame> {
 
     private void warn(ChannelHandlerContext context, String reason) {
         if (refusals.isNews(reason)) {
-            log.warn("[link from {}] refused: {}", context.channel().remoteAddress(), reason);
+            log.warn(
+                    "Rejected cluster connection from {}: {}", context.channel().remoteAddress(), reason);
         }
     }
 
@@ -166,7 +167,7 @@ final class IncomingLink extends SimpleChannelInboundHandler<LinkFrame> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        log.warn("[link from {}] closed: {}", context.channel().remoteAddress(), cause.getMessage());
+        log.warn("Closed cluster connection from {}: {}", context.channel().remoteAddress(), cause.getMessage());
         context.close();
     }
 }

@@ -39,12 +39,13 @@ final class LinkCodec extends ByteToMessageCodec<LinkFrame> {
         while (in.readableBytes() >= 4) {
             int length = in.getInt(in.readerIndex());
             if (isText(length)) {
-                throw new IllegalArgumentException("this port is for links between Stationmaster's brokers; what came"
-                        + " is text, as of a NATS client, a nats-server or a browser");
+                throw new IllegalArgumentException(
+                        "this port is only for connections between Stationmaster brokers, but received"
+                                + " text, probably from a NATS client, nats-server or a browser");
             }
             if (length < 1 || length > FRAME_BYTES_MAX) {
                 throw new IllegalArgumentException(
-                        "link frame of " + length + " bytes, allowed are 1 to " + FRAME_BYTES_MAX);
+                        "invalid frame size of " + length + " bytes; must be between 1 and " + FRAME_BYTES_MAX);
             }
             if (in.readableBytes() < length + 4) {
                 return;
@@ -53,7 +54,7 @@ final class LinkCodec extends ByteToMessageCodec<LinkFrame> {
             try {
                 out.add(read(in.readSlice(length)));
             } catch (IndexOutOfBoundsException e) {
-                throw new IllegalArgumentException("link frame of " + length + " bytes ends within a field", e);
+                throw new IllegalArgumentException("frame of " + length + " bytes is truncated", e);
             }
         }
     }
@@ -231,7 +232,7 @@ final class LinkCodec extends ByteToMessageCodec<LinkFrame> {
             case 18 -> new LinkFrame.Disk(in.readBoolean());
             case 19 -> new LinkFrame.Call(in.readLong(), text(in), bytes(in));
             case 20 -> new LinkFrame.CallResult(in.readLong(), in.readBoolean(), bytes(in));
-            default -> throw new IllegalArgumentException("link frame of unknown kind " + kind + ", known are 1 to 20");
+            default -> throw new IllegalArgumentException("unknown frame type " + kind + "; must be between 1 and 20");
         };
     }
 
@@ -274,14 +275,16 @@ final class LinkCodec extends ByteToMessageCodec<LinkFrame> {
             case 0 -> LinkFrame.Lane.CORE;
             case 1 -> LinkFrame.Lane.LOG;
             case 2 -> LinkFrame.Lane.ASK;
-            default -> throw new IllegalArgumentException("link lane " + number + ", known are 0 to 2");
+            default ->
+                throw new IllegalArgumentException("unknown channel number " + number + "; must be between 0 and 2");
         };
     }
 
     private static <T> List<T> list(ByteBuf in, Supplier<T> element) {
         int count = in.readInt();
         if (count < 0 || count > in.readableBytes()) {
-            throw new IllegalArgumentException("link list of " + count + " in " + in.readableBytes() + " bytes");
+            throw new IllegalArgumentException(
+                    "invalid list length " + count + " with " + in.readableBytes() + " bytes left in the frame");
         }
         List<T> list = new ArrayList<>(Math.min(count, 1_000));
         for (int at = 0; at < count; at++) {
@@ -345,7 +348,7 @@ final class LinkCodec extends ByteToMessageCodec<LinkFrame> {
         int length = in.readInt();
         if (length < 0 || length > in.readableBytes()) {
             throw new IllegalArgumentException(
-                    "link field of " + length + " bytes in a frame with " + in.readableBytes() + " left");
+                    "invalid field length " + length + " with " + in.readableBytes() + " bytes left in the frame");
         }
         return length;
     }

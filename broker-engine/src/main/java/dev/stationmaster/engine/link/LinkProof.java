@@ -55,7 +55,7 @@ final class LinkProof {
             mac.update(nonce);
             return mac.doFinal();
         } catch (GeneralSecurityException cause) {
-            throw new IllegalStateException("this JDK has no HmacSHA256", cause);
+            throw new IllegalStateException("HmacSHA256 is not available in this JDK", cause);
         }
     }
 }

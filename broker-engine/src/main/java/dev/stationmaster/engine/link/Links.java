@@ -92,7 +92,7 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
     private @Nullable Channel listener;
 
     /// What others dialled.
-    private final FailureReport failures = new FailureReport("looks after links");
+    private final FailureReport failures = new FailureReport("cluster connection maintenance");
     private final ChannelGroup taken = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     /// Gives the host of the groups once it exists; the two know each other.
@@ -370,7 +370,7 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
     private Streams streams() {
         Streams own = streams;
         if (own == null) {
-            throw new IllegalStateException("this node's groups are not open yet");
+            throw new IllegalStateException("This node's Raft groups are not open yet");
         }
         return own;
     }

@@ -114,7 +114,7 @@ final class OutgoingLink {
 
     private void connect(InetSocketAddress address) {
         if (address.isUnresolved()) {
-            failed("host " + address.getHostString() + " is not known");
+            failed("unknown host " + address.getHostString());
             dialLater();
             return;
         }
@@ -193,14 +193,14 @@ final class OutgoingLink {
     private void failed(String reason) {
         onFailed.run();
         if (isNew(reason)) {
-            log.info("[link to {} {}] not connected: {}", target.name(), lane, reason);
+            log.info("Cluster connection to {} ({}) is down: {}", target.name(), lane, reason);
         }
     }
 
     private void refused(String reason) {
         onFailed.run();
         if (isNew(reason)) {
-            log.warn("[link to {} {}] refused: {}", target.name(), lane, reason);
+            log.warn("Cluster connection to {} ({}) was rejected: {}", target.name(), lane, reason);
         }
     }
 
@@ -250,7 +250,7 @@ final class OutgoingLink {
                     context.close();
                 }
                 default -> {
-                    failed("unexpected " + frame.getClass().getSimpleName());
+                    failed("unexpected frame " + frame.getClass().getSimpleName());
                     context.close();
                 }
             }
@@ -267,7 +267,7 @@ final class OutgoingLink {
             queue = open;
             retryMillis = RETRY_MILLIS_MIN;
             lastFailure = "";
-            log.info("[link to {} {}] up", target.name(), lane);
+            log.info("Cluster connection to {} ({}) established", target.name(), lane);
             receiver.onUp(slot, lane);
             if (knowsPings) {
                 heartbeat.ask(context, open);
@@ -282,7 +282,7 @@ final class OutgoingLink {
             queue = null;
             if (wasUp) {
                 if (lastFailure.isEmpty()) {
-                    failed("connection ended");
+                    failed("connection closed");
                 }
                 receiver.onDown(slot, lane);
             }

@@ -58,7 +58,7 @@ public final class RouteCluster implements AutoCloseable {
         try {
             routes.settled().get(most.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException later) {
-            log.info("not all brokers that were met are linked after {}", most);
+            log.info("Some discovered brokers are still not connected after {} ms", most.toMillis());
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         }

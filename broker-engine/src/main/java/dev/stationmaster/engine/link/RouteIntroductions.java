@@ -69,11 +69,12 @@ final class RouteIntroductions {
         @Override
         public Optional<String> welcome(LinkFrame answer) {
             if (!(answer instanceof LinkFrame.RouteWelcome(RouteCard theirs, byte[] given))) {
-                return Optional.of("unexpected " + answer.getClass().getSimpleName());
+                return Optional.of("unexpected frame " + answer.getClass().getSimpleName());
             }
             return LinkProof.same(proof.ofDialled(theirs.name(), challenge, nonce), given)
                     ? checked.apply(theirs)
-                    : Optional.of("broker '" + theirs.name() + "' does not know the password of user '" + user + "'");
+                    : Optional.of(
+                            "broker '" + theirs.name() + "' has a different cluster password for user '" + user + "'");
         }
     }
 }

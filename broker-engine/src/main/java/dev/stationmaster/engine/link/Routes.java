@@ -121,7 +121,7 @@ final class Routes implements Membership {
     private Links links() {
         Links open = links;
         if (open == null) {
-            throw new IllegalStateException("the link is not started yet");
+            throw new IllegalStateException("Cluster connections are not started yet");
         }
         return open;
     }
@@ -155,8 +155,8 @@ final class Routes implements Membership {
     private Optional<String> problem(RouteCard card) {
         adoptCluster(card);
         if (!card.cluster().equals(own.cluster()) && card.clusterGiven() && own.clusterGiven()) {
-            return Optional.of("cluster name '" + card.cluster() + "' of broker '" + card.name() + "' is not '"
-                    + own.cluster() + "' as of broker '" + own.name() + "'");
+            return Optional.of("cluster name '" + card.cluster() + "' of broker '" + card.name() + "' does not match '"
+                    + own.cluster() + "' of broker '" + own.name() + "'");
         }
         if (card.name().equals(own.name()) || isDuplicate(card)) {
             return Optional.of(
@@ -165,8 +165,8 @@ final class Routes implements Membership {
         if (card.jetstream() != own.jetstream()) {
             RouteCard with = own.jetstream() ? own : card;
             RouteCard without = own.jetstream() ? card : own;
-            return Optional.of("broker '" + with.name() + "' has JetStream and broker '" + without.name()
-                    + "' has not; in one cluster all have it or none");
+            return Optional.of("broker '" + with.name() + "' has JetStream enabled but broker '" + without.name()
+                    + "' does not; enable it on all brokers of a cluster or on none");
         }
         return own.jetstream() ? formation.problem(card) : Optional.empty();
     }
@@ -211,7 +211,7 @@ final class Routes implements Membership {
             slot++;
         }
         if (slot > SLOTS_MAX) {
-            throw new IllegalStateException("a cluster has at most " + (SLOTS_MAX + 1) + " brokers");
+            throw new IllegalStateException("A cluster is limited to " + (SLOTS_MAX + 1) + " brokers");
         }
         Broker broker = new Broker(name, slot, address);
         brokers.put(name, broker);
@@ -226,7 +226,8 @@ final class Routes implements Membership {
 
     private Optional<String> onAnswer(Broker broker, RouteCard card) {
         if (!card.name().equals(broker.name)) {
-            return Optional.of("broker '" + card.name() + "' is there now, not '" + broker.name + "'");
+            return Optional.of(
+                    "expected broker '" + broker.name + "' at this address, but found '" + card.name() + "'");
         }
         Optional<String> wrong = problem(card);
         if (wrong.isEmpty()) {
@@ -238,13 +239,13 @@ final class Routes implements Membership {
     @Override
     public Admission admit(LinkFrame frame, byte[] challenge, String remoteHost) {
         if (!(frame instanceof LinkFrame.RouteHello hello)) {
-            return Admission.refused("this is a broker with routes: it takes brokers of its cluster, not "
+            return Admission.refused("expected a route handshake from a broker of this cluster, but received "
                     + frame.getClass().getSimpleName());
         }
         RouteCard card = hello.card();
         if (!introductions.knowsPassword(hello, challenge)) {
-            return Admission.refused("broker '" + card.name() + "' does not know the password that 'cluster"
-                    + ".authorization' of broker '" + own.name() + "' wants; it came as user '" + hello.user() + "'");
+            return Admission.refused("broker '" + card.name() + "' failed to authenticate as user '" + hello.user()
+                    + "'; check 'cluster.authorization' of broker '" + own.name() + "'");
         }
         boolean self = card.serverId().equals(own.serverId());
         if (!self) {
@@ -366,7 +367,10 @@ final class Routes implements Membership {
             } else if (broker.lostMillis == 0) {
                 broker.lostMillis = now;
             } else if (now - broker.lostMillis > FORGOTTEN_MILLIS) {
-                log.info("[broker {}] forgotten after {} s", broker.name, FORGOTTEN_MILLIS / 1_000);
+                log.info(
+                        "Removed broker {} from the known brokers after {} s without a connection",
+                        broker.name,
+                        FORGOTTEN_MILLIS / 1_000);
                 forget(broker.name);
             }
         }

@@ -85,13 +85,13 @@ final class ConnzPage implements Page {
             case "rtt" -> descending(Comparator.comparingLong(SessionReport::roundTripNanos));
             case "stop", "reason" -> {
                 if (!closed) {
-                    throw new Query.BadParameter("sort", sort, "possible without state=closed");
+                    throw new Query.BadParameter("sort", sort, "allowed without state=closed");
                 }
                 yield sort.equals("stop")
                         ? descending(Comparator.comparing(SessionReport::stop))
                         : Comparator.comparing(SessionReport::closedReason);
             }
-            default -> throw new Query.BadParameter("sort", sort, "a sort option");
+            default -> throw new Query.BadParameter("sort", sort, "a valid sort option");
         };
     }
 

@@ -81,7 +81,7 @@ final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
             return;
         }
         if (!working.tryAcquire()) {
-            write(context, Reply.text(503, "too many requests at once, try again\n"), head, false);
+            write(context, Reply.text(503, "Too many concurrent requests; try again later\n"), head, false);
             return;
         }
         strangers.leave(context.channel());
@@ -90,8 +90,8 @@ final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
             try {
                 write(context, pages.reply(path, parameters), head, keepAlive);
             } catch (RuntimeException e) {
-                LOG.error("{} could not be answered", asked.rawPath(), e);
-                write(context, Reply.text(500, "internal error, see the log\n"), head, false);
+                LOG.error("Failed to handle monitoring request {}", asked.rawPath(), e);
+                write(context, Reply.text(500, "Internal error; see the node log\n"), head, false);
             } finally {
                 working.release();
             }
@@ -113,7 +113,7 @@ final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("monitoring connection closed: {}", cause.getMessage());
+        LOG.debug("Monitoring connection closed: {}", cause.getMessage());
         context.close();
     }
 

@@ -33,7 +33,7 @@ record Query(Map<String, String> values) {
         try {
             return Integer.parseInt(value);
         } catch (NumberFormatException e) {
-            throw new BadParameter(name, value, "a whole number");
+            throw new BadParameter(name, value, "an integer");
         }
     }
 

@@ -22,7 +22,7 @@ final class SmallPages {
         boolean details = query.flag("details");
         boolean liveness = query.flag("js-enabled-only") || query.flag("js-enabled");
         if (!sources.serving().getAsBoolean()) {
-            return problem(500, "error", "client connections are not accepted yet", "CONNECTION", details);
+            return problem(500, "error", "not yet accepting client connections", "CONNECTION", details);
         }
         Optional<NodeHealth> health = query.flag("report") ? sources.report().health() : Optional.empty();
         if (health.isEmpty()) {
@@ -54,7 +54,8 @@ final class SmallPages {
         StreamsQuery asked = StreamsQuery.of(query);
         Map<String, Object> streams = sources.report()
                 .streams(asked)
-                .orElseThrow(() -> new Query.BadParameter("leader-only", "true", "for a node that does not lead"));
+                .orElseThrow(() ->
+                        new Query.BadParameter("leader-only", "true", "allowed on a node that is not the leader"));
         json.putAll(streams);
         return Answer.ok(json);
     }
@@ -67,7 +68,7 @@ final class SmallPages {
             return Answer.ok(json);
         }
         if (!account.equals(ACCOUNT)) {
-            throw new Query.BadParameter("acc", account, "an account of this server");
+            throw new Query.BadParameter("acc", account, "an account on this server");
         }
         Map<String, Object> detail = new LinkedHashMap<>();
         detail.put("account_name", ACCOUNT);

@@ -113,7 +113,7 @@ public final class ClientServer implements AutoCloseable {
     public void start() {
         tcp.start();
         webSocket.start();
-        LOG.info("serving clients on {}:{}", settings.host(), port());
+        LOG.info("Listening for client connections on {}:{}", settings.host(), port());
     }
 
     public int port() {

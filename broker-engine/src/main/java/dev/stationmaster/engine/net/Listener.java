@@ -118,7 +118,10 @@ public final class Listener implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         NoSuchAddressException(String purpose, String host, int port, Throwable cause) {
-            super("cannot listen on " + host + ":" + port + " for " + purpose + ": " + cause.getMessage(), cause);
+            super(
+                    "Failed to listen for " + purpose + " connections on " + host + ":" + port + ": "
+                            + cause.getMessage(),
+                    cause);
         }
     }
 }

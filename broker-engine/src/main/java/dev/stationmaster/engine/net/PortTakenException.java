@@ -9,8 +9,8 @@ public final class PortTakenException extends RuntimeException {
 
     public PortTakenException(String purpose, String host, int port, Throwable cause) {
         super(
-                "the " + purpose + " port " + port + " on " + host
-                        + " is taken by another program: stop it or choose another port",
+                "The " + purpose + " port " + port + " on " + host
+                        + " is already in use; stop the process that uses it or choose another port",
                 cause);
         this.host = host;
         this.port = port;

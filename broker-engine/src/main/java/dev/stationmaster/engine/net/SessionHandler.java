@@ -56,7 +56,7 @@ final class SessionHandler extends ChannelInboundHandlerAdapter {
         if (cause instanceof IOException || cause.getCause() instanceof SSLException) {
             LOG.debug("[client {}] {}", session.clientId(), cause.getMessage());
         } else {
-            LOG.error("[client {}] closed after a failure in our code", session.clientId(), cause);
+            LOG.error("[client {}] Connection closed after an internal error", session.clientId(), cause);
         }
         context.close();
     }

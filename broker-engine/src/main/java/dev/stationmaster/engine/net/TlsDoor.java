@@ -61,8 +61,8 @@ final class TlsDoor extends ChannelInboundHandlerAdapter {
             return builder.build();
         } catch (SSLException e) {
             throw new IllegalArgumentException(
-                    "TLS with the certificate " + settings.certificate() + " and the key " + settings.key()
-                            + " cannot be used: " + e.getMessage(),
+                    "Failed to set up TLS with certificate " + settings.certificate() + " and key " + settings.key()
+                            + ": " + e.getMessage(),
                     e);
         }
     }

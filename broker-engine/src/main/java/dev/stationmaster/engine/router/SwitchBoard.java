@@ -138,7 +138,7 @@ public final class SwitchBoard implements Router, RemoteRoutes {
     @Override
     public Subscription subscribe(String pattern, String queue, Subscriber subscriber) {
         if (!SubjectPattern.isValidPattern(pattern)) {
-            throw new IllegalArgumentException("'" + pattern + "' is not a valid subject to subscribe to");
+            throw new IllegalArgumentException("'" + pattern + "' is not a valid subscription subject");
         }
         LocalSubscription subscription = new LocalSubscription(pattern, queue, subscriber);
         synchronized (changes) {
@@ -175,10 +175,10 @@ public final class SwitchBoard implements Router, RemoteRoutes {
     @Override
     public void serve(String pattern, ApiHandler handler) {
         if (!SubjectPattern.isValidPattern(pattern)) {
-            throw new IllegalArgumentException("'" + pattern + "' is not a valid subject to serve");
+            throw new IllegalArgumentException("'" + pattern + "' is not a valid subject");
         }
         if (apis.put(pattern, handler) != null) {
-            throw new IllegalStateException("'" + pattern + "' is served already");
+            throw new IllegalStateException("A handler for subject '" + pattern + "' is already registered");
         }
     }
 
@@ -354,7 +354,7 @@ public final class SwitchBoard implements Router, RemoteRoutes {
 
     private static void checkNode(int node) {
         if (node < 1 || node > 63) {
-            throw new IllegalArgumentException("node " + node + " is not between 1 and 63");
+            throw new IllegalArgumentException("Node number must be between 1 and 63, but is " + node);
         }
     }
 }

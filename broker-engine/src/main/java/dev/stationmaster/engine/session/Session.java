@@ -478,7 +478,7 @@ public final class Session {
         }
         switch (verdict) {
             case Verdict.Denied(String reason) -> {
-                LOG.info("[client {}] {} refused: {}", clientId, transport.clientAddress(), reason);
+                LOG.info("[client {}] Authentication failed from {}: {}", clientId, transport.clientAddress(), reason);
                 close(ClosedReason.AUTHENTICATION_FAILURE, ProtocolError.AUTHORIZATION.text());
             }
             case Verdict.Granted(String user, Permissions rights, boolean internal, SubjectSpace seen, var _) -> {
@@ -557,7 +557,7 @@ public final class Session {
         }
         stage = Stage.CLOSING;
         closedReason = reason;
-        LOG.debug("[client {}] closing: {}", clientId, reason.text());
+        LOG.debug("[client {}] Closing connection: {}", clientId, reason.text());
         stopTimers();
         gate.close();
         subscriptions.removeAll();
@@ -580,7 +580,7 @@ public final class Session {
             closedReason = reason;
             services.counters().slowConsumer();
             LOG.warn(
-                    "[client {}] {} '{}' is closed: {}, {} bytes waiting",
+                    "[client {}] Closed connection from {} (name '{}'): {}, {} bytes pending",
                     clientId,
                     transport.clientAddress(),
                     identity.name(),

@@ -40,9 +40,11 @@ public record SessionLimits(
 
     public SessionLimits {
         if (payloadBytesMax < 1 || controlLineBytesMax < 64 || connectionsMax < 1 || pendingBytesMax < 1) {
-            throw new IllegalArgumentException("limits must be positive (control line: 64 bytes or more): payload "
-                    + payloadBytesMax + ", control line " + controlLineBytesMax + ", connections " + connectionsMax
-                    + ", pending " + pendingBytesMax);
+            throw new IllegalArgumentException(
+                    "Limits must be positive, and the control line limit at least 64 bytes, but are: payload "
+                            + payloadBytesMax + ", control line " + controlLineBytesMax + ", connections "
+                            + connectionsMax
+                            + ", pending " + pendingBytesMax);
         }
     }
 

@@ -37,7 +37,7 @@ class BrokerMainTest {
         Process broker = broker("--colour", "red");
         String errors = new String(broker.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(broker.waitFor()).isEqualTo(2);
-        assertThat(errors).contains("unknown flag --colour").doesNotContain("\tat ");
+        assertThat(errors).contains("Unknown option --colour").doesNotContain("\tat ");
     }
 
     @Test

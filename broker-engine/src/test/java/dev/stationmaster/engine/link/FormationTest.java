@@ -47,9 +47,9 @@ class FormationTest {
         Formation formation = new Formation(card("a", "1"), "", Optional.of(formed), news -> {});
         assertThat(formation.problem(card("b", "2"))).isEmpty();
         assertThat(formation.problem(card("b", "9")).orElseThrow())
-                .contains("'b'", "'9'", "'2'", "bring its store back");
+                .contains("'b'", "'9'", "'2'", "restore its original data directory");
         assertThat(formation.problem(card("x", "2")).orElseThrow())
-                .contains("'x' is none of the members of cluster 'js', which are 'a', 'b'");
+                .contains("'x' is not a member of cluster 'js' (members: 'a', 'b')");
     }
 
     @Test

@@ -56,7 +56,9 @@ class HeartbeatTest {
         pass(2);
         assertThat(last.failure).isNull();
         pass(1);
-        assertThat(last.failure).isInstanceOf(SocketTimeoutException.class).hasMessage("nothing heard for 6000 ms");
+        assertThat(last.failure)
+                .isInstanceOf(SocketTimeoutException.class)
+                .hasMessage("no heartbeat received for 6000 ms");
     }
 
     @Test

@@ -83,9 +83,9 @@ class LinkCodecFuzzTest {
 
     @ParameterizedTest
     @CsvSource({
-        "00000003 0b 0000,          link frame of 3 bytes ends within a field",
-        "00000006 05 00 ffffffff,   link list of -1",
-        "0000000a 06 00000000 00 ffffffff, link list of -1",
+        "00000003 0b 0000,          frame of 3 bytes is truncated",
+        "00000006 05 00 ffffffff,   invalid list length -1",
+        "0000000a 06 00000000 00 ffffffff, invalid list length -1",
     })
     void aMalformedFrameIsRefusedWithItsReason(String hex, String reason) {
         assertThatThrownBy(() -> decode(HexFormat.of().parseHex(hex.replace(" ", "")), 0))

@@ -44,14 +44,14 @@ class RoutesTest {
     @Test
     void aWrongPasswordIsRefusedByName() {
         assertThat(admit(card("b", "c", false), "x", "wrong").refusal())
-                .isEqualTo("broker 'b' does not know the password that 'cluster.authorization' of broker 'a' wants;"
-                        + " it came as user 'x'");
+                .isEqualTo(
+                        "broker 'b' failed to authenticate as user 'x'; check 'cluster.authorization' of broker 'a'");
     }
 
     @Test
     void anotherClusterIsRefusedByName() {
         assertThat(admit(card("b", "other", false), "u", "p").refusal())
-                .isEqualTo("cluster name 'other' of broker 'b' is not 'c' as of broker 'a'");
+                .isEqualTo("cluster name 'other' of broker 'b' does not match 'c' of broker 'a'");
     }
 
     @Test
@@ -63,7 +63,8 @@ class RoutesTest {
     @Test
     void jetStreamOnOneSideOnlyIsRefused() {
         assertThat(admit(card("b", "c", true), "u", "p").refusal())
-                .isEqualTo("broker 'b' has JetStream and broker 'a' has not; in one cluster all have it or none");
+                .isEqualTo(
+                        "broker 'b' has JetStream enabled but broker 'a' does not; enable it on all brokers of a cluster or on none");
     }
 
     private Admission admit(RouteCard card, String user, String password) {
