@@ -186,11 +186,11 @@ class SchemasTest {
     void whatIsUsedIsNotRemoved() {
         put(avro("order", ORDER));
         put(avro("basket", record("basket", "{\"name\":\"first\",\"type\":\"order\"}")));
-        refuses(406, "other schemas refer to it: basket", "DELETE", "schemas/order", null);
+        refuses(406, "versions of other schemas: basket", "DELETE", "schemas/order", null);
         put(avro("order", record("renamed", "{\"name\":\"id\",\"type\":\"int\"}")));
         refuses(406, "lacks what basket refers to", "POST", "schemas/order/activate", new SchemaActivation(2));
         get(JsonNode.class, "POST", "stations/shop/schema", new StationSchema("basket", null));
-        refuses(406, "stations have it: shop", "DELETE", "schemas/basket", null);
+        refuses(406, "attached to stations: shop", "DELETE", "schemas/basket", null);
         get(JsonNode.class, "POST", "stations/shop/schema", new StationSchema("", null));
         get(JsonNode.class, "DELETE", "schemas/basket", null);
         get(JsonNode.class, "DELETE", "schemas/order", null);
@@ -243,7 +243,7 @@ class SchemasTest {
     }
 
     @Test
-    void clientsOfSchemasThatReferToItAreToldOfAVersionToo() {
+    void aChangeToAReferencedSchemaTakesEffectOnlyThroughANewVersionAndItsRule() {
         put(avro("order", ORDER));
         put(avro("basket", record("basket", "{\"name\":\"first\",\"type\":\"order\"}")));
         put(avro("day", record("day", "{\"name\":\"best\",\"type\":\"basket\"}")));
@@ -253,10 +253,40 @@ class SchemasTest {
 
         assertThat(get(SchemaActivation.Done.class, "POST", "schemas/order/activate", new SchemaActivation(2))
                         .stations())
-                .containsExactly("shop");
-        assertThat(gateway.brokers.schemaRequests)
-                .extracting(request -> request.path("name").asString())
-                .containsExactly("day");
+                .isEmpty();
+        get(JsonNode.class, "POST", "stations/shop/messages", Map.of("text", "{\"best\":{\"first\":{\"id\":1}}}"));
+
+        put(new SchemaRequest("day", null, view("day").versions().getFirst().text(), null, SchemaRule.BACKWARD, null));
+
+        assertThat(view("day").versions())
+                .extracting(version -> version.references().getLast())
+                .containsExactly(new SchemaView.Reference("order", 2), new SchemaView.Reference("order", 1));
+        refuses(406, "best.first.sum", "POST", "schemas/day/activate", new SchemaActivation(2));
+    }
+
+    @Test
+    void aProtobufFileWithoutMessagesHasVersionsButCannotBeAttached() {
+        String text = "syntax = \"proto3\"; enum Aspect { STOP = 0; %s }";
+        put(new SchemaRequest("signals", "protobuf", text.formatted("SLOW = 1;"), null, SchemaRule.FULL, null));
+        put(new SchemaRequest("signals", null, text.formatted("reserved 1;"), null, null, null));
+
+        get(JsonNode.class, "POST", "schemas/signals/activate", new SchemaActivation(2));
+        get(JsonNode.class, "POST", "schemas/signals/activate", new SchemaActivation(1));
+
+        refuses(406, "can only be imported", "POST", "stations/shop/schema", new StationSchema("signals", null));
+    }
+
+    @Test
+    void removingSeveralSchemasDetachesNothingIfOneIsStillReferenced() {
+        put(avro("order", ORDER));
+        put(avro("basket", record("basket", "{\"name\":\"first\",\"type\":\"order\"}")));
+        gateway.brokers.schemas.put("shop", "order");
+
+        old(406, "DELETE", "schemas/removeSchema", "{\"schema_names\":[\"order\"]}");
+        assertThat(gateway.brokers.schemas).containsEntry("shop", "order");
+
+        old(200, "DELETE", "schemas/removeSchema", "{\"schema_names\":[\"order\",\"basket\"]}");
+        assertThat(get(SchemasView.class, "GET", "schemas", null).schemas()).isEmpty();
     }
 
     @Test
@@ -277,7 +307,7 @@ class SchemasTest {
     void aSchemaThatBrokersCouldNotKeepIsRefusedByItsSize() {
         refuses(
                 406,
-                "the schema has 1,000,000 bytes (expected: 250,000 at most)",
+                "the schema has 1,000,000 bytes, which exceeds the limit of 250,000",
                 "POST",
                 "schemas",
                 avro("order", ORDER + " ".repeat(1_000_000 - ORDER.length())));

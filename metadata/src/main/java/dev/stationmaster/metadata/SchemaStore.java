@@ -3,6 +3,7 @@ package dev.stationmaster.metadata;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Schemas and their versions. Which station uses which is the meta group's and the stations' projection's matter.
 public interface SchemaStore {
@@ -35,11 +36,23 @@ public interface SchemaStore {
     /// @return false when there is no such schema or version
     boolean activate(String name, int number);
 
+    /// Sets the references of a version that has none pinned. Does nothing if they are pinned, or the version is gone.
+    void pinReferences(int versionId, List<Integer> references);
+
     boolean remove(String name);
 
     /// Grows by each change of what is in force: a schema made, activated or removed. Cheap enough to poll.
     long version();
 
     /// What a version says; see [SchemaVersion].
-    record Content(String text, String messageStructName, byte[] descriptor) {}
+    record Content(
+            String text,
+            String messageStructName,
+            byte[] descriptor,
+            @Nullable List<Integer> references) {
+        /// Content whose references are not pinned.
+        public Content(String text, String messageStructName, byte[] descriptor) {
+            this(text, messageStructName, descriptor, null);
+        }
+    }
 }

@@ -78,6 +78,29 @@ class SmallStoresTest {
     }
 
     @Test
+    void referencesOfASchemaVersionArePinnedOnce() {
+        SchemaStore schemas = stores.schemas();
+        var unpinned = new SchemaStore.Content("{}", "", new byte[0]);
+        int first = schemas.create("shape", "json", "ann", unpinned)
+                .orElseThrow()
+                .versions()
+                .getFirst()
+                .id();
+        schemas.addVersion("shape", "ann", new SchemaStore.Content("{}", "", new byte[0], List.of()));
+        schemas.addVersion("shape", "ann", unpinned);
+
+        schemas.pinReferences(first, List.of(7, 9));
+        schemas.pinReferences(first, List.of(8));
+        schemas.activate("shape", 2);
+
+        assertThat(schemas.byName("shape").orElseThrow().versions())
+                .extracting(SchemaVersion::references)
+                .containsExactly(null, List.of(), List.of(7, 9));
+        assertThat(schemas.remove("shape")).isTrue();
+        schemas.pinReferences(first, List.of());
+    }
+
+    @Test
     void theVersionOfSchemasGrowsWithWhatIsInForce() {
         SchemaStore schemas = stores.schemas();
         var content = new SchemaStore.Content("{}", "", new byte[0]);

@@ -21,7 +21,7 @@ enum StoreKind {
                     var statement = connection.createStatement()) {
                 statement.execute("truncate users, permissions, stations, producers, consumers, dead_letters,"
                         + " dead_letter_groups, schemas, schema_versions, tags, tag_links, audit_logs, settings, jobs, job_outcomes,"
-                        + " dead_letter_counts, dead_letter_pieces, undos");
+                        + " dead_letter_counts, dead_letter_pieces, undos, schema_references");
                 statement.execute("update versions set version = 0");
             } catch (SQLException cause) {
                 throw new AssertionError(cause);

@@ -1,8 +1,9 @@
 package dev.stationmaster.engine.meta;
 
-import dev.stationmaster.engine.schema.SchemaKind;
+import dev.stationmaster.engine.schema.SchemaCatalog;
 import dev.stationmaster.metadata.SchemaStore;
 import dev.stationmaster.metadata.SchemaVersion;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -41,13 +42,11 @@ public record SchemaRef(
                             active.number(),
                             active.content(),
                             active.messageStructName(),
-                            SchemaKind.of(schema.type())
-                                    .map(kind -> SchemaReferences.needed(
-                                            kind,
-                                            active.content(),
-                                            active.messageStructName(),
-                                            () -> SchemaReferences.of(schemas, kind, name)))
-                                    .orElse(Map.of()),
+                            List.of().equals(active.references())
+                                    ? Map.of()
+                                    : SchemaCatalog.load(schemas)
+                                            .text(schema, active)
+                                            .references(),
                             revision);
                 });
     }

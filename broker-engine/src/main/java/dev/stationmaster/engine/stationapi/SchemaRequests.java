@@ -7,21 +7,16 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.meta.ActiveSchema;
 import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.SchemaRef;
-import dev.stationmaster.engine.meta.SchemaReferences;
 import dev.stationmaster.engine.meta.StationRef;
-import dev.stationmaster.engine.schema.ClientSchema;
-import dev.stationmaster.engine.schema.MessageSchema;
+import dev.stationmaster.engine.schema.SchemaCatalog;
+import dev.stationmaster.engine.schema.SchemaDraft;
 import dev.stationmaster.engine.schema.SchemaFault;
 import dev.stationmaster.engine.schema.SchemaKind;
-import dev.stationmaster.engine.schema.SchemaText;
-import dev.stationmaster.engine.schema.Schemas;
 import dev.stationmaster.engine.station.StationNames;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.Schema;
-import dev.stationmaster.metadata.SchemaStore;
 import dev.stationmaster.metadata.SchemaVersion;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
@@ -40,8 +35,15 @@ final class SchemaRequests {
         this.access = access;
     }
 
-    boolean exists(String schema) {
-        return stores.schemas().byName(schema).isPresent();
+    /// Why a new station cannot use a schema, if it cannot.
+    Problem checkAttachable(String name) {
+        return shelf.inForce(name)
+                .map(schema -> schema.schema().isPresent() ? Problem.NONE : unusable(name, schema))
+                .orElseGet(() -> Problem.refused("Schema " + name + " does not exist"));
+    }
+
+    private static Problem unusable(String name, ActiveSchema schema) {
+        return Problem.refused("failed attaching schema " + name + ": " + schema.problem());
     }
 
     /// Gives brokers the schema of a new station at once, so that it is known with which version that began.
@@ -69,12 +71,9 @@ final class SchemaRequests {
         }
         String creator = Access.actor(from, StationNames.user(body.string("created_by_username")));
         try {
-            MessageSchema schema = Schemas.read(new SchemaText(
-                    kind.get(),
-                    text,
-                    body.string("message_struct_name"),
-                    SchemaReferences.of(stores.schemas(), kind.get(), name)));
-            problem = store(name, kind.get(), text, schema, creator);
+            SchemaCatalog catalog = SchemaCatalog.loadForUpdate(stores.schemas());
+            SchemaDraft draft = catalog.draft(name, kind.get(), text, body.string("message_struct_name"));
+            problem = store(name, kind.get(), draft, creator);
             if (problem.isEmpty()) {
                 stations.changes().tell(from, "schema-edit", name, "Saved schema " + name);
             }
@@ -90,13 +89,7 @@ final class SchemaRequests {
         if (text.isBlank()) {
             return "your schema content is invalid";
         }
-        if (kind.isEmpty()) {
-            return "schema type must be one of: protobuf, json, graphql, avro";
-        }
-        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
-        return bytes > SchemaText.BYTES_MAX
-                ? "your schema content is invalid: it has " + bytes + " bytes (max: " + SchemaText.BYTES_MAX + ")"
-                : "";
+        return kind.isEmpty() ? "schema type must be one of: protobuf, json, graphql, avro" : "";
     }
 
     /// As clients are told of it.
@@ -112,11 +105,11 @@ final class SchemaRequests {
     }
 
     /// @return why it could not, `""` on success
-    private String store(String name, SchemaKind kind, String text, MessageSchema schema, String user) {
+    private String store(String name, SchemaKind kind, SchemaDraft draft, String user) {
         Optional<Schema> existing = stores.schemas().byName(name);
         if (existing.isEmpty()) {
             return stores.schemas()
-                            .create(name, kind.word(), user, content(text, schema, name, 1))
+                            .create(name, kind.word(), user, draft.content(1))
                             .isPresent()
                     ? ""
                     : name + " already exists";
@@ -126,20 +119,11 @@ final class SchemaRequests {
         }
         Optional<SchemaVersion> newest =
                 existing.get().versions().stream().max(Comparator.comparingInt(SchemaVersion::number));
-        int number = newest.map(SchemaVersion::number).orElse(0) + 1;
-        SchemaStore.Content content = content(text, schema, name, number);
-        if (newest.isPresent()
-                && newest.get().content().equals(text)
-                && newest.get().messageStructName().equals(content.messageStructName())) {
+        if (newest.filter(draft::isSameAs).isPresent()) {
             return name + " already exists in the db with the same schema content";
         }
-        stores.schemas().addVersion(name, user, content);
+        stores.schemas().addVersion(name, user, draft::content);
         return "";
-    }
-
-    private static SchemaStore.Content content(String text, MessageSchema schema, String name, int number) {
-        ClientSchema sent = schema.forClients(name, number);
-        return new SchemaStore.Content(text, sent.message(), sent.descriptor());
     }
 
     Problem attach(RequestBody body, ClientIdentity from) {
@@ -176,8 +160,7 @@ final class SchemaRequests {
             return Problem.refused("Schema " + name + " does not exist");
         }
         return schema.get().schema().isEmpty()
-                ? Problem.refused(
-                        "failed attaching schema " + name + ": " + schema.get().problem())
+                ? unusable(name, schema.get())
                 : stations.attach(station, change, schema.get(), from);
     }
 

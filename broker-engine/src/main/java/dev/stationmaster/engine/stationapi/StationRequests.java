@@ -60,9 +60,7 @@ final class StationRequests {
 
     private Problem schemaProblem(String schema) {
         try {
-            return schema.isEmpty() || schemas.exists(schema)
-                    ? Problem.NONE
-                    : Problem.refused("Schema " + schema + " does not exist");
+            return schema.isEmpty() ? Problem.NONE : schemas.checkAttachable(schema);
         } catch (MetadataException e) {
             return Problem.unavailable("failed to look up schema " + schema + ": " + e.getMessage());
         }

@@ -60,7 +60,7 @@ class ProtobufSchemaTest {
             message A { oneof a { } }                       | 2:13 A the oneof a has no fields
             mesage A { }                                    | 2:1 mesage is not expected here
             message A { string a = 1;                       | 3:1 unexpected end of file
-            enum E { B = 0; }                               | 0:0 the schema defines no message
+            enum E { B = 0; }                               | 0:0 the schema defines no message, so it can only be imported by other schemas
             """)
     void tellsWhatIsWrongAndWhere(String text, String expected) {
         assertThat(fault(proto3(text))).isEqualTo(expected);
@@ -91,7 +91,7 @@ class ProtobufSchemaTest {
         assertThat(fault(importing("self", others))).contains("imported by what it imports itself");
         assertThat(fault(importing("bad", others)))
                 .isEqualTo("2:1 bad the imported bad is at fault in line 2: Nothing is not defined");
-        assertThat(fault(importing("berths", others))).startsWith("2:1 berths the file berths is not known");
+        assertThat(fault(importing("berths", others))).startsWith("2:1 berths import \"berths\" not found");
     }
 
     private static SchemaText importing(String path, Map<String, String> others) {

@@ -86,7 +86,8 @@ class SchemaRequestsTest {
         assertThat(make("p", "protobuf", " ")).isEqualTo("your schema content is invalid");
         assertThat(make("x", "xml", "<a/>")).isEqualTo("schema type must be one of: protobuf, json, graphql, avro");
         assertThat(make("long", "json", "{\"title\":\"" + "a".repeat(250_000) + "\"}"))
-                .isEqualTo("your schema content is invalid: it has 250012 bytes (max: 250000)");
+                .isEqualTo(
+                        "your json schema is invalid: the schema has 250,012 bytes, which exceeds the limit of 250,000");
         assertThat(world.stores.schemas().all()).isEmpty();
     }
 

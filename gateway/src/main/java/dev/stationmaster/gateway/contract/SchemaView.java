@@ -15,6 +15,7 @@ public record SchemaView(String name, String kind, SchemaRule rule, List<Version
     /// @param message the protobuf message that counts, else `""`
     /// @param messages that the text defines; empty where it stands for one
     /// @param change against the version before; null for the first, and where one of both can not be read
+    /// @param references the versions of other schemas that it is pinned to, sorted by name
     public record Version(
             int number,
             boolean active,
@@ -23,11 +24,28 @@ public record SchemaView(String name, String kind, SchemaRule rule, List<Version
             List<String> messages,
             String createdBy,
             long createdMillis,
-            @Nullable SchemaChange change) {
+            @Nullable SchemaChange change,
+            List<Reference> references) {
         public Version {
             messages = List.copyOf(messages);
+            // Gateways of earlier releases do not send it.
+            references = references == null ? List.of() : List.copyOf(references);
+        }
+
+        public Version(
+                int number,
+                boolean active,
+                String text,
+                String message,
+                List<String> messages,
+                String createdBy,
+                long createdMillis,
+                @Nullable SchemaChange change) {
+            this(number, active, text, message, messages, createdBy, createdMillis, change, List.of());
         }
     }
+
+    public record Reference(String schema, int version) {}
 
     public SchemaView {
         versions = List.copyOf(versions);

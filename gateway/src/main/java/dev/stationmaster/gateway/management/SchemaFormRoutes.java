@@ -80,7 +80,7 @@ public final class SchemaFormRoutes {
                         .takes(RequestForms.RollBackSchema.class)
                         .answers(SchemaForm.class)
                         .refuses(400, 406))
-                .add(Route.post("/api/schemas/validateSchema", judged(SchemaFormRoutes::validate))
+                .add(Route.post("/api/schemas/validateSchema", judged(this::validate))
                         .says("Validate a schema definition")
                         .takes(RequestForms.ValidateSchema.class)
                         .answers(SchemaForm.Valid.class)
@@ -170,9 +170,9 @@ public final class SchemaFormRoutes {
         return json(forms.details(admin.get(schema.name())));
     }
 
-    private static Response validate(Request request) {
+    private Response validate(Request request) {
         ObjectNode body = Bodies.object(request);
-        SchemaAdmin.check(Bodies.text(body, "schema_type"), Bodies.text(body, "schema_content"));
+        admin.check(Bodies.text(body, "schema_type"), Bodies.text(body, "schema_content"));
         return json(new SchemaForm.Valid(true));
     }
 
@@ -180,10 +180,10 @@ public final class SchemaFormRoutes {
         List<Schema> known = Bodies.texts(Bodies.object(request), "schema_names").stream()
                 .map(admin::get)
                 .toList();
-        for (Schema schema : known) {
-            attached.having(schema.name()).forEach(station -> stations.detachSchema(station, user(request)));
-            admin.remove(schema.name());
-        }
+        admin.removeAll(
+                known,
+                schema -> attached.having(schema.name())
+                        .forEach(station -> stations.detachSchema(station, user(request))));
         return DONE;
     }
 

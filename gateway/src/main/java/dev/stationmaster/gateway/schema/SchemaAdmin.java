@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.schema;
 
-import dev.stationmaster.engine.schema.MessageSchema;
+import dev.stationmaster.engine.schema.SchemaCatalog;
+import dev.stationmaster.engine.schema.SchemaDraft;
 import dev.stationmaster.engine.schema.SchemaFault;
 import dev.stationmaster.engine.schema.SchemaKind;
 import dev.stationmaster.engine.schema.SchemaText;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Makes schemas and versions, puts versions in force, and removes schemas. Thread-safe.
@@ -43,17 +45,6 @@ public final class SchemaAdmin implements TakesBack {
         this.undos = undos;
     }
 
-    /// A text that was read, and what it changes.
-    private record Draft(
-            SchemaText text, MessageSchema schema, @Nullable SchemaChange change) {
-        SchemaStore.Content content(String name, int version) {
-            String message =
-                    text.kind() == SchemaKind.PROTOBUF ? schema.messages().getFirst() : "";
-            return new SchemaStore.Content(
-                    text.text(), message, schema.forClients(name, version).descriptor());
-        }
-    }
-
     public Optional<Schema> find(String name) {
         return store.byName(name.toLowerCase(Locale.ROOT));
     }
@@ -63,12 +54,12 @@ public final class SchemaAdmin implements TakesBack {
         return find(name).orElseThrow(() -> Registry.unknown(name));
     }
 
-    /// Looks at a text that refers to no other.
+    /// Validates a text without storing it.
     ///
     /// @throws Refusal `REFUSED` with what is wrong with it
-    public static void check(String kind, String text) {
+    public void check(String kind, String text) {
         try {
-            Registry.readNew(SchemaText.of(kind(kind), text));
+            new Registry(store).catalog().draft("", kind(kind), text, "");
         } catch (SchemaFault fault) {
             throw Faults.refusal(fault);
         }
@@ -81,26 +72,28 @@ public final class SchemaAdmin implements TakesBack {
         String name =
                 Name.of("Schema", request.name() == null ? "" : request.name()).external();
         boolean isDryRun = Boolean.TRUE.equals(request.dryRun());
-        Registry registry = new Registry(store);
+        Registry registry = isDryRun ? new Registry(store) : Registry.forUpdate(store);
         Optional<Schema> known = registry.find(name);
         SchemaKind kind = kind(request.kind(), name, known);
         if (request.text() == null) {
             return rule(request.rule(), name, known, isDryRun);
         }
-        Draft draft;
+        SchemaDraft draft;
         try {
-            draft = draft(registry, known, registry.text(kind, name, request.text(), or(request.message())));
+            draft = registry.catalog().draft(name, kind, request.text(), or(request.message()));
         } catch (SchemaFault fault) {
             if (isDryRun) {
                 return new SchemaRequest.Answer(0, Faults.view(fault), null);
             }
             throw Faults.refusal(fault);
         }
+        SchemaChange change = known.map(schema -> change(registry, schema, draft.text(), false))
+                .orElse(null);
         int version = isDryRun ? 0 : store(name, known, draft, user);
         if (!isDryRun && request.rule() != null) {
             store.setRule(name, request.rule().word());
         }
-        return new SchemaRequest.Answer(version, null, draft.change);
+        return new SchemaRequest.Answer(version, null, change);
     }
 
     private static String or(@Nullable String text) {
@@ -138,37 +131,36 @@ public final class SchemaAdmin implements TakesBack {
         return new SchemaRequest.Answer(0, null, null);
     }
 
-    private static Draft draft(Registry registry, Optional<Schema> known, SchemaText text) throws SchemaFault {
-        MessageSchema schema = Registry.readNew(text);
-        Optional<SchemaVersion> active = known.flatMap(Schema::activeVersion);
-        return new Draft(
-                text, schema, active.isEmpty() ? null : change(registry, known.orElseThrow(), active.get(), text));
-    }
-
-    /// Null where the version in force can not be read itself, as those may be that clients brought.
+    /// Against the active version. Null if that is invalid itself, as one that an earlier release stored may be.
     private static @Nullable SchemaChange change(
-            Registry registry, Schema schema, SchemaVersion active, SchemaText newer) {
+            Registry registry, Schema schema, SchemaText wanted, boolean isRollback) {
+        SchemaText active = schema.activeVersion()
+                .map(version -> registry.text(schema, version))
+                .orElse(null);
+        if (active == null) {
+            return null;
+        }
         try {
-            return Registry.change(registry.text(schema, active), newer);
+            return Registry.change(
+                    isRollback ? Schemas.compareRollback(active, wanted) : Schemas.compare(active, wanted));
         } catch (SchemaFault _) {
             return null;
         }
     }
 
-    private int store(String name, Optional<Schema> known, Draft draft, String user) {
+    private int store(String name, Optional<Schema> known, SchemaDraft draft, String user) {
         if (known.isEmpty()) {
-            return store.create(name, draft.text.kind().word(), user, draft.content(name, 1))
+            return store.create(name, draft.text().kind().word(), user, draft.content(1))
                     .orElseThrow(() -> exists("Schema " + name + " was made by somebody else just now"))
                     .versions()
                     .getFirst()
                     .number();
         }
         SchemaVersion newest = known.get().versions().getFirst();
-        if (newest.content().equals(draft.text.text())
-                && newest.messageStructName().equals(draft.content(name, 1).messageStructName())) {
+        if (draft.isSameAs(newest)) {
             throw exists("Version " + newest.number() + " of schema " + name + " has this text already");
         }
-        return store.addVersion(name, user, number -> draft.content(name, number))
+        return store.addVersion(name, user, draft::content)
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.UNKNOWN, "SM-SCHEMA-UNKNOWN", "Schema " + name + " was removed just now"))
                 .number();
@@ -182,11 +174,11 @@ public final class SchemaAdmin implements TakesBack {
     ///
     /// @throws Refusal `UNKNOWN`; `REFUSED` when that breaks the schema's rule, or others that refer to it
     public SchemaActivation.Done activate(String name, int number, String user) {
-        Registry registry = new Registry(store);
+        Registry registry = Registry.forUpdate(store);
         Schema schema = registry.get(name);
         SchemaVersion wanted = Registry.version(schema, number);
         if (wanted.active()) {
-            return new SchemaActivation.Done(tell(schema.name(), user), null);
+            return new SchemaActivation.Done(stations.tell(schema.name(), user), null);
         }
         check(registry, schema, wanted);
         Long undo = schema.activeVersion()
@@ -196,20 +188,27 @@ public final class SchemaAdmin implements TakesBack {
         return new SchemaActivation.Done(putInForce(schema.name(), number, user), undo);
     }
 
-    private static void check(Registry registry, Schema schema, SchemaVersion wanted) {
+    private void check(Registry registry, Schema schema, SchemaVersion wanted) {
         String which = "Version " + wanted.number() + " of schema " + schema.name();
         try {
             SchemaText newer = registry.text(schema, wanted);
-            Schemas.read(newer);
-            Optional<SchemaVersion> active = schema.activeVersion();
-            SchemaChange change = active.isEmpty() ? null : change(registry, schema, active.get(), newer);
+            // Stations need a message to validate against; an imported file does not.
+            if (stations.having(schema.name()).isEmpty()) {
+                Schemas.inspect(newer);
+            } else {
+                Schemas.read(newer);
+            }
+            boolean isRollback = schema.activeVersion()
+                    .filter(active -> wanted.number() < active.number())
+                    .isPresent();
+            SchemaChange change = change(registry, schema, newer, isRollback);
             if (change != null) {
                 checkRule(which, SchemaAdmin.rule(schema), change);
             }
         } catch (SchemaFault fault) {
             throw new Refusal(Refusal.Kind.REFUSED, FAULT, which + " can not be read. " + Faults.words(fault));
         }
-        List<String> broken = registry.brokenBy(schema, wanted.content());
+        List<String> broken = registry.catalog().brokenBy(schema, wanted);
         if (!broken.isEmpty()) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
@@ -246,30 +245,35 @@ public final class SchemaAdmin implements TakesBack {
                     Refusal.Kind.UNKNOWN, "SM-SCHEMA-UNKNOWN", "Schema " + name + " has no version " + number);
         }
         shelf.forget();
-        return tell(name, user);
+        return stations.tell(name, user);
     }
 
-    /// What clients have of a schema includes those that it refers to.
-    private List<String> tell(String name, String user) {
-        Registry registry = new Registry(store);
-        List<String> changed = new ArrayList<>(registry.brokenBy(registry.get(name), null));
-        changed.addFirst(name);
-        return stations.tell(changed, user);
-    }
-
-    /// @throws Refusal `UNKNOWN`; `REFUSED` while stations have it, or other schemas refer to it
+    /// @throws Refusal `UNKNOWN`; `REFUSED` while stations have it, or versions of other schemas refer to it
     public void remove(String name) {
-        Registry registry = new Registry(store);
-        Schema schema = registry.get(name);
+        Schema schema = get(name);
         List<String> having = stations.having(schema.name());
         if (!having.isEmpty()) {
-            throw used(schema, "stations have it: " + String.join(", ", having));
+            throw used(schema, "it is attached to stations: " + String.join(", ", having));
         }
-        List<String> broken = registry.brokenBy(schema, null);
-        if (!broken.isEmpty()) {
-            throw used(schema, "other schemas refer to it: " + String.join(", ", broken));
+        removeAll(List.of(schema), _ -> {});
+    }
+
+    /// Removes schemas that may refer to each other. Changes nothing if another schema refers to one of them.
+    ///
+    /// @param detach called before each is removed
+    /// @throws Refusal `REFUSED`
+    public void removeAll(List<Schema> schemas, Consumer<Schema> detach) {
+        Registry registry = Registry.forUpdate(store);
+        List<String> names = schemas.stream().map(Schema::name).toList();
+        for (Schema schema : schemas) {
+            List<String> referrers = new ArrayList<>(registry.catalog().referrers(schema));
+            referrers.removeAll(names);
+            if (!referrers.isEmpty()) {
+                throw used(schema, "it is referenced by versions of other schemas: " + String.join(", ", referrers));
+            }
         }
-        store.remove(schema.name());
+        schemas.forEach(detach);
+        names.forEach(store::remove);
         shelf.forget();
     }
 
@@ -288,6 +292,7 @@ public final class SchemaAdmin implements TakesBack {
     /// Puts the version in force that was so before, whatever the rule says: messages of it are there.
     @Override
     public String takeBack(Undo undo) {
+        SchemaCatalog.loadForUpdate(store);
         List<String> told = putInForce(undo.target(), Integer.parseInt(undo.data()), undo.user());
         return "the new version of schema " + undo.target() + (told.isEmpty() ? "" : ", also for connected clients");
     }

@@ -61,7 +61,10 @@ public final class SchemaQuery {
                     messages(text),
                     version.createdBy(),
                     version.createdAt().toEpochMilli(),
-                    older == null ? null : change(older, text)));
+                    older == null ? null : change(older, text),
+                    registry.catalog().referencedVersions(schema, version).entrySet().stream()
+                            .map(entry -> new SchemaView.Reference(entry.getKey(), entry.getValue()))
+                            .toList()));
             older = text;
         }
         return new SchemaView(
@@ -79,7 +82,7 @@ public final class SchemaQuery {
 
     private static @Nullable SchemaChange change(SchemaText older, SchemaText newer) {
         try {
-            return Registry.change(older, newer);
+            return Registry.change(Schemas.compare(older, newer));
         } catch (SchemaFault _) {
             return null;
         }

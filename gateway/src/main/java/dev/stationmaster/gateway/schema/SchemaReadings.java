@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.schema.SchemaFault;
 import dev.stationmaster.engine.schema.SchemaText;
+import dev.stationmaster.engine.schema.Schemas;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.SchemaHistoryView;
@@ -58,9 +59,11 @@ public final class SchemaReadings {
                     "Nothing says how to read the payload (expected: schema and version, or kind and text)");
         }
         try {
-            SchemaText brought = new Registry(store)
-                    .text(SchemaAdmin.kind(kind), "", text, request.message() == null ? "" : request.message());
-            return FieldReader.read(Registry.readNew(brought), "", 0, payload);
+            SchemaText draft = new Registry(store)
+                    .catalog()
+                    .draft("", SchemaAdmin.kind(kind), text, request.message() == null ? "" : request.message())
+                    .text();
+            return FieldReader.read(Schemas.read(draft), "", 0, payload);
         } catch (SchemaFault fault) {
             throw Faults.refusal(fault);
         }

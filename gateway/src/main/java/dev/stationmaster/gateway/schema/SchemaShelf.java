@@ -4,13 +4,13 @@ import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.SchemaFault;
-import dev.stationmaster.engine.schema.SchemaText;
 import dev.stationmaster.engine.schema.Schemas;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.message.MessageSchemas;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.Schema;
 import dev.stationmaster.metadata.SchemaStore;
+import dev.stationmaster.metadata.SchemaVersion;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -79,8 +79,10 @@ public final class SchemaShelf implements MessageSchemas {
         try {
             Registry registry = new Registry(store);
             Schema schema = registry.get(key.name);
-            SchemaText text = registry.text(schema, Registry.version(schema, key.version));
-            return new Read(Schemas.read(text), text.text().hashCode());
+            SchemaVersion version = Registry.version(schema, key.version);
+            return new Read(
+                    Schemas.read(registry.text(schema, version)),
+                    version.content().hashCode());
         } catch (SchemaFault fault) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
@@ -96,7 +98,7 @@ public final class SchemaShelf implements MessageSchemas {
         }
     }
 
-    /// Another version is in force somewhere, to which any of them may refer.
+    /// After a change to the stored schemas: a name may be reused once its schema is removed.
     void forget() {
         schemas.clear();
     }

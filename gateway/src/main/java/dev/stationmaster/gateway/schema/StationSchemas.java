@@ -1,11 +1,16 @@
 package dev.stationmaster.gateway.schema;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaKind;
+import dev.stationmaster.engine.schema.Schemas;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.station.StationAdmin;
+import dev.stationmaster.metadata.Schema;
 import dev.stationmaster.metadata.SchemaStore;
+import dev.stationmaster.metadata.SchemaVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,10 +42,23 @@ public final class StationSchemas {
         return bySchema().getOrDefault(schema, List.of());
     }
 
-    /// @throws Refusal `UNKNOWN`
-    public void check(String schema) {
-        if (store.byName(schema.toLowerCase(Locale.ROOT)).isEmpty()) {
-            throw Registry.unknown(schema);
+    /// Checks that a station can use a schema.
+    ///
+    /// @throws Refusal `UNKNOWN`; `REFUSED` for a Protobuf file without a message
+    public void check(String name) {
+        Schema schema = store.byName(name.toLowerCase(Locale.ROOT)).orElseThrow(() -> Registry.unknown(name));
+        SchemaVersion active = schema.activeVersion().orElse(null);
+        if (active != null
+                && Registry.kind(schema) == SchemaKind.PROTOBUF
+                && active.messageStructName().isEmpty()) {
+            try {
+                Schemas.read(new Registry(store).text(schema, active));
+            } catch (SchemaFault fault) {
+                throw new Refusal(
+                        Refusal.Kind.REFUSED,
+                        SchemaAdmin.FAULT,
+                        "Cannot attach schema " + schema.name() + ": " + fault.getMessage());
+            }
         }
     }
 
@@ -71,20 +89,17 @@ public final class StationSchemas {
     ///
     /// @return stations whose clients were told
     /// @throws Refusal `UNAVAILABLE` naming those where that failed, after all were tried
-    List<String> tell(List<String> schemas, String user) {
+    List<String> tell(String schema, String user) {
         List<String> told = new ArrayList<>();
         List<String> failed = new ArrayList<>();
         String why = "";
-        Map<String, List<String>> having = bySchema();
-        for (String schema : schemas) {
-            for (String station : having.getOrDefault(schema, List.of())) {
-                try {
-                    stations.attachSchema(station, schema, null, user);
-                    told.add(station);
-                } catch (Refusal | BrokerException e) {
-                    failed.add(station);
-                    why = String.valueOf(e.getMessage());
-                }
+        for (String station : having(schema)) {
+            try {
+                stations.attachSchema(station, schema, null, user);
+                told.add(station);
+            } catch (Refusal | BrokerException e) {
+                failed.add(station);
+                why = String.valueOf(e.getMessage());
             }
         }
         if (!failed.isEmpty()) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Schemas by name, in the order of their making.
 final class MemorySchemaStore implements SchemaStore {
@@ -86,6 +87,18 @@ final class MemorySchemaStore implements SchemaStore {
     }
 
     @Override
+    public synchronized void pinReferences(int versionId, List<Integer> references) {
+        schemas.replaceAll((name, schema) -> with(
+                schema,
+                schema.createdBy(),
+                schema.versions().stream()
+                        .map(version -> version.id() == versionId && version.references() == null
+                                ? with(version, version.active(), version.createdBy(), references)
+                                : version)
+                        .toList()));
+    }
+
+    @Override
     public synchronized boolean remove(String name) {
         changes++;
         return schemas.remove(name) != null;
@@ -118,10 +131,16 @@ final class MemorySchemaStore implements SchemaStore {
                 content.messageStructName(),
                 content.descriptor(),
                 createdBy,
-                Instant.now());
+                Instant.now(),
+                content.references());
     }
 
     private static SchemaVersion with(SchemaVersion version, boolean active, String createdBy) {
+        return with(version, active, createdBy, version.references());
+    }
+
+    private static SchemaVersion with(
+            SchemaVersion version, boolean active, String createdBy, @Nullable List<Integer> references) {
         return new SchemaVersion(
                 version.id(),
                 version.number(),
@@ -130,7 +149,8 @@ final class MemorySchemaStore implements SchemaStore {
                 version.messageStructName(),
                 version.descriptor(),
                 createdBy,
-                version.createdAt());
+                version.createdAt(),
+                references);
     }
 
     private static Schema with(Schema schema, String createdBy, List<SchemaVersion> versions) {

@@ -3,6 +3,7 @@ package dev.stationmaster.metadata.postgres;
 import dev.stationmaster.metadata.Schema;
 import dev.stationmaster.metadata.SchemaStore;
 import dev.stationmaster.metadata.SchemaVersion;
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -13,8 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
-/// Tables `schemas` and `schema_versions`.
+/// Tables `schemas`, `schema_versions` and `schema_references`.
 final class PostgresSchemaStore implements SchemaStore {
     private final Database database;
 
@@ -111,6 +113,20 @@ final class PostgresSchemaStore implements SchemaStore {
     }
 
     @Override
+    public void pinReferences(int versionId, List<Integer> references) {
+        database.call(handle -> pin(handle, versionId, references));
+    }
+
+    private static int pin(Handle handle, int versionId, List<Integer> references) {
+        return handle.createUpdate("""
+                        insert into schema_references (version_id, referenced_ids)
+                        select id, :references from schema_versions where id = :id on conflict do nothing""")
+                .bind("id", versionId)
+                .bindArray("references", Integer.class, references)
+                .execute();
+    }
+
+    @Override
     public boolean remove(String name) {
         return database.call(handle -> {
             handle.createUpdate("delete from tag_links where kind = 'schema' and entity = :name")
@@ -140,7 +156,8 @@ final class PostgresSchemaStore implements SchemaStore {
 
     private static SchemaVersion insert(
             Handle handle, int schemaId, int number, boolean active, String createdBy, Content content) {
-        return handle.createQuery("""
+        List<Integer> references = content.references();
+        SchemaVersion version = handle.createQuery("""
                         insert into schema_versions (schema_id, number, is_active, content, msg_struct_name,
                             descriptor, created_by, created_at)
                         values (:schema, :number, :active, :content, :struct, :descriptor, :createdBy, now())
@@ -152,19 +169,24 @@ final class PostgresSchemaStore implements SchemaStore {
                 .bind("struct", content.messageStructName())
                 .bind("descriptor", content.descriptor())
                 .bind("createdBy", createdBy)
-                .map((row, context) -> version(row))
+                .map((row, context) -> version(row, references))
                 .one();
+        if (references != null) {
+            pin(handle, version.id(), references);
+        }
+        return version;
     }
 
     /// @param name `""` for all
     private static List<Schema> read(Handle handle, String name) {
         Map<Integer, List<SchemaVersion>> versions = new HashMap<>();
         handle.createQuery("""
-                        select v.* from schema_versions v join schemas s on s.id = v.schema_id
+                        select v.*, r.referenced_ids from schema_versions v join schemas s on s.id = v.schema_id
+                        left join schema_references r on r.version_id = v.id
                         where :name = '' or s.name = :name order by v.number desc""")
                 .bind("name", name)
                 .map((row, context) -> versions.computeIfAbsent(row.getInt("schema_id"), id -> new ArrayList<>())
-                        .add(version(row)))
+                        .add(version(row, references(row))))
                 .list();
         return handle.createQuery(
                         "select * from schemas where :name = '' or name = :name order by created_at desc, id desc")
@@ -186,7 +208,12 @@ final class PostgresSchemaStore implements SchemaStore {
                 versions.getOrDefault(id, List.of()));
     }
 
-    private static SchemaVersion version(ResultSet row) throws SQLException {
+    private static @Nullable List<Integer> references(ResultSet row) throws SQLException {
+        Array ids = row.getArray("referenced_ids");
+        return ids == null ? null : List.of((Integer[]) ids.getArray());
+    }
+
+    private static SchemaVersion version(ResultSet row, @Nullable List<Integer> references) throws SQLException {
         return new SchemaVersion(
                 row.getInt("id"),
                 row.getInt("number"),
@@ -195,6 +222,7 @@ final class PostgresSchemaStore implements SchemaStore {
                 row.getString("msg_struct_name"),
                 row.getBytes("descriptor"),
                 row.getString("created_by"),
-                row.getTimestamp("created_at").toInstant());
+                row.getTimestamp("created_at").toInstant(),
+                references);
     }
 }

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.schema.avro;
 
 import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,10 +29,16 @@ final class AvroGrammar {
     private final Map<String, Part> fields = new LinkedHashMap<>();
     private final List<Use> uses = new ArrayList<>();
     private final List<Part> defaulted = new ArrayList<>();
+    private int widestUnion;
 
     AvroGrammar(Part schema) throws SchemaFault {
         type(schema, "", "");
         new DefaultExpansion(defined, uses).check(defaulted);
+    }
+
+    void checkLimits() throws SchemaFault {
+        SchemaLimits.check("the schema defines", defined.size(), "types", SchemaLimits.TYPES_MAX);
+        SchemaLimits.check("a union has", widestUnion, "branches", SchemaLimits.UNION_BRANCHES_MAX);
     }
 
     /// Where each type is defined, by full name.
@@ -80,6 +87,7 @@ final class AvroGrammar {
         if (type.items().isEmpty()) {
             throw type.fault("the union has no types", path);
         }
+        widestUnion = Math.max(widestUnion, type.items().size());
         Set<String> seen = new HashSet<>();
         for (Part branch : type.items()) {
             if (branch.value() instanceof List<?>) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.schema.avro;
 
 import dev.stationmaster.engine.schema.SchemaFault;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,14 @@ final class AvroReader {
 
     private final Map<String, String> references;
     private final Set<String> open = new HashSet<>();
+    private final Set<String> included = new HashSet<>();
+
+    /// Full names of the types that the parser has read.
+    private final Set<String> knownTypes = new HashSet<>();
+
+    /// Full names of the types in each of the references that were searched, by schema name.
+    private final Map<String, Set<String>> typesBySchema = new HashMap<>();
+
     private final Schema.Parser parser = new Schema.Parser(NameValidator.STRICT_VALIDATOR);
 
     AvroReader(Map<String, String> references) {
@@ -31,19 +40,22 @@ final class AvroReader {
             }
         }
         try {
-            return parser.parse(text);
+            Schema schema = parser.parse(text);
+            knownTypes.addAll(grammar.defined().keySet());
+            return schema;
         } catch (RuntimeException e) {
             // Some faults the library tells of, into others it just runs.
             throw fault(String.valueOf(e.getMessage()), grammar);
-        } catch (StackOverflowError _) {
-            // The library recurses along references between types, which the nesting limit of the text does not bound.
-            throw new SchemaFault("the chain of types that refer to each other is too long", 0, 0, "");
         }
     }
 
+    /// Names of the registered schemas that were read so far, directly or indirectly.
+    Set<String> includedSchemas() {
+        return included;
+    }
+
     private boolean isKnown(AvroGrammar.Use use) {
-        Map<String, Schema> types = parser.getTypes();
-        return types.containsKey(use.full()) || types.containsKey(use.alone());
+        return knownTypes.contains(use.full()) || knownTypes.contains(use.alone());
     }
 
     /// Reads the schema that defines a type, before the one that names it.
@@ -67,6 +79,7 @@ final class AvroReader {
                             use.field());
         }
         open.remove(name);
+        included.add(name);
     }
 
     private @Nullable String definer(AvroGrammar.Use use) {
@@ -74,7 +87,9 @@ final class AvroReader {
             for (Map.Entry<String, String> reference : references.entrySet()) {
                 // Most can be passed over without reading them.
                 if (reference.getValue().contains(wanted.substring(wanted.lastIndexOf('.') + 1))
-                        && defines(reference.getValue(), wanted)) {
+                        && typesBySchema
+                                .computeIfAbsent(reference.getKey(), _ -> definedTypes(reference.getValue()))
+                                .contains(wanted)) {
                     return reference.getKey();
                 }
             }
@@ -82,12 +97,12 @@ final class AvroReader {
         return null;
     }
 
-    private static boolean defines(String text, String name) {
+    private static Set<String> definedTypes(String text) {
         try {
-            return new AvroGrammar(Part.read(text)).defined().containsKey(name);
+            return Set.copyOf(new AvroGrammar(Part.read(text)).defined().keySet());
         } catch (SchemaFault e) {
             // A faulty schema defines nothing.
-            return false;
+            return Set.of();
         }
     }
 

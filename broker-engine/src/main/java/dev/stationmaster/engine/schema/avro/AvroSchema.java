@@ -3,6 +3,7 @@ package dev.stationmaster.engine.schema.avro;
 import dev.stationmaster.engine.schema.ClientSchema;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.UnreadableException;
+import dev.stationmaster.engine.schema.Utf8Payloads;
 import dev.stationmaster.engine.schema.Violation;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,10 @@ final class AvroSchema implements MessageSchema {
 
     @Override
     public Optional<Violation> judge(byte[] payload) {
+        return Utf8Payloads.check(payload).or(() -> validateJson(payload));
+    }
+
+    private Optional<Violation> validateJson(byte[] payload) {
         try {
             JsonNode message = JSON.readTree(payload);
             Misfit misfit = new MessageWalk(payload.length).check(schema, message);
@@ -46,7 +51,7 @@ final class AvroSchema implements MessageSchema {
     }
 
     private String print(byte[] payload, LogicalValues logical) throws UnreadableException {
-        Optional<Violation> violation = judge(payload);
+        Optional<Violation> violation = validateJson(payload);
         if (violation.isEmpty()) {
             return JsonPrinter.print(schema, payload, logical);
         }

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.schema.graphql;
 import dev.stationmaster.engine.schema.ClientSchema;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.UnreadableException;
+import dev.stationmaster.engine.schema.Utf8Payloads;
 import dev.stationmaster.engine.schema.Violation;
 import graphql.ParseAndValidate;
 import graphql.language.Document;
@@ -33,7 +34,10 @@ record GraphqlMessageSchema(GraphQLSchema schema, String text) implements Messag
 
     @Override
     public Optional<Violation> judge(byte[] payload) {
-        String operation = new String(payload, StandardCharsets.UTF_8);
+        return Utf8Payloads.check(payload).or(() -> validate(new String(payload, StandardCharsets.UTF_8)));
+    }
+
+    private Optional<Violation> validate(String operation) {
         try {
             Document document = parse(operation);
             Effort effort = new Effort();

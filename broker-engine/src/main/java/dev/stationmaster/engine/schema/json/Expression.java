@@ -1,17 +1,25 @@
 package dev.stationmaster.engine.schema.json;
 
+import java.util.Objects;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /// A regular expression of a schema, in JavaScript's notation.
 ///
-/// Java's own search is quick but can take for ever; RE2's never does, but it is slow and does not know every
-/// expression. So
-/// Java's begins, and RE2's goes on where it gets lost.
+/// `java.util.regex` is fast but can take exponential time; RE2 cannot, but is slow. So Java begins, and RE2 takes over
+/// after too many steps. The [BacktrackingMatcher] runs what RE2 does not support (lookarounds, backreferences), where
+/// Java differs from JavaScript, and texts that overflow Java's stack.
 final class Expression {
     private static final long STEPS = 10_000;
     private static final long STEPS_PER_CHARACTER = 3;
+
+    /// The backtracking matcher counts instructions, of which there are several for each character.
+    private static final long INSTRUCTIONS_PER_CHARACTER = 8;
+
+    /// RE2 unrolls counted repetitions without a limit of its own: `((a{1000}){1000}){1000}` would fill the heap.
+    private static final long RE2_SIZE_MAX = 20_000;
 
     /// As it was written.
     final String source;
@@ -19,42 +27,72 @@ final class Expression {
     /// In words that JavaScript, Python and Go read alike; null when there are none.
     final @Nullable String portable;
 
-    private final Pattern quick;
-    private final com.google.re2j.@Nullable Pattern steady;
+    private final String java;
+    private final boolean isRe2Compatible;
+
+    /// Exactly one of these two is set.
+    private final @Nullable Pattern quick;
+
+    private final @Nullable RegexProgram program;
+
+    /// Compiled on first use: few texts need it, and it can be a thousand times the size of its source.
+    private volatile com.google.re2j.@Nullable Pattern steady;
 
     /// @throws PatternSyntaxException when it is none
     Expression(String source) {
         ExpressionReader reader = new ExpressionReader(source);
         this.source = source;
+        java = reader.java();
         try {
-            this.quick = Pattern.compile(reader.java());
-            this.steady = steady(reader.java());
+            isRe2Compatible = reader.unrolledSize() <= RE2_SIZE_MAX && compilesInRe2(java);
+            program = isRe2Compatible ? null : RegexProgram.compile(java).orElse(null);
+            quick = program == null ? Pattern.compile(java) : null;
         } catch (StackOverflowError e) {
-            throw new PatternSyntaxException("brackets too deep in one another", source, -1);
+            throw new PatternSyntaxException("groups are nested too deeply", source, -1);
         }
-        this.portable = steady == null ? null : reader.portable();
+        portable = isRe2Compatible ? reader.portable() : null;
     }
 
-    private static com.google.re2j.@Nullable Pattern steady(String java) {
+    private static boolean compilesInRe2(String java) {
         try {
-            return com.google.re2j.Pattern.compile(java);
+            return com.google.re2j.Pattern.compile(java) != null;
         } catch (com.google.re2j.PatternSyntaxException e) {
-            return null; // looks around or back, which only Java's search can
+            return false;
         }
     }
 
     /// @throws OutOfTime when it takes more than the effort that is left
     boolean isIn(String text, Effort effort) {
-        long stepsMax = steady == null ? Long.MAX_VALUE : STEPS + STEPS_PER_CHARACTER * text.length();
+        if (program != null) {
+            return new BacktrackingMatcher(program, text, effort::spend).find();
+        }
         try {
-            return quick.matcher(new Watched(text, stepsMax, effort)).find();
-        } catch (Lost | StackOverflowError e) { // Java's repetitions of groups nest as deep as the text is long
-            if (steady == null) {
+            return backtrack(text, effort);
+        } catch (Lost e) {
+            if (!isRe2Compatible) {
                 throw new OutOfTime();
             }
         }
-        effort.spend(text.length() * (20L + steady.programSize()));
-        return steady.matcher(text).find();
+        com.google.re2j.Pattern pattern = steady;
+        if (pattern == null) {
+            pattern = com.google.re2j.Pattern.compile(java);
+            steady = pattern;
+        }
+        effort.spend(text.length() * (20L + pattern.programSize()));
+        return pattern.matcher(text).find();
+    }
+
+    private boolean backtrack(String text, Effort effort) {
+        long stepsMax = isRe2Compatible ? STEPS + STEPS_PER_CHARACTER * text.length() : Long.MAX_VALUE;
+        try {
+            return Objects.requireNonNull(quick)
+                    .matcher(new Watched(text, new Steps(stepsMax, effort)))
+                    .find();
+        } catch (StackOverflowError e) {
+            effort.spend(java.length());
+            Steps steps = new Steps(STEPS + INSTRUCTIONS_PER_CHARACTER * text.length(), effort);
+            return new BacktrackingMatcher(RegexProgram.compile(java).orElseThrow(Lost::new), text, steps).find();
+        }
     }
 
     /// Equal by what was written: that is how versions are compared.
@@ -73,24 +111,39 @@ final class Expression {
         return source;
     }
 
-    /// A text that counts how often it is looked at.
-    private static final class Watched implements CharSequence {
-        private final String text;
+    /// Ends an attempt that takes too many steps.
+    private static final class Steps implements IntConsumer {
         private final Effort effort;
-        private long stepsLeft;
+        private long left;
 
-        Watched(String text, long stepsMax, Effort effort) {
-            this.text = text;
-            this.stepsLeft = stepsMax;
+        Steps(long max, Effort effort) {
+            this.left = max;
             this.effort = effort;
         }
 
         @Override
-        public char charAt(int index) {
-            if (--stepsLeft < 0) {
+        public void accept(int steps) {
+            left -= steps;
+            if (left < 0) {
                 throw new Lost();
             }
-            effort.spend(1);
+            effort.spend(steps);
+        }
+    }
+
+    /// A text that counts how often it is looked at.
+    private static final class Watched implements CharSequence {
+        private final String text;
+        private final Steps steps;
+
+        Watched(String text, Steps steps) {
+            this.text = text;
+            this.steps = steps;
+        }
+
+        @Override
+        public char charAt(int index) {
+            steps.accept(1);
             return text.charAt(index);
         }
 

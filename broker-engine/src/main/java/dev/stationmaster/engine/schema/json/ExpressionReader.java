@@ -1,5 +1,10 @@
 package dev.stationmaster.engine.schema.json;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,8 +18,9 @@ final class ExpressionReader {
     private static final Pattern REPEAT = Pattern.compile("\\{(\\d+)(?:,(\\d*))?\\}");
     private static final String BLANKS =
             "\\s\\x0B\\x{A0}\\x{1680}\\x{2000}-\\x{200A}\\x{2028}\\x{2029}\\x{202F}\\x{205F}\\x{3000}\\x{FEFF}";
-    private static final Map<String, String> PROPERTIES =
-            Map.of("Letter", "L", "Number", "N", "digit", "Nd", "Punctuation", "P", "Uppercase_Letter", "Lu");
+    private static final Pattern GROUP_NAME =
+            Pattern.compile("<([\\p{L}\\p{Nl}$_][\\p{L}\\p{Nl}\\p{Nd}\\p{M}\\p{Pc}$]*)>");
+    private static final Pattern LOW_SURROGATE = Pattern.compile("\\\\u[dD][c-fC-F]");
 
     private final String source;
     private final StringBuilder java = new StringBuilder();
@@ -22,10 +28,58 @@ final class ExpressionReader {
     private boolean isPortable = true;
     private int at;
 
+    /// The numbers of the groups that have each name. Java allows fewer names than JavaScript, so it gets numbers only.
+    private final Map<String, List<Integer>> groupNumbers = new HashMap<>();
+
+    /// The unrolled size of the enclosing groups up to where the next one opened.
+    private final Deque<Double> outerSizes = new ArrayDeque<>();
+
+    private double size;
+    private double lastAtomSize;
+    private int groupCount;
+    private boolean isFirstPass = true;
+    private boolean hasNamedReference;
+
     ExpressionReader(String source) {
         this.source = source;
+        readAll();
+        if (hasNamedReference) { // which may come before its group
+            isFirstPass = false;
+            java.setLength(0);
+            readAll();
+        }
+    }
+
+    private void readAll() {
+        at = 0;
         while (at < source.length()) {
+            measure();
             atom();
+        }
+    }
+
+    /// About the number of atoms once counted repetitions are written out.
+    double unrolledSize() {
+        return size;
+    }
+
+    private void measure() {
+        char c = source.charAt(at);
+        Matcher repeat = REPEAT.matcher(source).region(at, source.length());
+        if (c == '(') {
+            outerSizes.push(size);
+            size = 0;
+        } else if (c == ')' && !outerSizes.isEmpty()) {
+            lastAtomSize = size;
+            size += outerSizes.pop();
+        } else if (repeat.lookingAt()) {
+            String count = repeat.group(2) == null || repeat.group(2).isEmpty() ? repeat.group(1) : repeat.group(2);
+            double copies = Math.max(1, Double.parseDouble(count));
+            size += lastAtomSize * (copies - 1);
+            lastAtomSize *= copies;
+        } else {
+            lastAtomSize = 1;
+            size++;
         }
     }
 
@@ -56,7 +110,7 @@ final class ExpressionReader {
             }
             case '(' -> {
                 isPortable &= !source.startsWith("(?", at) || source.startsWith("(?:", at);
-                same(c);
+                group();
             }
             case '*', '+', '?' -> {
                 same(c);
@@ -82,6 +136,44 @@ final class ExpressionReader {
             }
             default -> same(c);
         }
+    }
+
+    private void group() {
+        boolean isSpecial = source.startsWith("(?", at);
+        boolean isNamed =
+                source.startsWith("(?<", at) && !source.startsWith("(?<=", at) && !source.startsWith("(?<!", at);
+        groupCount += isNamed || !isSpecial ? 1 : 0;
+        same('(');
+        if (isNamed) {
+            at++;
+            String name = groupName();
+            if (isFirstPass) {
+                groupNumbers.computeIfAbsent(name, _ -> new ArrayList<>()).add(groupCount);
+            }
+        }
+    }
+
+    private String groupName() {
+        Matcher name = GROUP_NAME.matcher(source).region(at, source.length());
+        if (!name.lookingAt()) {
+            throw fault("invalid capture group name");
+        }
+        at = name.end();
+        return name.group(1);
+    }
+
+    /// Groups in different alternatives may share a name; those that did not match count as empty.
+    private void namedReference() {
+        String name = groupName();
+        List<Integer> numbers = groupNumbers.getOrDefault(name, List.of());
+        if (numbers.isEmpty() && !isFirstPass) {
+            throw fault("backreference to undefined group " + name);
+        }
+        java.append("(?:");
+        numbers.forEach(number -> java.append('\\').append(number));
+        java.append(')');
+        hasNamedReference = true;
+        isPortable = false;
     }
 
     /// After a repetition comes at most a `?`; Java would read a `+` as something of its own.
@@ -174,7 +266,9 @@ final class ExpressionReader {
                 }
             }
             default -> {
-                if (!isInSet && (Character.isDigit(c) || (c == 'k' && source.startsWith("<", at)))) {
+                if (!isInSet && c == 'k' && source.startsWith("<", at)) {
+                    namedReference();
+                } else if (!isInSet && Character.isDigit(c)) {
                     both(c);
                     isPortable = false;
                 } else if (Character.isLetterOrDigit(c)) {
@@ -197,7 +291,7 @@ final class ExpressionReader {
         java.append('\\')
                 .append(c)
                 .append('{')
-                .append(PROPERTIES.getOrDefault(name, name))
+                .append(UnicodeProperties.toJava(name))
                 .append('}');
         isPortable = false;
         at = end + 1;
@@ -213,7 +307,9 @@ final class ExpressionReader {
         try {
             int code = Integer.parseInt(source, start, Math.min(end, source.length()), 16);
             at = start == at ? end : end + 1;
-            if (Character.isHighSurrogate((char) code) && source.startsWith("\\u", at)) {
+            if (code == (char) code
+                    && Character.isHighSurrogate((char) code)
+                    && LOW_SURROGATE.matcher(source).region(at, source.length()).lookingAt()) {
                 code = Character.toCodePoint((char) code, (char) Integer.parseInt(source, at + 2, at + 6, 16));
                 at += 6;
             }

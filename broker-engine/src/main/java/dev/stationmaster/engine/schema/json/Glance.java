@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.schema.json;
 
+import dev.stationmaster.engine.schema.Utf8Payloads;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -207,8 +208,7 @@ final class Glance {
 
     /// Leaves one value to the parser and the judge.
     private int judged(Outline outline, int from, int end) {
-        // By a zero as its second byte the parser would take it for UTF-16.
-        if (end == DOUBT || sign(from + 1) == 0) {
+        if (end == DOUBT || Utf8Payloads.invalidOffset(in, from, end) >= 0) {
             return DOUBT;
         }
         try {

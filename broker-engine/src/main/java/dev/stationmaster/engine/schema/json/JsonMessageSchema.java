@@ -3,6 +3,7 @@ package dev.stationmaster.engine.schema.json;
 import dev.stationmaster.engine.schema.ClientSchema;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.UnreadableException;
+import dev.stationmaster.engine.schema.Utf8Payloads;
 import dev.stationmaster.engine.schema.Violation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,6 +26,10 @@ record JsonMessageSchema(Shape root, Outline outline, boolean isDynamic) impleme
 
     /// @throws OutOfTime when it takes too long
     Optional<Violation> judgeTree(byte[] payload) {
+        Optional<Violation> encoding = Utf8Payloads.check(payload);
+        if (encoding.isPresent()) {
+            return encoding;
+        }
         JsonNode message;
         try {
             message = Library.JSON.readTree(payload);

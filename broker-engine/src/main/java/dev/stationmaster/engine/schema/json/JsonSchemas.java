@@ -3,7 +3,9 @@ package dev.stationmaster.engine.schema.json;
 import dev.stationmaster.engine.schema.Comparison;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaInfo;
 import dev.stationmaster.engine.schema.SchemaText;
+import java.util.List;
 
 /// Reads and compares JSON schemas of the drafts 04, 06, 07, 2019-09 and 2020-12. Pure; any thread.
 ///
@@ -17,6 +19,10 @@ public final class JsonSchemas {
     public static MessageSchema read(SchemaText schema) throws SchemaFault {
         ShapeReader.Result result = ShapeReader.read(schema);
         return new JsonMessageSchema(result.root(), Outline.of(result.root()), result.isDynamic());
+    }
+
+    public static SchemaInfo inspect(SchemaText schema) throws SchemaFault {
+        return new SchemaInfo(ShapeReader.read(schema).references(), List.of());
     }
 
     /// By the messages that pass. What cannot be decided is told as breaking.

@@ -7,10 +7,13 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -22,6 +25,9 @@ final class Library {
     static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
+    /// Start of the address of a registered schema; its name follows.
+    private static final String REGISTERED = "sm:/";
+
     private static final int LENGTH_MAX = 2 << 20;
     private static final List<String> SINGLE = List.of(
             "not",
@@ -84,13 +90,52 @@ final class Library {
     private final Map<String, Spot> byName = new HashMap<>();
     private final Map<String, Home> byAddress = new HashMap<>();
     private final IdentityHashMap<JsonNode, Home> byNode = new IdentityHashMap<>();
+    private final Set<String> used = new HashSet<>();
+    private final Map<String, String> references;
+
+    /// The names of the references that were not searched for an address yet.
+    private final Iterator<String> unsearched;
+
     private final Spot main;
 
     Library(SchemaText schema) throws SchemaFault {
+        references = schema.references();
+        unsearched = references.keySet().iterator();
         main = add(new Document("", schema.text()));
-        for (Map.Entry<String, String> other : schema.references().entrySet()) {
-            byName.put(other.getKey(), add(new Document(other.getKey(), other.getValue())));
+    }
+
+    /// Names of the registered schemas that references led to so far.
+    Set<String> usedSchemas() {
+        return used;
+    }
+
+    /// Registered schemas are parsed only when a reference may mean them.
+    private @Nullable Home lookUp(String address, String resolved) throws SchemaFault {
+        String name = resolved.startsWith(REGISTERED) ? resolved.substring(REGISTERED.length()) : "";
+        if (references.containsKey(name)) {
+            return load(name).home();
         }
+        while (!byAddress.containsKey(resolved) && unsearched.hasNext()) {
+            String next = unsearched.next();
+            try {
+                if (references.getOrDefault(next, "").contains("id\"")) {
+                    load(next);
+                }
+            } catch (SchemaFault _) {
+                // An invalid schema that is not referenced by name must not affect others.
+            }
+        }
+        Home known = byAddress.get(resolved);
+        return known == null && references.containsKey(address) ? load(address).home() : known;
+    }
+
+    private Spot load(String name) throws SchemaFault {
+        Spot spot = byName.get(name);
+        if (spot == null) {
+            spot = add(new Document(name, references.getOrDefault(name, "")));
+            byName.put(name, spot);
+        }
+        return spot;
     }
 
     Spot main() {
@@ -123,7 +168,7 @@ final class Library {
                     0,
                     document.name());
         }
-        URI address = URI.create("sm:/" + URLEncoder.encode(document.name(), StandardCharsets.UTF_8));
+        URI address = URI.create(REGISTERED + URLEncoder.encode(document.name(), StandardCharsets.UTF_8));
         Home home = new Home(document, root, "", Draft.UNSAID, address, new HashMap<>(), new LinkedHashMap<>());
         Spot spot = visit(new Spot(home, root, ""));
         byAddress.put(address.toString(), spot.home());
@@ -236,16 +281,16 @@ final class Library {
         Home home = from.home();
         if (!address.isEmpty()) {
             String whole = resolve(home.address(), address, from).toString();
-            Home known = byAddress.get(whole);
-            if (known == null && byName.containsKey(address)) {
-                known = byName.get(address).home();
-            }
+            Home known = lookUp(address, whole);
             if (known == null) {
                 throw from.fault(
                         "no registered schema is given for " + Values.cut(reference) + ", and nothing is fetched",
                         reference);
             }
             home = known;
+            if (!home.document().name().isEmpty()) {
+                used.add(home.document().name());
+            }
         }
         Spot found = fragment.isEmpty() || fragment.startsWith("/")
                 ? follow(home, fragment)

@@ -25,6 +25,10 @@ final class ShapeReader {
     private final Library library;
     private final IdentityHashMap<JsonNode, Shape> shapes = new IdentityHashMap<>();
     private final Deque<Spot> open = new ArrayDeque<>();
+
+    /// The dynamic anchors of each home, shared by all of its shapes.
+    private final IdentityHashMap<Library.Home, Map<String, Shape>> anchorsByHome = new IdentityHashMap<>();
+
     private boolean isDynamic;
 
     private ShapeReader(Library library) {
@@ -32,7 +36,8 @@ final class ShapeReader {
     }
 
     /// @param isDynamic whether a `$dynamicRef` is in it, so that the way to it counts
-    record Result(Shape root, boolean isDynamic) {}
+    /// @param references names of the registered schemas that it uses
+    record Result(Shape root, boolean isDynamic, Set<String> references) {}
 
     static Result read(SchemaText schema) throws SchemaFault {
         Library library = new Library(schema);
@@ -45,7 +50,7 @@ final class ShapeReader {
             filled.put(shape, next);
         }
         Circles.refuse(filled);
-        return new Result(root, reader.isDynamic);
+        return new Result(root, reader.isDynamic, library.usedSchemas());
     }
 
     private Shape shape(Spot spot) throws SchemaFault {
@@ -93,9 +98,13 @@ final class ShapeReader {
 
     /// @return what else the value has to be, where more than one reference stands in a schema
     private List<Shape> references(Shape shape, Words words) throws SchemaFault {
-        Map<String, Shape> anchors = new LinkedHashMap<>();
-        for (Map.Entry<String, Spot> anchor : words.spot().home().dynamic().entrySet()) {
-            anchors.put(anchor.getKey(), shape(anchor.getValue()));
+        Map<String, Shape> anchors = anchorsByHome.get(words.spot().home());
+        if (anchors == null) {
+            anchors = new LinkedHashMap<>();
+            for (Map.Entry<String, Spot> anchor : words.spot().home().dynamic().entrySet()) {
+                anchors.put(anchor.getKey(), shape(anchor.getValue()));
+            }
+            anchorsByHome.put(words.spot().home(), anchors);
         }
         shape.anchors = anchors;
         List<Shape> others = new ArrayList<>();

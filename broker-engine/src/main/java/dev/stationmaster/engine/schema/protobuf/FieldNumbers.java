@@ -15,12 +15,17 @@ import kotlin.ranges.IntRange;
 /// The numbers and names that a message's fields may still take.
 final class FieldNumbers {
     private static final int MAX = 536_870_911;
-    private static final Range OWN_USE = new Range(19_000, 19_999);
+    static final Range OWN_USE = new Range(19_000, 19_999);
 
     /// Both ends belong to it.
     record Range(int first, int last) {
         boolean has(int number) {
             return first <= number && number <= last;
+        }
+
+        @Override
+        public String toString() {
+            return first == last ? Integer.toString(first) : first + " to " + last;
         }
     }
 
@@ -33,12 +38,15 @@ final class FieldNumbers {
         this.message = message;
         for (ReservedElement element : reserveds) {
             reserved.addAll(ranges(element.getValues()));
-            for (Object value : element.getValues()) {
-                if (value instanceof String name) {
-                    reservedNames.add(name);
-                }
-            }
+            reservedNames.addAll(names(element.getValues()));
         }
+    }
+
+    static List<String> names(List<?> values) {
+        return values.stream()
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .toList();
     }
 
     static List<Range> ranges(List<?> values) {

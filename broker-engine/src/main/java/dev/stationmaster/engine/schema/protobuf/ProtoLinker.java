@@ -16,17 +16,20 @@ import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
 import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaLimits;
 import dev.stationmaster.engine.schema.protobuf.ProtoSource.Place;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Joins a file with those that it imports: registered schemas and what comes with protobuf. For one use.
 final class ProtoLinker {
@@ -61,12 +64,21 @@ final class ProtoLinker {
         return WELL_KNOWN.get(file.getName()) == file;
     }
 
-    FileDescriptor link(String text) throws SchemaFault {
-        return link("schema.proto", text);
+    /// @param isNew whether to apply the checks that stored texts are exempt from
+    FileDescriptor link(String text, boolean isNew) throws SchemaFault {
+        return link("schema.proto", text, isNew);
     }
 
-    private FileDescriptor link(String name, String text) throws SchemaFault {
+    /// Names of the registered schemas that were imported so far, directly or indirectly.
+    Set<String> importedSchemas() {
+        return linked.keySet();
+    }
+
+    private FileDescriptor link(String name, String text, boolean isNew) throws SchemaFault {
         ProtoSource source = new ProtoSource(text);
+        if (isNew) {
+            SchemaLimits.check("the schema defines", source.typeCount(), "types", SchemaLimits.TYPES_MAX);
+        }
         ProtoFileElement file = source.parse();
         ProtoOptions options = new ProtoOptions(source);
         ProtoTranslation translation = new ProtoTranslation(file, options);
@@ -82,13 +94,42 @@ final class ProtoLinker {
         for (String path : file.getWeakImports()) {
             imports.add(imported(path, source));
         }
+        if (isNew) {
+            refuseDuplicates(file, imports, source);
+        }
         imports.forEach(each -> proto.addDependency(each.getName()));
         try {
             FileDescriptor built = FileDescriptor.buildFrom(proto.build(), imports.toArray(FileDescriptor[]::new));
             options.checkOwn(new KnownTypes(built).extensions());
+            if (isNew) {
+                new ProtocChecks(built, translation).run();
+            }
             return built;
         } catch (DescriptorValidationException e) {
             throw fault(e, translation);
+        }
+    }
+
+    /// @param imports in the order public, plain, weak
+    private static void refuseDuplicates(ProtoFileElement file, List<FileDescriptor> imports, ProtoSource source)
+            throws SchemaFault {
+        List<String> paths = Stream.of(file.getPublicImports(), file.getImports(), file.getWeakImports())
+                .flatMap(List::stream)
+                .toList();
+        Map<FileDescriptor, String> seen = new HashMap<>();
+        for (int i = 0; i < paths.size(); i++) {
+            String path = paths.get(i);
+            String other = seen.putIfAbsent(imports.get(i), path);
+            if (other != null) {
+                throw source.ofImport(path)
+                        .fault(
+                                other.equals(path)
+                                        ? "import \"" + path + "\" is listed twice"
+                                        : "imports \"" + other + "\" and \"" + path + "\" both resolve to schema "
+                                                + bare(imports.get(i).getName())
+                                                + "; register each file under its path, such as " + qualifiedName(path),
+                                path);
+            }
         }
     }
 
@@ -106,24 +147,26 @@ final class ProtoLinker {
     }
 
     private FileDescriptor imported(String path, ProtoSource source) throws SchemaFault {
-        String name = references.containsKey(path) ? path : bare(path);
-        FileDescriptor known = WELL_KNOWN.getOrDefault(path, linked.get(name));
+        FileDescriptor wellKnown = WELL_KNOWN.get(path);
+        if (wellKnown != null) {
+            return wellKnown;
+        }
+        String name = schemaName(path);
+        FileDescriptor known = linked.get(name);
         if (known != null) {
             return known;
         }
         Place place = source.ofImport(path);
-        String text = references.get(name);
-        if (text == null) {
+        if (name == null) {
             throw place.fault(
-                    "the file " + path + " is not known: a schema can import other schemas by their name, and "
-                            + "google/protobuf/…",
+                    "import \"" + path + "\" not found; register that file first, as schema " + qualifiedName(path),
                     path);
         }
         if (!open.add(name)) {
             throw place.fault(path + " is imported by what it imports itself", path);
         }
         try {
-            FileDescriptor file = link(name + ".proto", text);
+            FileDescriptor file = link(name + ".proto", references.getOrDefault(name, ""), false);
             linked.put(name, file);
             return file;
         } catch (SchemaFault e) {
@@ -132,6 +175,30 @@ final class ProtoLinker {
         } finally {
             open.remove(name);
         }
+    }
+
+    /// The registered schema that an import means. Schema names have no slashes or capitals, so
+    /// `Shop/types/money.proto`
+    /// is the first that exists of `shop.types.money`, `types.money` and `money`, each with or without `.proto`.
+    private @Nullable String schemaName(String path) {
+        String rest = path.toLowerCase(Locale.ROOT);
+        while (true) {
+            String dotted = rest.replace('/', '.');
+            for (String name : List.of(dotted, bare(dotted))) {
+                if (references.containsKey(name)) {
+                    return name;
+                }
+            }
+            int slash = rest.indexOf('/');
+            if (slash < 0) {
+                return null;
+            }
+            rest = rest.substring(slash + 1);
+        }
+    }
+
+    private static String qualifiedName(String path) {
+        return bare(path.toLowerCase(Locale.ROOT).replaceFirst("^[./]+", "")).replace('/', '.');
     }
 
     private static String bare(String path) {

@@ -20,6 +20,7 @@ final class ProtoSource {
             Pattern.compile("(?s)(\\S+) \\(\\w+:(\\d+):(\\d+)\\) is already defined at \\w+:(\\d+).*");
 
     private static final Pattern NO_NUMBER = Pattern.compile("(?s)For input string: \"([^\"]+)\".*");
+    private static final Pattern TYPE = Pattern.compile("\\b(?:message|enum|service)\\s+\\w+\\s*\\{");
     private static final Pattern PROTO3 = Pattern.compile("syntax\\s*=\\s*[\"']proto3");
 
     /// A place in the text, both from 1.
@@ -60,6 +61,11 @@ final class ProtoSource {
                 .toArray();
         checkDepth();
         checkNameParts();
+    }
+
+    /// The number of messages, enums and services, counted without parsing.
+    long typeCount() {
+        return TYPE.matcher(code).results().count();
     }
 
     ProtoFileElement parse() throws SchemaFault {

@@ -28,6 +28,7 @@ import com.squareup.wire.schema.internal.parser.GroupElement;
 import com.squareup.wire.schema.internal.parser.MessageElement;
 import com.squareup.wire.schema.internal.parser.OneOfElement;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
+import com.squareup.wire.schema.internal.parser.ReservedElement;
 import com.squareup.wire.schema.internal.parser.RpcElement;
 import com.squareup.wire.schema.internal.parser.ServiceElement;
 import com.squareup.wire.schema.internal.parser.TypeElement;
@@ -68,6 +69,11 @@ final class ProtoTranslation {
 
     Name name(String full) {
         return names.getOrDefault(full, new Name(Place.UNKNOWN, full));
+    }
+
+    /// False for types that are generated, such as the entries of a map.
+    boolean isDeclared(String full) {
+        return names.containsKey(full);
     }
 
     private void define(String full, Place place) throws SchemaFault {
@@ -154,6 +160,13 @@ final class ProtoTranslation {
         }
         for (GroupElement group : message.getGroups()) {
             out.addField(group(group, scope, out));
+        }
+        for (ReservedElement reserved : message.getReserveds()) {
+            FieldNumbers.ranges(reserved.getValues())
+                    .forEach(range -> out.addReservedRangeBuilder()
+                            .setStart(range.first())
+                            .setEnd(range.last() + 1));
+            out.addAllReservedName(FieldNumbers.names(reserved.getValues()));
         }
         for (ExtensionsElement extensions : message.getExtensions()) {
             for (FieldNumbers.Range range : FieldNumbers.ranges(extensions.getValues())) {
@@ -309,6 +322,13 @@ final class ProtoTranslation {
                     .setName(name)
                     .setNumber(constant.getTag())
                     .setOptions(options.read(EnumValueOptions.newBuilder(), constant.getOptions(), at, outer)));
+        }
+        for (ReservedElement reserved : choice.getReserveds()) {
+            FieldNumbers.ranges(reserved.getValues())
+                    .forEach(range -> out.addReservedRangeBuilder()
+                            .setStart(range.first())
+                            .setEnd(range.last()));
+            out.addAllReservedName(FieldNumbers.names(reserved.getValues()));
         }
         return out.setOptions(own).build();
     }

@@ -1,16 +1,20 @@
 package dev.stationmaster.engine.schema.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import dev.stationmaster.engine.schema.Comparison;
 import dev.stationmaster.engine.schema.Comparison.Difference;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +31,28 @@ final class WireChanges {
 
     private final Set<Pair> seen = new HashSet<>();
 
-    private WireChanges() {}
+    private final boolean checksReserved;
 
-    static Comparison between(Descriptor older, Descriptor newer) {
-        WireChanges changes = new WireChanges();
+    private WireChanges(boolean checksReserved) {
+        this.checksReserved = checksReserved;
+    }
+
+    /// Compares the top-level enums of two files by name.
+    static Comparison betweenEnums(FileDescriptor older, FileDescriptor newer, boolean checksReserved) {
+        WireChanges changes = new WireChanges(checksReserved);
+        for (EnumDescriptor before : older.getEnumTypes()) {
+            EnumDescriptor after = newer.findEnumTypeByName(before.getName());
+            if (after == null) {
+                changes.add(before.getName(), true, false, "enum " + before.getName() + " was removed");
+            } else {
+                changes.values(before.getName(), before, after);
+            }
+        }
+        return new Comparison(changes.differences);
+    }
+
+    static Comparison between(Descriptor older, Descriptor newer, boolean checksReserved) {
+        WireChanges changes = new WireChanges(checksReserved);
         changes.compare("", older, newer);
         return new Comparison(changes.differences);
     }
@@ -64,6 +86,43 @@ final class WireChanges {
             }
         }
         choices(path, older, newer);
+        Map<String, Integer> numbers = new LinkedHashMap<>();
+        newer.getFields().forEach(field -> numbers.put(field.getName(), field.getNumber()));
+        reservations(path, newer.getName(), Reservations.of(older), Reservations.of(newer), numbers);
+    }
+
+    /// A reservation stands for data that versions before the older one wrote. Removing it counts as breaking too,
+    /// because the version after could then reuse it unnoticed.
+    ///
+    /// @param path `""` or ending in a dot
+    /// @param numbers of the newer version's fields or enum values, by name
+    private void reservations(
+            String path, String type, Reservations older, Reservations newer, Map<String, Integer> numbers) {
+        if (!checksReserved) {
+            return;
+        }
+        int countBefore = differences.size();
+        Set<String> reservedNames = new HashSet<>(older.names());
+        numbers.forEach((name, number) -> {
+            if (older.contains(number)) {
+                add(path + name, true, true, path + name + " reuses reserved number " + number);
+            } else if (reservedNames.contains(name)) {
+                add(path + name, true, true, path + name + " reuses a reserved name");
+            }
+        });
+        if (differences.size() > countBefore) {
+            return;
+        }
+        String at = path.isEmpty() ? "" : path.substring(0, path.length() - 1);
+        for (FieldNumbers.Range range : older.ranges()) {
+            if (!newer.covers(range)) {
+                add(at, true, true, type + " no longer has \"reserved " + range + "\"");
+            }
+        }
+        newer.names().forEach(reservedNames::remove);
+        reservedNames.stream()
+                .sorted()
+                .forEach(name -> add(at, true, true, type + " no longer reserves the name " + name));
     }
 
     private void added(String at, @Nullable FieldDescriptor before, FieldDescriptor field) {
@@ -116,7 +175,7 @@ final class WireChanges {
         if (!backward || !forward) {
             add(at, !backward, !forward, at + " was " + name(before) + " and is " + name(field));
         } else if (before.getJavaType() == JavaType.ENUM && field.getJavaType() == JavaType.ENUM) {
-            values(at, before, field);
+            values(at, before.getEnumType(), field.getEnumType());
         } else if (before.getType() != field.getType()) {
             add(
                     at,
@@ -157,15 +216,15 @@ final class WireChanges {
     }
 
     /// Readers of proto3 keep a value that they do not know as its number, those of proto2 drop it.
-    private void values(String at, FieldDescriptor before, FieldDescriptor field) {
+    private void values(String at, EnumDescriptor before, EnumDescriptor after) {
         Set<Integer> numbers = new TreeSet<>();
-        before.getEnumType().getValues().forEach(value -> numbers.add(value.getNumber()));
-        field.getEnumType().getValues().forEach(value -> numbers.add(value.getNumber()));
+        before.getValues().forEach(value -> numbers.add(value.getNumber()));
+        after.getValues().forEach(value -> numbers.add(value.getNumber()));
         for (int number : numbers) {
-            EnumValueDescriptor was = before.getEnumType().findValueByNumber(number);
-            EnumValueDescriptor is = field.getEnumType().findValueByNumber(number);
+            EnumValueDescriptor was = before.findValueByNumber(number);
+            EnumValueDescriptor is = after.findValueByNumber(number);
             if (was == null && is != null) {
-                boolean lost = before.getEnumType().isClosed();
+                boolean lost = before.isClosed();
                 add(
                         at,
                         false,
@@ -173,7 +232,7 @@ final class WireChanges {
                         at + " may be " + is.getName() + " now, which old readers "
                                 + (lost ? "drop" : "see as " + number));
             } else if (is == null && was != null) {
-                boolean lost = field.getEnumType().isClosed();
+                boolean lost = after.isClosed();
                 add(
                         at,
                         lost,
@@ -182,6 +241,9 @@ final class WireChanges {
                                 + (lost ? "drop" : "see as " + number));
             }
         }
+        Map<String, Integer> byName = new LinkedHashMap<>();
+        after.getValues().forEach(value -> byName.put(value.getName(), value.getNumber()));
+        reservations(at + ".", after.getName(), Reservations.of(before), Reservations.of(after), byName);
     }
 
     /// Of the fields of a choice a reader keeps the last one only.

@@ -135,7 +135,7 @@ class JsonSchemasTest {
                 .isEqualTo("time");
         assertThat(rule("{'$ref': '#/$defs/d0', '$defs': {" + chained + ", 'd5000': {}}}", "1"))
                 .isEqualTo("time");
-        assertThat(rule("{'pattern': '^(a|a)*\\\\1?b$'}", "'" + "a".repeat(60) + "!'"))
+        assertThat(rule("{'pattern': '^(a|aa)*\\\\1?b$'}", "'" + "a".repeat(60) + "!'"))
                 .isEqualTo("time");
     }
 
