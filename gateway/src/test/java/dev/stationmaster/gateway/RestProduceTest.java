@@ -444,7 +444,7 @@ class RestProduceTest {
         HttpResponse<String> answer = single("unreadable", bytes("1"), "Content-Type", "application/json");
         assertThat(answer.statusCode()).isEqualTo(406);
         assertThat(json(answer).path("error").asString())
-                .startsWith("No message can be checked: version 1 of schema broken can not be read.");
+                .startsWith("Cannot validate messages: version 1 of schema broken is invalid.");
         assertThat(gateway.brokers.messages("unreadable$1")).isEmpty();
     }
 

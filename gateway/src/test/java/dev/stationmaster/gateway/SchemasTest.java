@@ -101,7 +101,7 @@ class SchemasTest {
         assertThat(view.versions()).extracting(SchemaView.Version::number).containsExactly(2, 1);
         assertThat(view.versions()).extracting(SchemaView.Version::active).containsExactly(false, true);
         assertThat(view.versions()).extracting(SchemaView.Version::change).containsExactly(change, null);
-        refuses(409, "Version 2 of schema order has this text already", "POST", "schemas", avro("order", MORE));
+        refuses(409, "Version 2 of schema order already has the same content", "POST", "schemas", avro("order", MORE));
     }
 
     @Test
@@ -114,13 +114,13 @@ class SchemasTest {
         refuses(404, "Schema order does not exist", "GET", "schemas/order", null);
         refuses(
                 406,
-                "The kind of a schema is \"\"",
+                "Missing schema kind",
                 "POST",
                 "schemas",
                 new SchemaRequest("order", null, proto, null, null, null));
         refuses(
                 406,
-                "\"xml\" (expected: protobuf, json, graphql or avro)",
+                "\"xml\"; expected one of: protobuf, json, graphql, avro",
                 "POST",
                 "schemas",
                 new SchemaRequest("order", "xml", proto, null, null, null));
@@ -133,7 +133,7 @@ class SchemasTest {
         assertThat(view("order").rule()).isEqualTo(SchemaRule.BACKWARD);
         refuses(
                 406,
-                "Version 2 of schema order breaks the rule backward: sum",
+                "Version 2 of schema order violates the compatibility rule \"backward\": sum",
                 "POST",
                 "schemas/order/activate",
                 new SchemaActivation(2));
@@ -141,7 +141,12 @@ class SchemasTest {
         put(new SchemaRequest("order", null, null, null, SchemaRule.FORWARD, null));
         get(SchemaActivation.Done.class, "POST", "schemas/order/activate", new SchemaActivation(2));
         assertThat(view("order").versions().getFirst().active()).isTrue();
-        refuses(404, "has no version 7 (expected: 1 to 2)", "POST", "schemas/order/activate", new SchemaActivation(7));
+        refuses(
+                404,
+                "has no version 7; the latest version is 2",
+                "POST",
+                "schemas/order/activate",
+                new SchemaActivation(7));
     }
 
     @Test
@@ -171,8 +176,8 @@ class SchemasTest {
     @Test
     void whoChecksIsPassedOnToTheBrokers() {
         put(avro("order", ORDER));
-        refuses(400, "which has no schema", "POST", "stations/shop/schema", new StationSchema(null, true));
-        refuses(400, "Nothing is to be changed", "POST", "stations/shop/schema", new StationSchema(null, null));
+        refuses(400, "shop has no schema", "POST", "stations/shop/schema", new StationSchema(null, true));
+        refuses(400, "Nothing to update", "POST", "stations/shop/schema", new StationSchema(null, null));
         refuses(404, "Schema none does not exist", "POST", "stations/shop/schema", new StationSchema("none", null));
         get(JsonNode.class, "POST", "stations/shop/schema", new StationSchema("order", true));
         get(JsonNode.class, "POST", "stations/shop/schema", new StationSchema(null, false));
@@ -188,7 +193,12 @@ class SchemasTest {
         put(avro("basket", record("basket", "{\"name\":\"first\",\"type\":\"order\"}")));
         refuses(406, "versions of other schemas: basket", "DELETE", "schemas/order", null);
         put(avro("order", record("renamed", "{\"name\":\"id\",\"type\":\"int\"}")));
-        refuses(406, "lacks what basket refers to", "POST", "schemas/order/activate", new SchemaActivation(2));
+        refuses(
+                406,
+                "removes definitions that are referenced by basket",
+                "POST",
+                "schemas/order/activate",
+                new SchemaActivation(2));
         get(JsonNode.class, "POST", "stations/shop/schema", new StationSchema("basket", null));
         refuses(406, "attached to stations: shop", "DELETE", "schemas/basket", null);
         get(JsonNode.class, "POST", "stations/shop/schema", new StationSchema("", null));
@@ -230,13 +240,13 @@ class SchemasTest {
         });
         refuses(
                 400,
-                "payload and station are both there",
+                "either payload or station, not both",
                 "POST",
                 "schemas/order/try",
                 new SchemaTrial.Request(1, payload, "shop", null));
         refuses(
                 400,
-                "messages is 1001 (expected: 1 to 1000)",
+                "messages must be between 1 and 1000, found 1001",
                 "POST",
                 "schemas/order/try",
                 new SchemaTrial.Request(1, null, "shop", 1001));
@@ -295,7 +305,7 @@ class SchemasTest {
         gateway.brokers.schemas.put("shop", "order");
         refuses(
                 406,
-                "version 1 of schema order: id is required and missing (rule required, field id)",
+                "version 1 of schema order: id is required but missing (rule required, field id)",
                 "POST",
                 "stations/shop/messages",
                 Map.of("text", "{}"));

@@ -78,7 +78,7 @@ class SchemaVersionsTest {
         console.delete("schemas/fares");
         console.post("schemas", Map.of("name", "fares", "kind", "protobuf", "text", SECOND));
         assertThat(console.messages("fares", "").getFirst().fields().problem())
-                .contains("the one of that name is another");
+                .contains("the current schema with that name is a different one");
     }
 
     @Test

@@ -31,4 +31,9 @@ public final class SchemaLimits {
                     "");
         }
     }
+
+    /// The JSON parser's message about one of its limits, without the name of its setting.
+    public static String describeJsonLimit(String message) {
+        return message.replaceFirst(", from `[^`]*`", "").toLowerCase(Locale.ROOT);
+    }
 }

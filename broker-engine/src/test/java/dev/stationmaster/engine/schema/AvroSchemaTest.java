@@ -33,16 +33,16 @@ class AvroSchemaTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"name": "a"}                                    | 2:1 a the field a has no "type"
-            {"name": "a", "type": "Later"}                   | 2:23 a the type Later is defined neither here nor in another schema
-            {"name": "a", "type": ["int", "int"]}            | 2:31 a the union has int twice
-            {"name": "a", "type": []}                        | 2:23 a the union has no types
-            {"name": "a", "type": {"type": "array"}}         | 2:23 a the array has no "items"
-            {"name": "a", "type": {"type": "R"}}             | 2:32 a R is no kind of type; to name a type that is defined, write "R" in place of the object
-            {"name": "a", "type": {"type": "enum", "name": "E", "symbols": ["X", "X"]}} | 2:70 a the enum has X twice
-            {"name": "a", "type": "int", "order": 5}         | 2:39 a the order is ascending, descending or ignore
-            {"name": "a", "type": ["null", "int"], "default": "x"} | 2:51 a the default of a is not of its type: "x"
-            {"name": "a", "type": "int",}                    | 2:29 the schema is no JSON: Unexpected character ('}' (code 125)): was expecting double-quote to start property name
+            {"name": "a"}                                    | 2:1 a field a is missing the attribute "type"
+            {"name": "a", "type": "Later"}                   | 2:23 a type Later is not defined in this schema or in any registered schema
+            {"name": "a", "type": ["int", "int"]}            | 2:31 a duplicate type in union: int
+            {"name": "a", "type": []}                        | 2:23 a a union must have at least one branch
+            {"name": "a", "type": {"type": "array"}}         | 2:23 a array is missing the attribute "items"
+            {"name": "a", "type": {"type": "R"}}             | 2:32 a unknown type R; to refer to a named type, write "R" instead of an object
+            {"name": "a", "type": {"type": "enum", "name": "E", "symbols": ["X", "X"]}} | 2:70 a duplicate enum symbol X
+            {"name": "a", "type": "int", "order": 5}         | 2:39 a "order" must be ascending, descending or ignore
+            {"name": "a", "type": ["null", "int"], "default": "x"} | 2:51 a invalid default for field a: "x" does not match the field's type
+            {"name": "a", "type": "int",}                    | 2:29 the schema is not valid JSON: Unexpected character ('}' (code 125)): was expecting double-quote to start property name
             """)
     void tellsWhatIsWrongAndWhere(String field, String expected) {
         assertThat(fault(record(field))).isEqualTo(expected);
@@ -51,7 +51,7 @@ class AvroSchemaTest {
     @Test
     void refusesWhatWouldTakeTooDeepACall() {
         assertThat(fault(avro("{\"type\": \"array\", \"items\": ".repeat(10_000))))
-                .contains("nested too deep");
+                .contains("nesting depth (201) exceeds the maximum allowed (200)");
     }
 
     @Test
@@ -80,13 +80,13 @@ class AvroSchemaTest {
             {"a": [{"a": 1}, {"a": null}]}      | ok
             {"a": {"array": [{"a": 1}]}}        | ok
             {"a": 1, "more": true}              | ok
-            {}                                  | a is required and missing
-            {"a": "\\u0100"}                    | a must be bytes as text, each sign below U+0100
-            {"a": 2147483648}                   | a must be a whole number of 32 bits, found 2147483648
-            {"a": [{"a": 1}, {"a": true}]}      | a[1].a must be null or a whole number or bytes as text or a list, found true
-            {"a": {"array": [{"b": 1}]}}        | a[0].a is required and missing
-            []                                  | the message must be an object, found a list
-            {"a": 1                             | the message is no JSON: Unexpected end-of-input: expected close marker for Object
+            {}                                  | a is required but missing
+            {"a": "\\u0100"}                    | a must be a byte string (characters U+0000 to U+00FF only)
+            {"a": 2147483648}                   | a must be a 32-bit integer, found 2147483648
+            {"a": [{"a": 1}, {"a": true}]}      | a[1].a must be null or an integer or a byte string or an array, found true
+            {"a": {"array": [{"b": 1}]}}        | a[0].a is required but missing
+            []                                  | the message must be an object, found an array
+            {"a": 1                             | the message is not valid JSON: Unexpected end-of-input: expected close marker for Object
             """)
     void takesBothFormsOfUnions(String message, String verdict) throws Exception {
         MessageSchema schema = Schemas.read(
@@ -127,8 +127,12 @@ class AvroSchemaTest {
                 record("{\"name\": \"in\", \"type\": {\"type\": \"record\", \"name\": \"I\", \"fields\":"
                         + " [{\"name\": \"a\", \"type\": \"int\"}, {\"name\": \"same\", \"type\": \"int\"}]}}"));
         assertThat(comparison.differences())
-                .containsExactly(new Comparison.Difference(
-                        "in.a", true, false, "in.a of old messages can not be read: long is written, int expected"));
+                .containsExactly(
+                        new Comparison.Difference(
+                                "in.a",
+                                true,
+                                false,
+                                "in.a cannot be read from old messages: writer type long is not compatible with reader type int"));
     }
 
     @ParameterizedTest
@@ -140,7 +144,7 @@ class AvroSchemaTest {
             0efeffffff07           | 1: name is truncated
             0e000004               | 3: next has union or enum index 2; expected 0 to 1
             0e0080897a             | 5: gaps has too many values for a payload of 5 bytes
-            {"id":7,"name":5}      | 15: name must be text, found 5
+            {"id":7,"name":5}      | 15: name must be a string, found 5
             """)
     void readsTheBinaryFormTooAndSaysWhereAMessageStopsFitting(String message, String expected) throws Exception {
         MessageSchema schema = Schemas.read(record("""

@@ -47,18 +47,18 @@ class ProtobufSchemaTest {
     @CsvSource(delimiter = '|', textBlock = """
             message A { strin a = 1; }                      | 2:13 A.a strin is not defined
             message A { map<string, B> a = 1; }             | 2:13 A.a B is not defined
-            message A { google.protobuf.Timestamp a = 1; }  | 2:13 A.a the import of google/protobuf/timestamp.proto is missing
-            message A { string a = 19500; }                 | 2:13 A.a a has the number 19500, but protobuf keeps 19000 to 19999 for itself
-            message A { reserved 2 to 4; string a = 3; }    | 2:30 A.a a has the number 3, which is reserved
-            message A { reserved "a"; string a = 3; }       | 2:27 A.a the name a is reserved
-            message A { string a = 1; int32 a = 2; }        | 2:27 A.a A.a is already defined in line 2
-            message A { string a = 1 [packd = true]; }      | 2:27 packd there is no option packd here
-            message A { string a = 1 [(own) = true]; }      | 2:28 own the option (own) is not defined
-            message A { map<double, int32> a = 1; }         | 2:13 a the keys of a map are text, whole numbers or bool, not double
-            enum E { B = 1; } message A { E e = 1; }        | 2:10 B the first value of an enum must be 0 in proto3, B is 1
-            enum E { B = 0; } enum F { B = 0; } message A{} | 2:28 B B is already defined in line 2
-            message A { oneof a { } }                       | 2:13 A the oneof a has no fields
-            mesage A { }                                    | 2:1 mesage is not expected here
+            message A { google.protobuf.Timestamp a = 1; }  | 2:13 A.a google.protobuf.Timestamp is not defined; add import "google/protobuf/timestamp.proto"
+            message A { string a = 19500; }                 | 2:13 A.a field a uses number 19500, but 19000 to 19999 are reserved for the Protobuf library
+            message A { reserved 2 to 4; string a = 3; }    | 2:30 A.a field a uses reserved number 3
+            message A { reserved "a"; string a = 3; }       | 2:27 A.a field name a is reserved
+            message A { string a = 1; int32 a = 2; }        | 2:27 A.a A.a is already defined at line 2
+            message A { string a = 1 [packd = true]; }      | 2:27 packd unknown option packd
+            message A { string a = 1 [(own) = true]; }      | 2:28 own option (own) is not defined
+            message A { map<double, int32> a = 1; }         | 2:13 a map keys must be of a string, integer or bool type, found double
+            enum E { B = 1; } message A { E e = 1; }        | 2:10 B the first enum value must be 0 in proto3, found B = 1
+            enum E { B = 0; } enum F { B = 0; } message A{} | 2:28 B B is already defined at line 2
+            message A { oneof a { } }                       | 2:13 A oneof a must have at least one field
+            mesage A { }                                    | 2:1 unexpected "mesage"
             message A { string a = 1;                       | 3:1 unexpected end of file
             enum E { B = 0; }                               | 0:0 the schema defines no message, so it can only be imported by other schemas
             """)
@@ -75,7 +75,7 @@ class ProtobufSchemaTest {
 
     @Test
     void refusesWhatWouldTakeTooDeepACall() {
-        assertThat(fault(proto3("message A {".repeat(10_000)))).contains("nested more than 64 deep");
+        assertThat(fault(proto3("message A {".repeat(10_000)))).contains("nesting depth 65 exceeds the limit of 64");
     }
 
     @Test
@@ -88,9 +88,9 @@ class ProtobufSchemaTest {
             SchemaText schema = importing(path, others);
             assertThat(Schemas.read(schema).readable(hex("0a020807"))).isEqualTo("{\"berth\":{\"id\":7}}");
         }
-        assertThat(fault(importing("self", others))).contains("imported by what it imports itself");
+        assertThat(fault(importing("self", others))).contains("import cycle: self imports itself");
         assertThat(fault(importing("bad", others)))
-                .isEqualTo("2:1 bad the imported bad is at fault in line 2: Nothing is not defined");
+                .isEqualTo("2:1 bad error in imported file bad at line 2: Nothing is not defined");
         assertThat(fault(importing("berths", others))).startsWith("2:1 berths import \"berths\" not found");
     }
 
@@ -107,19 +107,19 @@ class ProtobufSchemaTest {
             assertThat(Schemas.read(schema).messages()).containsExactly("B", "A");
         }
         assertThat(fault(new SchemaText(SchemaKind.PROTOBUF, text, "C", Map.of())))
-                .isEqualTo("0:0 C there is no message C, only A, B");
+                .isEqualTo("0:0 C message C is not defined; expected one of: A, B");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1202100512020e00   | wire     | lines[1].article | lines[1].article is not protobuf: there is no wire type 6
-            1202100512024900   | wire     | lines[1] | lines[1] is cut off: a number has 8 bytes, 1 left
-            1200120312010a     | type     | lines[1].count | lines[1].count must be int32, found text, bytes or a message
-            0801               | type     | id       | id must be text, found a number
-            0a01ff             | type     | id       | id must be text, found bytes that are not UTF-8
-            1a050a016b1205     | wire     | spare[0].value | spare[0].value is cut off
-            2001               | type     | crc      | crc must be fixed32, found a number of another type
-            12041a02ffff       | wire     | lines[0].shelves[0] | lines[0].shelves[0] is cut off in the middle of a number
+            1202100512020e00   | wire     | lines[1].article | lines[1].article is not valid Protobuf: invalid wire type 6
+            1202100512024900   | wire     | lines[1] | lines[1] is truncated: expected 8 bytes, found 1
+            1200120312010a     | type     | lines[1].count | lines[1].count must be int32, found a length-delimited value
+            0801               | type     | id       | id must be a string, found a varint
+            0a01ff             | type     | id       | id must be a UTF-8 string, found invalid UTF-8
+            1a050a016b1205     | wire     | spare[0].value | spare[0].value is truncated
+            2001               | type     | crc      | crc must be fixed32, found a varint
+            12041a02ffff       | wire     | lines[0].shelves[0] | lines[0].shelves[0] is truncated in the middle of a varint
             """)
     void namesTheFieldThatDoesNotFit(String hex, String rule, String field, String text) throws Exception {
         Violation violation = Schemas.read(SchemaText.of(SchemaKind.PROTOBUF, ORDER))
@@ -193,7 +193,7 @@ class ProtobufSchemaTest {
             assertThat(schema.judge(json.getBytes(StandardCharsets.UTF_8))
                             .orElseThrow()
                             .text())
-                    .isEqualTo("the message must be protobuf of A, found JSON text");
+                    .isEqualTo("the message must be Protobuf-encoded (type A), found JSON");
         }
     }
 

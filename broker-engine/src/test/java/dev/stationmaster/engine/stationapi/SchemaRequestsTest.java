@@ -79,7 +79,8 @@ class SchemaRequestsTest {
     @Test
     void aFaultyTextIsRefusedWithItsLine() {
         assertThat(make("parcel", "protobuf", PARCEL.replace("to = 2", "to = 1")))
-                .isEqualTo("your Proto file is invalid: line 4: to has the number 1, which weight has already");
+                .isEqualTo(
+                        "your Proto file is invalid: line 4: field to uses number 1, which is already used by field weight");
         assertThat(make("r", "avro", AVRO.formatted("strin"))).startsWith("your Avro file is invalid: line 1: ");
         assertThat(make("j", "json", "{\n\"type\": \"objekt\"}")).startsWith("your json schema is invalid: line 2: ");
         assertThat(make("g", "graphql", "type A {\n  b: C\n}")).startsWith("your GraphQL schema is invalid: line 2: ");

@@ -44,8 +44,8 @@ record Registry(SchemaCatalog catalog) {
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.UNKNOWN,
                         "SM-SCHEMA-VERSION-UNKNOWN",
-                        "Schema " + schema.name() + " has no version " + number + " (expected: 1 to "
-                                + schema.versions().getFirst().number() + ")"));
+                        "Schema " + schema.name() + " has no version " + number + "; the latest version is "
+                                + schema.versions().getFirst().number()));
     }
 
     static SchemaKind kind(Schema schema) {

@@ -106,8 +106,8 @@ public final class SchemaAdmin implements TakesBack {
         }
         SchemaKind kind = kind(or(word));
         if (known.isPresent() && Registry.kind(known.get()) != kind) {
-            throw Refusal.invalid("kind is " + kind.word() + ", but schema " + name + " is there and is "
-                    + known.get().type() + " (expected: that, or another name)");
+            throw Refusal.invalid("Schema " + name + " already exists with kind "
+                    + known.get().type() + " and cannot be changed to " + kind.word() + "; use a different name");
         }
         return kind;
     }
@@ -117,13 +117,14 @@ public final class SchemaAdmin implements TakesBack {
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.REFUSED,
                         "SM-SCHEMA-KIND",
-                        "The kind of a schema is \"" + word + "\" (expected: protobuf, json, graphql or avro)"));
+                        (word.isEmpty() ? "Missing schema kind" : "Unknown schema kind \"" + word + "\"")
+                                + "; expected one of: protobuf, json, graphql, avro"));
     }
 
     private SchemaRequest.Answer rule(
             @Nullable SchemaRule rule, String name, Optional<Schema> known, boolean isDryRun) {
         if (rule == null || known.isEmpty()) {
-            throw Refusal.invalid("text is missing (expected: the schema)");
+            throw Refusal.invalid("Missing required field: text (the schema definition)");
         }
         if (!isDryRun) {
             store.setRule(name, rule.word());
@@ -151,18 +152,21 @@ public final class SchemaAdmin implements TakesBack {
     private int store(String name, Optional<Schema> known, SchemaDraft draft, String user) {
         if (known.isEmpty()) {
             return store.create(name, draft.text().kind().word(), user, draft.content(1))
-                    .orElseThrow(() -> exists("Schema " + name + " was made by somebody else just now"))
+                    .orElseThrow(() ->
+                            exists("Schema " + name + " was just created by another request; retry to add a version"))
                     .versions()
                     .getFirst()
                     .number();
         }
         SchemaVersion newest = known.get().versions().getFirst();
         if (draft.isSameAs(newest)) {
-            throw exists("Version " + newest.number() + " of schema " + name + " has this text already");
+            throw exists("Version " + newest.number() + " of schema " + name + " already has the same content");
         }
         return store.addVersion(name, user, draft::content)
                 .orElseThrow(() -> new Refusal(
-                        Refusal.Kind.UNKNOWN, "SM-SCHEMA-UNKNOWN", "Schema " + name + " was removed just now"))
+                        Refusal.Kind.UNKNOWN,
+                        "SM-SCHEMA-UNKNOWN",
+                        "Schema " + name + " was just deleted by another request"))
                 .number();
     }
 
@@ -206,14 +210,15 @@ public final class SchemaAdmin implements TakesBack {
                 checkRule(which, SchemaAdmin.rule(schema), change);
             }
         } catch (SchemaFault fault) {
-            throw new Refusal(Refusal.Kind.REFUSED, FAULT, which + " can not be read. " + Faults.words(fault));
+            throw new Refusal(Refusal.Kind.REFUSED, FAULT, which + " is invalid. " + Faults.words(fault));
         }
         List<String> broken = registry.catalog().brokenBy(schema, wanted);
         if (!broken.isEmpty()) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     "SM-SCHEMA-USED",
-                    which + " lacks what " + String.join(", ", broken) + " refers to");
+                    which + " cannot be activated: it removes definitions that are referenced by "
+                            + String.join(", ", broken));
         }
     }
 
@@ -235,7 +240,7 @@ public final class SchemaAdmin implements TakesBack {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     "SM-SCHEMA-RULE",
-                    which + " breaks the rule " + rule.word() + ": " + String.join("; ", broken));
+                    which + " violates the compatibility rule \"" + rule.word() + "\": " + String.join("; ", broken));
         }
     }
 
@@ -279,9 +284,7 @@ public final class SchemaAdmin implements TakesBack {
 
     private static Refusal used(Schema schema, String why) {
         return new Refusal(
-                Refusal.Kind.REFUSED,
-                "SM-SCHEMA-USED",
-                "Schema " + schema.name() + " can not be removed, since " + why);
+                Refusal.Kind.REFUSED, "SM-SCHEMA-USED", "Cannot delete schema " + schema.name() + ": " + why);
     }
 
     @Override
@@ -294,6 +297,7 @@ public final class SchemaAdmin implements TakesBack {
     public String takeBack(Undo undo) {
         SchemaCatalog.loadForUpdate(store);
         List<String> told = putInForce(undo.target(), Integer.parseInt(undo.data()), undo.user());
-        return "the new version of schema " + undo.target() + (told.isEmpty() ? "" : ", also for connected clients");
+        return "the version change of schema " + undo.target()
+                + (told.isEmpty() ? "" : " (connected clients were updated)");
     }
 }

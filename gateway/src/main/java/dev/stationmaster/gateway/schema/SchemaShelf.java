@@ -41,7 +41,7 @@ public final class SchemaShelf implements MessageSchemas {
             throw new Refusal(
                     Refusal.Kind.UNKNOWN,
                     "SM-SCHEMA-UNKNOWN",
-                    "Schema " + term.schema() + " was removed, and the one of that name is another");
+                    "Schema " + term.schema() + " was deleted; the current schema with that name is a different one");
         }
         return read.schema;
     }
@@ -56,13 +56,13 @@ public final class SchemaShelf implements MessageSchemas {
             throw new Refusal(
                     Refusal.Kind.UNAVAILABLE,
                     "SM-SCHEMA-UNAVAILABLE",
-                    "The brokers do not have schema " + station.schema() + " yet; try again in a moment");
+                    "Schema " + station.schema() + " has not reached the nodes yet; retry shortly");
         }
         get(term.schema(), term.version()).judge(payload).ifPresent(violation -> {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     "SM-SCHEMA-MISFIT",
-                    "The message does not fit version " + term.version() + " of schema " + term.schema() + ": "
+                    "Message rejected by version " + term.version() + " of schema " + term.schema() + ": "
                             + violation.text() + " (rule " + violation.rule()
                             + (violation.field().isEmpty() ? "" : ", field " + violation.field()) + ")");
         });
@@ -87,14 +87,13 @@ public final class SchemaShelf implements MessageSchemas {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     SchemaAdmin.FAULT,
-                    "No message can be checked: version " + key.version + " of schema " + key.name
-                            + " can not be read. " + Faults.words(fault));
+                    "Cannot validate messages: version " + key.version + " of schema " + key.name + " is invalid. "
+                            + Faults.words(fault));
         } catch (MetadataException _) {
             throw new Refusal(
                     Refusal.Kind.UNAVAILABLE,
                     "SM-SCHEMA-UNAVAILABLE",
-                    "Schema " + key.name + " can not be read now, since the metadata database does not answer; try"
-                            + " again in a moment");
+                    "Failed to load schema " + key.name + ": the metadata database is unavailable; retry shortly");
         }
     }
 

@@ -81,8 +81,7 @@ public final class SchemaTrials {
         } else if (payload != null && station == null) {
             tally.judge(null, bytes(payload));
         } else {
-            throw Refusal.invalid("payload and station are " + (payload == null ? "missing" : "both there")
-                    + " (expected: one of them)");
+            throw Refusal.invalid("Specify either payload or station" + (payload == null ? "" : ", not both"));
         }
         return new SchemaTrial(version.number(), tally.looked, tally.failed, tally.failures);
     }
@@ -90,7 +89,7 @@ public final class SchemaTrials {
     private static int count(@Nullable Integer messages) {
         int count = messages == null ? SchemaTrial.MESSAGES_MAX : messages;
         if (count < 1 || count > SchemaTrial.MESSAGES_MAX) {
-            throw Refusal.invalid("messages is " + count + " (expected: 1 to " + SchemaTrial.MESSAGES_MAX + ")");
+            throw Refusal.invalid("messages must be between 1 and " + SchemaTrial.MESSAGES_MAX + ", found " + count);
         }
         return count;
     }
@@ -99,7 +98,7 @@ public final class SchemaTrials {
         try {
             return Base64.getDecoder().decode(payload);
         } catch (IllegalArgumentException _) {
-            throw Refusal.invalid("payload is no base64 (expected: the message's bytes in it)");
+            throw Refusal.invalid("payload is not valid Base64");
         }
     }
 

@@ -67,11 +67,12 @@ public final class StationSchemas {
     /// @throws Refusal `UNKNOWN` for station or schema; `INVALID` when nothing is said, or of no schema
     public void set(String name, StationSchema wish, String user) {
         if (wish.schema() == null && wish.enforced() == null) {
-            throw Refusal.invalid("Nothing is to be changed (expected: schema or enforced)");
+            throw Refusal.invalid("Nothing to update; specify schema or enforced");
         }
         StationsReply.Station station = stations.get(name);
         if (StationsReply.isStream(station.name())) {
-            throw Refusal.invalid(name + " is a stream that a NATS client made; only stations have schemas");
+            throw Refusal.invalid(
+                    name + " is a JetStream stream created by a NATS client; schemas can be attached only to stations");
         }
         String schema = wish.schema() == null ? station.schema() : wish.schema().toLowerCase(Locale.ROOT);
         if (!schema.isEmpty()) {
@@ -80,8 +81,8 @@ public final class StationSchemas {
         } else if (wish.enforced() == null) {
             stations.detachSchema(station.name(), user);
         } else {
-            throw Refusal.invalid("enforced is " + wish.enforced() + " for station " + station.name()
-                    + ", which has no schema (expected: a schema with it)");
+            throw Refusal.invalid(
+                    "Cannot set enforced: station " + station.name() + " has no schema; attach one first");
         }
     }
 
@@ -106,8 +107,8 @@ public final class StationSchemas {
             throw new Refusal(
                     Refusal.Kind.UNAVAILABLE,
                     "SM-SCHEMA-NOT-TOLD",
-                    "The version is in force, but clients of " + String.join(", ", failed) + " were not told: " + why
-                            + ". Activate it once more");
+                    "The version is active, but notifying the clients of " + String.join(", ", failed) + " failed: "
+                            + why + ". Activate it again to retry");
         }
         return told;
     }

@@ -68,14 +68,15 @@ final class AvroGrammar {
         } else if (type.value() instanceof Map<?, ?>) {
             composed(type, namespace, path);
         } else {
-            throw type.fault("a type is a name, a list or an object", path);
+            throw type.fault("a type must be a string, an array or an object", path);
         }
     }
 
     private void named(Part type, String name, String namespace, String path) throws SchemaFault {
         if (COMPLEX.contains(name)) {
             throw type.fault(
-                    "a type like " + name + " needs an object of its own: \"type\": {\"type\": \"" + name + "\", …}",
+                    "type " + name + " must be declared as a nested object: \"type\": {\"type\": \"" + name
+                            + "\", ...}",
                     path);
         }
         if (!PRIMITIVES.contains(name)) {
@@ -85,20 +86,20 @@ final class AvroGrammar {
 
     private void union(Part type, String namespace, String path) throws SchemaFault {
         if (type.items().isEmpty()) {
-            throw type.fault("the union has no types", path);
+            throw type.fault("a union must have at least one branch", path);
         }
         widestUnion = Math.max(widestUnion, type.items().size());
         Set<String> seen = new HashSet<>();
         for (Part branch : type.items()) {
             if (branch.value() instanceof List<?>) {
-                throw branch.fault("a union can not stand in a union", path);
+                throw branch.fault("a union cannot directly contain another union", path);
             }
             type(branch, namespace, path);
             String kind = branch.text() != null ? branch.text() : branch.text("type");
             if (kind != null
                     && (PRIMITIVES.contains(kind) || kind.equals("array") || kind.equals("map"))
                     && !seen.add(kind)) {
-                throw branch.fault("the union has " + kind + " twice", path);
+                throw branch.fault("duplicate type in union: " + kind, path);
             }
         }
     }
@@ -106,7 +107,7 @@ final class AvroGrammar {
     private void composed(Part type, String namespace, String path) throws SchemaFault {
         String kind = type.text("type");
         if (kind == null) {
-            throw type.fault("the object has no \"type\" that is a word", path);
+            throw type.fault("\"type\" is missing or is not a string", path);
         }
         switch (kind) {
             case "record", "error" -> record(type, namespace, path);
@@ -117,7 +118,8 @@ final class AvroGrammar {
                 if (size == null
                         || !(size.value() instanceof Part.Literal literal)
                         || !literal.written().matches("\\d{1,9}")) {
-                    throw (size == null ? type : size).fault("fixed needs a \"size\" in bytes", path);
+                    throw (size == null ? type : size)
+                            .fault("a fixed type requires a non-negative integer \"size\"", path);
                 }
             }
             case "array" -> type(needed(type, "items", kind, path), namespace, path);
@@ -126,8 +128,8 @@ final class AvroGrammar {
                 if (!PRIMITIVES.contains(kind)) {
                     Part word = needed(type, "type", kind, path);
                     throw word.fault(
-                            kind + " is no kind of type; to name a type that is defined, write \"" + kind
-                                    + "\" in place of the object",
+                            "unknown type " + kind + "; to refer to a named type, write \"" + kind
+                                    + "\" instead of an object",
                             path);
                 }
             }
@@ -137,7 +139,7 @@ final class AvroGrammar {
     private static Part needed(Part type, String part, String kind, String path) throws SchemaFault {
         Part found = type.get(part);
         if (found == null) {
-            throw type.fault("the " + kind + " has no \"" + part + "\"", path);
+            throw type.fault(kind + " is missing the attribute \"" + part + "\"", path);
         }
         return found;
     }
@@ -147,14 +149,14 @@ final class AvroGrammar {
         String namespace = full.substring(0, Math.max(0, full.lastIndexOf('.')));
         Part list = needed(type, "fields", "record", path);
         if (!(list.value() instanceof List<?>)) {
-            throw list.fault("the \"fields\" of a record are a list", path);
+            throw list.fault("\"fields\" must be an array", path);
         }
         Set<String> seen = new HashSet<>();
         for (Part field : list.items()) {
             String name = name(field, "field", path);
             String at = path.isEmpty() ? name : path + "." + name;
             if (!seen.add(name)) {
-                throw field.fault("the record has two fields " + name, at);
+                throw field.fault("duplicate field " + name, at);
             }
             fields.put(name, field);
             if (field.get("default") != null) {
@@ -162,7 +164,7 @@ final class AvroGrammar {
             }
             Part order = field.get("order");
             if (order != null && (order.text() == null || !ORDERS.contains(order.text()))) {
-                throw order.fault("the order is ascending, descending or ignore", at);
+                throw order.fault("\"order\" must be ascending, descending or ignore", at);
             }
             type(needed(field, "type", "field " + name, at), namespace, at);
         }
@@ -172,21 +174,23 @@ final class AvroGrammar {
         define(type, namespace, path);
         Part list = needed(type, "symbols", "enum", path);
         if (list.items().isEmpty()) {
-            throw list.fault("the \"symbols\" of an enum are a list of one at least", path);
+            throw list.fault("\"symbols\" must be a non-empty array", path);
         }
         Set<String> symbols = new HashSet<>();
         for (Part symbol : list.items()) {
             String name = symbol.text();
             if (name == null || !NAME.matcher(name).matches()) {
-                throw symbol.fault("a symbol has letters, digits and _ and begins with no digit", path);
+                throw symbol.fault(
+                        "enum symbols must be strings of letters, digits and underscores, and must not start with a digit",
+                        path);
             }
             if (!symbols.add(name)) {
-                throw symbol.fault("the enum has " + name + " twice", path);
+                throw symbol.fault("duplicate enum symbol " + name, path);
             }
         }
         Part value = type.get("default");
         if (value != null && (value.text() == null || !symbols.contains(value.text()))) {
-            throw value.fault("the default of the enum is none of its symbols", path);
+            throw value.fault("the enum default must be one of its symbols", path);
         }
     }
 
@@ -199,7 +203,7 @@ final class AvroGrammar {
             check(type, word, type.text("type") + "", path);
         }
         if (PRIMITIVES.contains(full.substring(full.lastIndexOf('.') + 1))) {
-            throw type.fault("a type can not be named " + name + ", which is one already", path);
+            throw type.fault(name + " is a primitive type and cannot be used as a type name", path);
         }
         defined.put(full, type);
         return full;
@@ -213,12 +217,15 @@ final class AvroGrammar {
 
     private static void check(Part part, @Nullable String name, String what, String path) throws SchemaFault {
         if (name == null || name.isEmpty()) {
-            throw part.fault("the " + what + " has no \"name\"", path);
+            throw part.fault(what + " is missing the attribute \"name\"", path);
         }
         if (!NAME.matcher(name).matches()) {
             Part place = part.get("name");
             throw (place == null ? part : place)
-                    .fault("the name " + name + " may have letters, digits and _ and begins with no digit", name);
+                    .fault(
+                            "invalid name " + name
+                                    + ": use only letters, digits and underscores, and do not start with a digit",
+                            name);
         }
     }
 

@@ -63,18 +63,24 @@ final class AvroReader {
         String name = definer(use);
         if (name == null) {
             throw use.place()
-                    .fault("the type " + use.alone() + " is defined neither here nor in another schema", use.field());
+                    .fault(
+                            "type " + use.alone() + " is not defined in this schema or in any registered schema",
+                            use.field());
         }
         if (!open.add(name)) {
-            throw use.place().fault(name + " defines " + use.alone() + " and needs this schema itself", use.field());
+            throw use.place()
+                    .fault(
+                            "circular reference: schema " + name + ", which defines " + use.alone()
+                                    + ", depends on this schema",
+                            use.field());
         }
         try {
             read(references.getOrDefault(name, ""));
         } catch (SchemaFault e) {
-            String where = e.line() == 0 ? "" : " in line " + e.line();
+            String where = e.line() == 0 ? "" : " at line " + e.line();
             throw use.place()
                     .fault(
-                            "the schema " + name + ", which defines " + use.alone() + ", is at fault" + where + ": "
+                            "error in referenced schema " + name + " (which defines " + use.alone() + ")" + where + ": "
                                     + e.getMessage(),
                             use.field());
         }
@@ -110,15 +116,16 @@ final class AvroReader {
         Matcher twice = TWICE.matcher(problem);
         Part type = twice.matches() ? grammar.defined().get(twice.group(1)) : null;
         if (type != null) {
-            return type.fault("the type " + twice.group(1) + " is defined twice", twice.group(1));
+            return type.fault("type " + twice.group(1) + " is already defined", twice.group(1));
         }
         Matcher value = DEFAULT.matcher(problem);
         Part field = value.matches() ? grammar.fields().get(value.group(1)) : null;
         if (field != null) {
             Part place = field.get("default");
-            String text = "the default of " + value.group(1) + " is not of its type: " + value.group(2);
+            String text = "invalid default for field " + value.group(1) + ": " + value.group(2)
+                    + " does not match the field's type";
             return (place == null ? field : place).fault(text, value.group(1));
         }
-        return new SchemaFault("the schema can not be read: " + problem, 0, 0, "");
+        return new SchemaFault("failed to parse the schema: " + problem, 0, 0, "");
     }
 }

@@ -34,7 +34,7 @@ final class DefaultExpansion {
             if (!fits(field.get("type"), field.get("default"), 0)) {
                 String name = String.valueOf(field.text("name"));
                 throw field.fault(
-                        "the default of " + name + " contains itself or expands to more than " + VALUES_MAX
+                        "the default of field " + name + " is recursive or expands to more than " + VALUES_MAX
                                 + " values or " + DEPTH_MAX + " levels",
                         name);
             }

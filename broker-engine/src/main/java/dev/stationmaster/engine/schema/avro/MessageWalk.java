@@ -37,7 +37,10 @@ final class MessageWalk {
                 return misfit;
             }
         }
-        return new Misfit("time", "", "has too many values that could be of several types to tell whether they fit");
+        return new Misfit(
+                "time",
+                "",
+                "has too many ambiguous union values: validation exceeded the limit of " + stepsMax + " steps");
     }
 
     private boolean fits(Schema schema, JsonNode value) {
@@ -161,16 +164,16 @@ final class MessageWalk {
                         "",
                         "must be one of " + String.join(", ", schema.getEnumSymbols()) + ", found "
                                 + value.stringValue());
-            case INT -> new Misfit("type", "", "must be a whole number of 32 bits, found " + value);
-            case LONG -> new Misfit("type", "", "must be a whole number of 64 bits, found " + value);
+            case INT -> new Misfit("type", "", "must be a 32-bit integer, found " + value);
+            case LONG -> new Misfit("type", "", "must be a 64-bit integer, found " + value);
             case BYTES, FIXED ->
                 isBytes(value.stringValue())
                         ? new Misfit(
                                 "size",
                                 "",
-                                "must have " + schema.getFixedSize() + " bytes, found "
+                                "must be exactly " + schema.getFixedSize() + " bytes long, found "
                                         + value.stringValue().length())
-                        : new Misfit("type", "", "must be bytes as text, each sign below U+0100");
+                        : new Misfit("type", "", "must be a byte string (characters U+0000 to U+00FF only)");
             case NULL, BOOLEAN, FLOAT, DOUBLE, STRING -> mistyped(schema, value);
         };
     }
@@ -180,7 +183,7 @@ final class MessageWalk {
             JsonNode part = value.get(field.name());
             if (part == null) {
                 if (!field.hasDefaultValue()) {
-                    return new Misfit("required", field.name(), "is required and missing");
+                    return new Misfit("required", field.name(), "is required but missing");
                 }
             } else if (!fits(field.schema(), part)) {
                 return explain(field.schema(), part).within(field.name());
@@ -233,13 +236,13 @@ final class MessageWalk {
     private static String name(Schema schema) {
         return switch (schema.getType()) {
             case RECORD, MAP -> "an object";
-            case ARRAY -> "a list";
-            case ENUM -> "a symbol of " + schema.getName();
-            case FIXED, BYTES -> "bytes as text";
-            case STRING -> "text";
-            case INT, LONG -> "a whole number";
+            case ARRAY -> "an array";
+            case ENUM -> "a symbol of enum " + schema.getName();
+            case FIXED, BYTES -> "a byte string";
+            case STRING -> "a string";
+            case INT, LONG -> "an integer";
             case FLOAT, DOUBLE -> "a number";
-            case BOOLEAN -> "true or false";
+            case BOOLEAN -> "a boolean";
             case NULL -> "null";
             case UNION -> {
                 List<Schema> branches = schema.getTypes();
@@ -250,9 +253,9 @@ final class MessageWalk {
 
     private static String found(JsonNode value) {
         return switch (value.getNodeType()) {
-            case STRING -> "text";
+            case STRING -> "a string";
             case OBJECT -> "an object";
-            case ARRAY -> "a list";
+            case ARRAY -> "an array";
             default -> value.toString();
         };
     }

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.schema.avro;
 
 import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaLimits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,15 +34,12 @@ record Part(Object value, int line, int column) {
         if (text.isBlank()) {
             throw new SchemaFault("the schema is empty", 0, 0, "");
         }
-        if (text.length() > CHARS_MAX) {
-            throw new SchemaFault(
-                    "an Avro schema may have " + CHARS_MAX + " characters, this one has " + text.length(), 0, 0, "");
-        }
+        SchemaLimits.check("the schema has", text.length(), "characters", CHARS_MAX);
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             parser.nextToken();
             Part part = read(parser);
             if (parser.nextToken() != null) {
-                throw at(parser.currentTokenLocation(), "there is more after the end of the schema");
+                throw at(parser.currentTokenLocation(), "unexpected content after the end of the schema");
             }
             return part;
         } catch (JacksonException e) {
@@ -52,8 +50,8 @@ record Part(Object value, int line, int column) {
     /// What is wrong with a text that is no JSON, without the parser's remarks about itself.
     static String problem(JacksonException e) {
         return e instanceof StreamConstraintsException
-                ? "is nested too deep or has too long a value"
-                : "is no JSON: " + e.getOriginalMessage().replaceAll("(?s) \\(start marker at.*", "");
+                ? "cannot be parsed: " + SchemaLimits.describeJsonLimit(e.getOriginalMessage())
+                : "is not valid JSON: " + e.getOriginalMessage().replaceAll("(?s) \\(start marker at.*", "");
     }
 
     private static SchemaFault at(@Nullable TokenStreamLocation place, String text) {

@@ -51,14 +51,14 @@ final class ReaderChanges {
         }
         Optional<String> backward = problem(newer, older);
         Optional<String> forward = problem(older, newer);
-        String what = path.isEmpty() ? "the message" : path;
-        backward.ifPresent(text ->
-                differences.add(new Difference(path, true, false, what + " of old messages can not be read: " + text)));
+        String what = path.isEmpty() ? "the top-level value" : path;
+        backward.ifPresent(text -> differences.add(
+                new Difference(path, true, false, what + " cannot be read from old messages: " + text)));
         forward.ifPresent(text -> differences.add(
-                new Difference(path, false, true, what + " of new messages can not be read by old readers: " + text)));
+                new Difference(path, false, true, what + " in new messages cannot be read by old readers: " + text)));
         if (backward.isEmpty() && forward.isEmpty() && older.getType() != newer.getType()) {
-            differences.add(
-                    new Difference(path, false, false, what + " was " + name(older) + " and is " + name(newer)));
+            differences.add(new Difference(
+                    path, false, false, what + " changed type from " + name(older) + " to " + name(newer)));
         }
     }
 
@@ -70,7 +70,9 @@ final class ReaderChanges {
                 compare(at, before.schema(), field.schema());
             } else {
                 boolean lacks = !field.hasDefaultValue();
-                String text = lacks ? " is new and has no default, old messages lack it" : " is new and has a default";
+                String text = lacks
+                        ? " was added without a default, so old messages cannot be read"
+                        : " was added with a default";
                 differences.add(new Difference(at, lacks, false, at + text));
             }
         }
@@ -78,7 +80,7 @@ final class ReaderChanges {
             if (written(newer, field) == null) {
                 String at = path + field.name();
                 boolean lacks = !field.hasDefaultValue();
-                String text = lacks ? " is gone, and old readers have no default for it" : " is gone";
+                String text = lacks ? " was removed, and old readers have no default for it" : " was removed";
                 differences.add(new Difference(at, false, lacks, at + text));
             }
         }
@@ -111,12 +113,15 @@ final class ReaderChanges {
         Schema reader = problem.getReaderFragment();
         Schema writer = problem.getWriterFragment();
         return switch (problem.getType()) {
-            case NAME_MISMATCH -> "the type was written as " + writer.getFullName() + ", not " + reader.getFullName();
+            case NAME_MISMATCH ->
+                "writer type name " + writer.getFullName() + " does not match reader type name " + reader.getFullName();
             case FIXED_SIZE_MISMATCH ->
-                writer.getFixedSize() + " bytes are written, " + reader.getFixedSize() + " expected";
-            case MISSING_ENUM_SYMBOLS -> "not known are the symbols " + problem.getMessage();
-            case READER_FIELD_MISSING_DEFAULT_VALUE -> "there is no default for " + problem.getMessage();
-            case TYPE_MISMATCH, MISSING_UNION_BRANCH -> name(writer) + " is written, " + name(reader) + " expected";
+                "writer fixed size " + writer.getFixedSize() + " does not match reader fixed size "
+                        + reader.getFixedSize();
+            case MISSING_ENUM_SYMBOLS -> "the reader's enum is missing the symbols " + problem.getMessage();
+            case READER_FIELD_MISSING_DEFAULT_VALUE -> "reader field " + problem.getMessage() + " has no default";
+            case TYPE_MISMATCH, MISSING_UNION_BRANCH ->
+                "writer type " + name(writer) + " is not compatible with reader type " + name(reader);
         };
     }
 

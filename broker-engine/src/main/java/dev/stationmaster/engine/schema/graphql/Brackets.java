@@ -45,7 +45,7 @@ final class Brackets {
         private static final long serialVersionUID = 1;
 
         private TooDeep() {
-            super("has more than " + DEPTH_MAX + " brackets in one another", null, false, false);
+            super("exceeds the nesting limit of " + DEPTH_MAX + " levels", null, false, false);
         }
     }
 }

@@ -5,23 +5,28 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The library's sentences about an operation, as they follow the name of a field: "is no field of Wagon". Those that
-/// come
-/// up most are put anew, the others stand as they are.
+/// The library's messages about an operation, reworded to follow the name of a field: "is not a field of type Wagon".
+/// Rare ones are kept as they are.
 final class Complaint {
     private static final Pattern HEAD = Pattern.compile("^\\s*Validation [Ee]rror \\([^)]*\\)\\s*:\\s*");
     private static final Pattern VALUE = Pattern.compile("\\w+Value\\{(?:value|name)='?([^'}]*)'?}");
     private static final Map<Pattern, String> WORDS = new LinkedHashMap<>();
 
     static {
-        put("Field '.*' in type '(.*)' is undefined", "is no field of $1");
-        put("Missing field argument '(.*)'", "needs the argument $1");
-        put("Unknown field argument '(.*)'", "has no argument $1");
-        put("Subselection required for type '(.*)' of field '.*'", "must name the fields of $1 that are wanted");
-        put("Subselection not allowed on leaf type '(.*)' of field '.*'", "is $1 and has no fields of its own");
-        put("argument '(.*)' with value '(.*)' is not a valid '([^']*)'.*", "can not take $2 for $1, which is $3");
-        put("Variable '(.*)' of type '(.*)' used in position expecting type '(.*)'", "needs $3, but \\$$1 is $2");
-        put("Undefined variable '(.*)'", "uses \\$$1, which is not declared");
+        put("Field '.*' in type '(.*)' is undefined", "is not a field of type $1");
+        put("Missing field argument '(.*)'", "is missing the required argument $1");
+        put("Unknown field argument '(.*)'", "has no argument named $1");
+        put("Subselection required for type '(.*)' of field '.*'", "of type $1 must have a selection of subfields");
+        put(
+                "Subselection not allowed on leaf type '(.*)' of field '.*'",
+                "must not have a selection, because type $1 has no subfields");
+        put(
+                "argument '(.*)' with value '(.*)' is not a valid '([^']*)'.*",
+                "has an invalid value for argument $1: expected $3, found $2");
+        put(
+                "Variable '(.*)' of type '(.*)' used in position expecting type '(.*)'",
+                "expects type $3, but variable \\$$1 has type $2");
+        put("Undefined variable '(.*)'", "uses undefined variable \\$$1");
     }
 
     private Complaint() {}
@@ -39,6 +44,6 @@ final class Complaint {
                 return matcher.replaceFirst(words.getValue());
             }
         }
-        return "is refused: " + sentence.replace("'", "");
+        return "is invalid: " + sentence.replace("'", "");
     }
 }

@@ -56,7 +56,7 @@ final class Definitions {
 
     private void add(Definition<?> definition) throws SchemaFault {
         if (!(definition instanceof SDLDefinition)) {
-            throw fault(definition, "", "this is part of an operation, not of a schema");
+            throw fault(definition, "", "operations and fragments are not allowed in a schema");
         }
         if (definition instanceof TypeDefinition<?> type && !(definition instanceof SDLExtensionDefinition)) {
             Use use = switch (type) {
@@ -66,7 +66,7 @@ final class Definitions {
                 default -> Use.BOTH;
             };
             if (types.put(type.getName(), use) != null) {
-                throw fault(definition, type.getName(), "the type " + type.getName() + " is there twice");
+                throw fault(definition, type.getName(), "type " + type.getName() + " is already defined");
             }
         }
     }
@@ -91,7 +91,7 @@ final class Definitions {
         Set<String> names = new HashSet<>();
         for (FieldDefinition field : fields) {
             once(names, owner, field);
-            type(owner, field, field.getType(), Use.INPUT, "is only for arguments");
+            type(owner, field, field.getType(), Use.INPUT, "an output type");
             inputs(owner + "." + field.getName(), field.getInputValueDefinitions());
         }
     }
@@ -100,27 +100,27 @@ final class Definitions {
         Set<String> names = new HashSet<>();
         for (InputValueDefinition input : inputs) {
             once(names, owner, input);
-            type(owner, input, input.getType(), Use.OUTPUT, "is no input type");
+            type(owner, input, input.getType(), Use.OUTPUT, "an input type");
         }
     }
 
     private <T extends AbstractNode<?> & NamedNode<?>> void once(Set<String> names, String owner, T node)
             throws SchemaFault {
         if (!names.add(node.getName())) {
-            throw fault(owner, node, "is there twice");
+            throw fault(owner, node, "is already defined");
         }
     }
 
     /// @param wrong what the type must not be for
     private <T extends AbstractNode<?> & NamedNode<?>> void type(
-            String owner, T node, Type<?> type, Use wrong, String why) throws SchemaFault {
+            String owner, T node, Type<?> type, Use wrong, String expected) throws SchemaFault {
         String name = TypeInfo.typeInfo(type).getName();
         Use use = types.get(name);
         if (use == null) {
-            throw fault(owner, node, "has the type " + name + ", which is not there");
+            throw fault(owner, node, "has unknown type " + name);
         }
         if (use == wrong) {
-            throw fault(owner, node, "can not be a " + name + ", which " + why);
+            throw fault(owner, node, "must have " + expected + ", found " + name);
         }
     }
 

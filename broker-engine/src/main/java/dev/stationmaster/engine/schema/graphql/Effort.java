@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 /// verdict
 /// however busy the machine is.
 final class Effort implements Predicate<OperationValidationRule> {
-    private static final int STEPS_MAX = 500_000;
+    static final int STEPS_MAX = 500_000;
     private static final ScopedValue<Effort> CURRENT = ScopedValue.newInstance();
     /// A limit of the library's own, for servers that answer; clients do not have it.
     private static final Set<OperationValidationRule> PASSED_OVER =
@@ -61,7 +61,7 @@ final class Effort implements Predicate<OperationValidationRule> {
         private static final long serialVersionUID = 1;
 
         private Spent() {
-            super("an operation takes too many steps", null, false, false);
+            super("validation step limit exceeded", null, false, false);
         }
     }
 }

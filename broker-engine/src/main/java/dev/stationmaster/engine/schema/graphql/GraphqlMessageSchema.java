@@ -47,11 +47,20 @@ record GraphqlMessageSchema(GraphQLSchema schema, String text) implements Messag
         } catch (Brackets.TooDeep e) {
             return Optional.of(new Violation("syntax", "", "the message " + e.getMessage()));
         } catch (ParseCancelledException | ParseCancelledTooDeepException | ParseCancelledTooManyCharsException e) {
-            return Optional.of(new Violation("time", "", "the message is too large to be checked as an operation"));
+            return Optional.of(new Violation(
+                    "time",
+                    "",
+                    "the message exceeds a GraphQL parser limit (" + TOKENS_MAX + " tokens, "
+                            + OPTIONS.getMaxCharacters() + " characters or " + OPTIONS.getMaxRuleDepth()
+                            + " nested grammar rules)"));
         } catch (Effort.Spent e) {
-            return Optional.of(new Violation("time", "", "the message takes too long to check against its schema"));
+            return Optional.of(new Violation(
+                    "time",
+                    "",
+                    "the message is too complex to validate: exceeded the limit of " + Effort.STEPS_MAX + " steps"));
         } catch (InvalidSyntaxException e) {
-            return Optional.of(new Violation("syntax", "", "the message is no GraphQL operation: " + complaint(e)));
+            return Optional.of(
+                    new Violation("syntax", "", "the message is not a valid GraphQL operation: " + complaint(e)));
         }
     }
 
@@ -86,7 +95,7 @@ record GraphqlMessageSchema(GraphQLSchema schema, String text) implements Messag
         } catch (Brackets.TooDeep e) {
             throw new UnreadableException("the message " + e.getMessage(), -1);
         } catch (InvalidSyntaxException e) {
-            throw new UnreadableException("the message is no GraphQL operation: " + complaint(e), -1);
+            throw new UnreadableException("the message is not a valid GraphQL operation: " + complaint(e), -1);
         }
         return operation;
     }

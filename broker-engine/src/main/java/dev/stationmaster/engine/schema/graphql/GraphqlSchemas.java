@@ -28,11 +28,12 @@ public final class GraphqlSchemas {
         var after = SchemaReader.read(newer);
         List<Difference> differences = new ArrayList<>();
         for (Gap gap : Operations.gaps(before, after)) {
-            String text = gap.field() + " " + gap.text() + " now, but old messages may differ";
+            String text = gap.field() + " " + gap.text() + " in the new version, so old messages may be rejected";
             differences.add(new Difference(gap.field(), true, false, text));
         }
         for (Gap gap : Operations.gaps(after, before)) {
-            String text = "in the old version " + gap.field() + " " + gap.text() + ", but new messages may differ";
+            String text =
+                    gap.field() + " " + gap.text() + " in the old version, so old readers may reject new messages";
             differences.add(new Difference(gap.field(), false, true, text));
         }
         return new Comparison(differences);

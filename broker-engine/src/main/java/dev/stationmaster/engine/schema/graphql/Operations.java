@@ -32,7 +32,7 @@ final class Operations {
     private static final Set<DirectiveLocation> IN_OPERATIONS =
             EnumSet.range(DirectiveLocation.QUERY, DirectiveLocation.VARIABLE_DEFINITION);
 
-    /// @param text what the other schema says of the field: "is not there"
+    /// @param text what the other schema says of the field: "is not defined"
     record Gap(String field, String text) {}
 
     private record Pair(String given, String wanted) {}
@@ -65,7 +65,7 @@ final class Operations {
             return;
         }
         if (other == null) {
-            gap(word, "is not there");
+            gap(word, "is not defined");
         } else {
             output(mine, other);
         }
@@ -78,7 +78,7 @@ final class Operations {
         }
         GraphQLType sameName = wanted.getType(mine.getName());
         if (sameName == null) {
-            gap(mine.getName(), "is not there");
+            gap(mine.getName(), "is not defined");
         }
         if (mine instanceof GraphQLFieldsContainer container) {
             for (GraphQLFieldDefinition field : container.getFieldDefinitions()) {
@@ -86,7 +86,7 @@ final class Operations {
                         ? others.getFieldDefinition(field.getName())
                         : null;
                 if (same == null) {
-                    gap(mine.getName() + "." + field.getName(), "is not there");
+                    gap(mine.getName() + "." + field.getName(), "is not defined");
                 } else {
                     field(mine, field, same);
                 }
@@ -99,7 +99,7 @@ final class Operations {
                 continue; // an object can only be itself
             }
             if (!others.contains(type.getName())) {
-                gap(mine.getName(), "can not be a " + type.getName());
+                gap(mine.getName(), "does not include type " + type.getName());
             } else if (wanted.getType(type.getName()) instanceof GraphQLObjectType same) {
                 output(type, same);
             }
@@ -122,7 +122,7 @@ final class Operations {
         GraphQLNamedType otherType = GraphQLTypeUtil.unwrapAllAs(other.getType());
         boolean isLeaf = GraphQLTypeUtil.isLeaf(myType);
         if (isLeaf != GraphQLTypeUtil.isLeaf(otherType)) {
-            gap(name, isLeaf ? "is an object, whose fields have to be named" : "has no fields of its own");
+            gap(name, isLeaf ? "requires a selection of subfields" : "has no subfields");
         } else if (!isLeaf) {
             output(myType, otherType);
         }
@@ -131,8 +131,8 @@ final class Operations {
         if (!isSameType && isOneOfMany(owner)) {
             gap(
                     name,
-                    "is " + GraphQLTypeUtil.simplePrint(other.getType())
-                            + ", which can clash with the same name in another type");
+                    "has type " + GraphQLTypeUtil.simplePrint(other.getType())
+                            + " (which may conflict with a field of the same name in another type)");
         }
         for (GraphQLArgument argument : mine.getArguments()) {
             GraphQLArgument same = other.getArgument(argument.getName());
@@ -141,7 +141,7 @@ final class Operations {
         for (GraphQLArgument argument : other.getArguments()) {
             boolean isNeeded = GraphQLTypeUtil.isNonNull(argument.getType()) && !argument.hasSetDefaultValue();
             if (isNeeded && mine.getArgument(argument.getName()) == null) {
-                gap(name + "." + argument.getName(), "has to be given");
+                gap(name + "." + argument.getName(), "is required");
             }
         }
     }
@@ -156,7 +156,7 @@ final class Operations {
 
     private void input(String name, GraphQLInputType mine, @Nullable GraphQLInputType other) {
         if (other == null) {
-            gap(name, "is not there");
+            gap(name, "is not defined");
             return;
         }
         if (!isTaken(mine, other)) {
@@ -186,7 +186,7 @@ final class Operations {
         if (mine instanceof GraphQLEnumType choices && other instanceof GraphQLEnumType others) {
             for (GraphQLEnumValueDefinition value : choices.getValues()) {
                 if (others.getValue(value.getName()) == null) {
-                    gap(mine.getName() + "." + value.getName(), "is not there");
+                    gap(mine.getName() + "." + value.getName(), "is not defined");
                 }
             }
         } else if (mine instanceof GraphQLInputObjectType object && other instanceof GraphQLInputObjectType others) {
@@ -197,11 +197,11 @@ final class Operations {
             for (GraphQLInputObjectField field : others.getFields()) {
                 boolean isNeeded = GraphQLTypeUtil.isNonNull(field.getType()) && !field.hasSetDefaultValue();
                 if (isNeeded && object.getField(field.getName()) == null) {
-                    gap(mine.getName() + "." + field.getName(), "has to be given");
+                    gap(mine.getName() + "." + field.getName(), "is required");
                 }
             }
         } else if (other == null || !other.getClass().equals(mine.getClass())) {
-            gap(mine.getName(), "is another kind of type");
+            gap(mine.getName(), "is a different kind of type");
         }
     }
 
@@ -214,16 +214,16 @@ final class Operations {
         }
         GraphQLDirective other = wanted.getDirective(mine.getName());
         if (other == null) {
-            gap(name, "is not there");
+            gap(name, "is not defined");
             return;
         }
         for (DirectiveLocation place : places) {
             if (!other.validLocations().contains(place)) {
-                gap(name, "can not stand at a " + place);
+                gap(name, "is not allowed on " + place);
             }
         }
         if (mine.isRepeatable() && !other.isRepeatable()) {
-            gap(name, "can not stand twice");
+            gap(name, "is not repeatable");
         }
         for (GraphQLArgument argument : mine.getArguments()) {
             GraphQLArgument same = other.getArgument(argument.getName());
@@ -232,7 +232,7 @@ final class Operations {
         for (GraphQLArgument argument : other.getArguments()) {
             boolean isNeeded = GraphQLTypeUtil.isNonNull(argument.getType()) && !argument.hasSetDefaultValue();
             if (isNeeded && mine.getArgument(argument.getName()) == null) {
-                gap(name + "." + argument.getName(), "has to be given");
+                gap(name + "." + argument.getName(), "is required");
             }
         }
     }

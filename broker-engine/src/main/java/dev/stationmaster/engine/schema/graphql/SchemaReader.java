@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.schema.graphql;
 
 import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaLimits;
 import dev.stationmaster.engine.schema.SchemaText;
 import graphql.GraphQLError;
 import graphql.GraphQLException;
@@ -58,13 +59,7 @@ final class SchemaReader {
     }
 
     private static Document parse(String name, String text) throws SchemaFault {
-        if (text.length() > LENGTH_MAX) {
-            throw new SchemaFault(
-                    "the schema has " + text.length() + " characters, at most " + LENGTH_MAX + " are allowed",
-                    0,
-                    0,
-                    name);
-        }
+        SchemaLimits.check("the schema has", text.length(), "characters", LENGTH_MAX);
         try {
             Brackets.refuseDeep(text);
             return Parser.parse(ParserEnvironment.newParserEnvironment()
@@ -86,9 +81,7 @@ final class SchemaReader {
         if (token == null) {
             return String.valueOf(e.getMessage());
         }
-        return token.equals("<EOF>")
-                ? "the text ends too early, is a } missing?"
-                : "\"" + token + "\" can not stand here";
+        return token.equals("<EOF>") ? "unexpected end of input" : "unexpected \"" + token + "\"";
     }
 
     private static SchemaFault fault(GraphQLError error) {

@@ -30,7 +30,7 @@ final class Circles {
                 Shape next = step.next().next();
                 if (isOpen.getOrDefault(next, false)) {
                     throw shapes.getOrDefault(next, shapes.get(start))
-                            .fault("this leads to itself without an end"
+                            .fault("circular $ref causes infinite recursion"
                                     + (next.pointer.isEmpty() ? "" : ": #" + next.pointer));
                 }
                 enter(next, isOpen, way);

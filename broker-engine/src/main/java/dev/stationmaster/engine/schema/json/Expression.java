@@ -167,7 +167,7 @@ final class Expression {
         private static final long serialVersionUID = 1;
 
         private Lost() {
-            super("an expression takes too many steps", null, false, false);
+            super("pattern step limit exceeded", null, false, false);
         }
     }
 }

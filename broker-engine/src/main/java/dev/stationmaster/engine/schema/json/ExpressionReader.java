@@ -217,7 +217,7 @@ final class ExpressionReader {
             }
         }
         if (at >= source.length()) {
-            throw new PatternSyntaxException("a [ without its ]", source, start);
+            throw new PatternSyntaxException("unterminated character class", source, start);
         }
         java.append(']');
         portable.append(']');
@@ -234,7 +234,7 @@ final class ExpressionReader {
     /// @return whether it stands for many characters
     private boolean escape(boolean isInSet) {
         if (at + 1 >= source.length()) {
-            throw fault("a \\ at the end");
+            throw fault("\\ at end of pattern");
         }
         char c = source.charAt(at + 1);
         at += 2;
@@ -273,7 +273,7 @@ final class ExpressionReader {
                     isPortable = false;
                 } else if (Character.isLetterOrDigit(c)) {
                     at -= 2;
-                    throw fault("\\" + c + " means nothing in JavaScript's expressions");
+                    throw fault("invalid escape \\" + c);
                 } else {
                     literal(c, isInSet);
                 }
@@ -285,7 +285,7 @@ final class ExpressionReader {
     private void property(char c) {
         int end = source.indexOf('}', at);
         if (!source.startsWith("{", at) || end < 0) {
-            throw fault("\\" + c + " without a {name}");
+            throw fault("\\" + c + " must be followed by a property name in braces");
         }
         String name = source.substring(at + 1, end);
         java.append('\\')
@@ -319,7 +319,7 @@ final class ExpressionReader {
                 literal(code, isInSet);
             }
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            throw fault("no hexadecimal number after a \\");
+            throw fault("invalid hexadecimal escape");
         }
     }
 

@@ -19,7 +19,7 @@ final class Fault {
     private final Supplier<String> complaint;
     private final Deque<Object> way = new ArrayDeque<>(4);
 
-    /// @param complaint follows the name of the value: "must be a number, found text"
+    /// @param complaint follows the name of the value: "must be a number, found a string"
     Fault(String rule, Supplier<String> complaint) {
         this.rule = rule;
         this.complaint = complaint;

@@ -13,21 +13,21 @@ import java.util.regex.Pattern;
 ///
 /// Each is as strict as the strictest client, so whatever passes here passes there.
 enum Format {
-    DATE_TIME("date-time", "a time like 2026-01-02T03:04:05Z", Format::isDateTime),
-    DATE("date", "a date like 2026-01-02", text -> text.length() == 10 && beginsWithDate(text)),
-    TIME("time", "a time of day like 03:04:05Z", text -> isTime(text, 0)),
+    DATE_TIME("date-time", "a date-time (such as 2026-01-02T03:04:05Z)", Format::isDateTime),
+    DATE("date", "a date (such as 2026-01-02)", text -> text.length() == 10 && beginsWithDate(text)),
+    TIME("time", "a time (such as 03:04:05Z)", text -> isTime(text, 0)),
     EMAIL(
             "email",
-            "an e-mail address",
+            "an email address",
             text -> text.length() < 321 && Patterns.EMAIL.matcher(text).matches()),
     HOSTNAME(
             "hostname",
-            "the name of a host",
+            "a hostname",
             text -> text.length() < 254 && Patterns.HOST.matcher(text).matches()),
-    IPV4("ipv4", "an address like 10.0.0.1", text -> Patterns.IPV4.matcher(text).matches()),
-    IPV6("ipv6", "an address like fe80::1", Format::isIpv6),
-    URI("uri", "an address like https://example.com/a", text -> isUri(text, true)),
-    URI_REFERENCE("uri-reference", "an address or a path", text -> isUri(text, false)),
+    IPV4("ipv4", "an IPv4 address", text -> Patterns.IPV4.matcher(text).matches()),
+    IPV6("ipv6", "an IPv6 address", Format::isIpv6),
+    URI("uri", "an absolute URI", text -> isUri(text, true)),
+    URI_REFERENCE("uri-reference", "a URI reference", text -> isUri(text, false)),
     UUID("uuid", "a UUID", text -> Patterns.UUID.matcher(text).matches());
 
     /// All of them take time in step with the text alone.
@@ -62,7 +62,7 @@ enum Format {
         return word;
     }
 
-    /// "a date like 2026-01-02".
+    /// "a UUID".
     String text() {
         return text;
     }

@@ -40,7 +40,7 @@ final class Inclusion {
             inclusion.compare(Known.of(List.of(given)), wanted, "");
         } catch (OutOfTime | StackOverflowError e) {
             if (inclusion.gaps.isEmpty()) {
-                inclusion.gap("", "is too entangled to be compared");
+                inclusion.gap("", "has constraints that are too complex to compare");
             }
         }
         return inclusion.gaps;
@@ -91,14 +91,14 @@ final class Inclusion {
                 .map(value -> Values.cut(value.toString()))
                 .collect(Collectors.joining(" or "));
         if (!refused.isEmpty()) {
-            gap(field, "can not be " + refused);
+            gap(field, "must not be " + refused);
         }
     }
 
     private void own(Known known, Shape wanted, String field) {
         int types = known.types();
         if ((types & ~wanted.types) != 0) {
-            gap(field, wanted.isNothing() ? "must not be there" : "must be " + Values.types(wanted.types));
+            gap(field, wanted.isNothing() ? "is not allowed" : "must be " + Values.types(wanted.types));
         }
         int shared = types & wanted.types;
         if (wanted.choices != null && shared != 0) {
@@ -122,11 +122,11 @@ final class Inclusion {
     private void numbers(List<Shape.Numbers> known, boolean isWhole, Shape.Numbers wanted, String field) {
         Bound min = wanted.min();
         if (min != null && known.stream().noneMatch(numbers -> isTighter(numbers.min(), min, isWhole, 1))) {
-            gap(field, (min.isExclusive() ? "must be above " : "must be at least ") + min.value());
+            gap(field, (min.isExclusive() ? "must be greater than " : "must be at least ") + min.value());
         }
         Bound max = wanted.max();
         if (max != null && known.stream().noneMatch(numbers -> isTighter(numbers.max(), max, isWhole, -1))) {
-            gap(field, (max.isExclusive() ? "must be below " : "must be at most ") + max.value());
+            gap(field, (max.isExclusive() ? "must be less than " : "must be at most ") + max.value());
         }
         BigDecimal of = wanted.multipleOf();
         boolean isMultiple = of == null
@@ -162,14 +162,14 @@ final class Inclusion {
 
     private void texts(List<Shape.Texts> known, Shape.Texts wanted, String field) {
         if (wanted.min() > 0 && known.stream().noneMatch(texts -> texts.min() >= wanted.min())) {
-            gap(field, "must have " + wanted.min() + " characters or more");
+            gap(field, "must have a length of at least " + wanted.min());
         }
         if (wanted.max() < Long.MAX_VALUE && known.stream().noneMatch(texts -> texts.max() <= wanted.max())) {
-            gap(field, "must have " + wanted.max() + " characters or less");
+            gap(field, "must have a length of at most " + wanted.max());
         }
         Expression pattern = wanted.pattern();
         if (pattern != null && known.stream().noneMatch(texts -> Objects.equals(pattern, texts.pattern()))) {
-            gap(field, "must match " + Values.cut(pattern.source));
+            gap(field, "must match pattern \"" + Values.cut(pattern.source) + "\"");
         }
         Format format = wanted.format();
         if (format != null && known.stream().noneMatch(texts -> texts.format() == format)) {
@@ -179,7 +179,7 @@ final class Inclusion {
 
     private void mixed(Known known, Shape wanted, String field) {
         if (wanted.dynamic != null) {
-            gap(field, "must fit a $dynamicRef, which can not be compared");
+            gap(field, "must match a $dynamicRef (which cannot be compared)");
         } else if (wanted.target != null) {
             compare(known, wanted.target, field);
         }
@@ -191,10 +191,13 @@ final class Inclusion {
         choices(known, mixed.any(), field);
         choices(known, mixed.one(), field);
         if (mixed.one().size() > 1 && !Apart.areApart(mixed.one())) {
-            gap(field, "must fit one of " + mixed.one().size() + " forms and no other, which can not be compared");
+            gap(
+                    field,
+                    "must match exactly one of " + mixed.one().size()
+                            + " overlapping schemas in oneOf (which cannot be compared)");
         }
         if (mixed.not() != null && !isExcluded(known, mixed.not())) {
-            gap(field, "must not be what `not` says");
+            gap(field, "must not match the schema in \"not\"");
         }
         if (mixed.condition() != null) {
             condition(known, mixed, mixed.condition(), field);
@@ -215,8 +218,8 @@ final class Inclusion {
                     gap(
                             field,
                             choices.size() == 1
-                                    ? "must fit its one form"
-                                    : "must fit one of " + choices.size() + " forms");
+                                    ? "must match the schema in anyOf or oneOf"
+                                    : "must match one of the " + choices.size() + " schemas in anyOf or oneOf");
                     return;
                 }
             }

@@ -20,7 +20,7 @@ record JsonMessageSchema(Shape root, Outline outline, boolean isDynamic) impleme
         try {
             return !isDynamic && Glance.surelyFits(outline, payload) ? Optional.empty() : judgeTree(payload);
         } catch (OutOfTime e) {
-            return violation("time", "takes too long to check against its schema");
+            return violation("time", "is too complex to validate: exceeded the step, recursion or backtracking limit");
         }
     }
 
@@ -36,11 +36,11 @@ record JsonMessageSchema(Shape root, Outline outline, boolean isDynamic) impleme
         } catch (JacksonException e) {
             return violation(
                     "syntax",
-                    "is no JSON: " + SyntaxComplaint.of(e)
+                    "is not valid JSON: " + SyntaxComplaint.of(e)
                             + Place.of(e.getLocation()).words());
         }
         if (message.isMissingNode()) {
-            return violation("syntax", "is no JSON: it is empty");
+            return violation("syntax", "is not valid JSON: the payload is empty");
         }
         Fault fault = new Judge(isDynamic, new Effort(payload.length)).check(root, message);
         return fault == null ? Optional.empty() : Optional.of(fault.violation());
@@ -58,7 +58,7 @@ record JsonMessageSchema(Shape root, Outline outline, boolean isDynamic) impleme
             }
         } catch (JacksonException e) {
             int position = e.getLocation() == null ? -1 : (int) e.getLocation().getByteOffset();
-            throw new UnreadableException("the message is no JSON: " + SyntaxComplaint.of(e), position);
+            throw new UnreadableException("the message is not valid JSON: " + SyntaxComplaint.of(e), position);
         }
         return new String(payload, StandardCharsets.UTF_8);
     }

@@ -102,7 +102,7 @@ final class Judge {
 
     private static Fault wrongType(Shape shape, JsonNode value) {
         return shape.isNothing()
-                ? new Fault("false", () -> "is not allowed here")
+                ? new Fault("false", () -> "is not allowed")
                 : new Fault("type", () -> "must be " + Values.types(shape.types) + ", found " + Values.shown(value));
     }
 
@@ -131,7 +131,8 @@ final class Judge {
         }
         Expression pattern = texts.pattern();
         if (pattern != null && !pattern.isIn(value, effort)) {
-            return new Fault("pattern", () -> "must match " + pattern + ", found \"" + Values.cut(value) + "\"");
+            return new Fault(
+                    "pattern", () -> "must match pattern \"" + pattern + "\", found \"" + Values.cut(value) + "\"");
         }
         Format format = texts.format();
         return format == null || format.fits(value)
@@ -147,13 +148,13 @@ final class Judge {
         Bound min = numbers.min();
         if (min != null && isBeyond(value, min, -1)) {
             return min.isExclusive()
-                    ? new Fault("exclusiveMinimum", () -> "must be above " + min.value() + ", found " + value)
+                    ? new Fault("exclusiveMinimum", () -> "must be greater than " + min.value() + ", found " + value)
                     : new Fault("minimum", () -> "must be at least " + min.value() + ", found " + value);
         }
         Bound max = numbers.max();
         if (max != null && isBeyond(value, max, 1)) {
             return max.isExclusive()
-                    ? new Fault("exclusiveMaximum", () -> "must be below " + max.value() + ", found " + value)
+                    ? new Fault("exclusiveMaximum", () -> "must be less than " + max.value() + ", found " + value)
                     : new Fault("maximum", () -> "must be at most " + max.value() + ", found " + value);
         }
         BigDecimal multipleOf = numbers.multipleOf();
@@ -186,7 +187,7 @@ final class Judge {
         for (int i = 0; i < size && (i < firstCount || lists.rest() != null); i++) {
             Shape shape = i < firstCount ? lists.first().get(i) : lists.rest();
             if (shape != null && shape.isNothing()) {
-                return new Fault("items", () -> "is not allowed here").at(i);
+                return new Fault("items", () -> "is not allowed").at(i);
             }
             Fault fault = shape == null ? null : check(shape, value.get(i));
             if (fault != null) {
@@ -198,14 +199,18 @@ final class Judge {
     }
 
     private static String values(long count) {
-        return count == 1 ? "1 value" : count + " values";
+        return count == 1 ? "1 item" : count + " items";
+    }
+
+    private static String properties(long count) {
+        return count == 1 ? "1 property" : count + " properties";
     }
 
     private @Nullable Fault unique(JsonNode value) {
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < value.size(); i++) {
             if (!seen.add(Values.key(value.get(i), effort))) {
-                return new Fault("uniqueItems", () -> "must not be in the list twice").at(i);
+                return new Fault("uniqueItems", () -> "duplicates an earlier item; items must be unique").at(i);
             }
         }
         return null;
@@ -220,28 +225,32 @@ final class Judge {
         if (count < lists.minContains()) {
             return new Fault(
                     "contains",
-                    () -> "must have at least " + lists.minContains() + " of its kind in it, found " + found);
+                    () -> "must have at least " + values(lists.minContains()) + " matching \"contains\", found "
+                            + found);
         }
         return count <= lists.maxContains()
                 ? null
                 : new Fault(
                         "maxContains",
-                        () -> "must have at most " + lists.maxContains() + " of its kind in it, found " + found);
+                        () -> "must have at most " + values(lists.maxContains()) + " matching \"contains\", found "
+                                + found);
     }
 
     private @Nullable Fault object(Shape.Objects objects, JsonNode value) {
         effort.spend(objects.required().size() + value.size());
         for (String name : objects.required()) {
             if (!value.has(name)) {
-                return new Fault("required", () -> "is missing").in(name);
+                return new Fault("required", () -> "is required but missing").in(name);
             }
         }
         int size = value.size();
         if (size < objects.min()) {
-            return new Fault("minProperties", () -> "must have at least " + values(objects.min()) + ", found " + size);
+            return new Fault(
+                    "minProperties", () -> "must have at least " + properties(objects.min()) + ", found " + size);
         }
         if (size > objects.max()) {
-            return new Fault("maxProperties", () -> "must have at most " + values(objects.max()) + ", found " + size);
+            return new Fault(
+                    "maxProperties", () -> "must have at most " + properties(objects.max()) + ", found " + size);
         }
         for (Map.Entry<String, JsonNode> property : value.properties()) {
             Fault fault = property(objects, property.getKey(), property.getValue());
@@ -266,11 +275,11 @@ final class Judge {
         }
         if (fault == null && !isNamed && objects.rest() != null) {
             fault = objects.rest().isNothing()
-                    ? new Fault("additionalProperties", () -> "is not allowed here")
+                    ? new Fault("additionalProperties", () -> "is not allowed (additional property)")
                     : check(objects.rest(), value);
         }
         if (fault == null && objects.names() != null && !fits(objects.names(), StringNode.valueOf(name))) {
-            fault = new Fault("propertyNames", () -> "has a name that is not allowed");
+            fault = new Fault("propertyNames", () -> "is not a valid property name");
         }
         return fault == null ? null : fault.in(name);
     }
@@ -279,7 +288,7 @@ final class Judge {
         for (Map.Entry<String, Set<String>> need : objects.needs().entrySet()) {
             for (String name : value.has(need.getKey()) ? need.getValue() : Set.<String>of()) {
                 if (!value.has(name)) {
-                    return new Fault("dependentRequired", () -> "is missing, it has to be there with " + need.getKey())
+                    return new Fault("dependentRequired", () -> "is required when " + need.getKey() + " is present")
                             .in(name);
                 }
             }
@@ -305,7 +314,7 @@ final class Judge {
             fault = one(mixed.one(), value);
         }
         if (fault == null && mixed.not() != null && fits(mixed.not(), value)) {
-            fault = new Fault("not", () -> "is what must not be here");
+            fault = new Fault("not", () -> "must not match the schema in \"not\"");
         }
         if (fault == null && mixed.condition() != null) {
             Shape next = fits(mixed.condition(), value) ? mixed.then() : mixed.otherwise();
@@ -337,7 +346,7 @@ final class Judge {
         int allowed = types;
         return (types & Values.type(value)) == 0 && types != 0
                 ? new Fault("type", () -> "must be " + Values.types(allowed) + ", found " + Values.shown(value))
-                : new Fault(rule, () -> "fits none of the " + shapes.size() + " forms that are allowed");
+                : new Fault(rule, () -> "matches none of the " + shapes.size() + " schemas in " + rule);
     }
 
     private @Nullable Fault one(List<Shape> shapes, JsonNode value) {
@@ -348,7 +357,9 @@ final class Judge {
         if (count == 0) {
             return any("oneOf", shapes, value);
         }
-        return count == 1 ? null : new Fault("oneOf", () -> "fits more than one of the forms of which one is allowed");
+        return count == 1
+                ? null
+                : new Fault("oneOf", () -> "must match exactly one schema in oneOf, but matches several");
     }
 
     private @Nullable Fault unevaluated(Shape shape, JsonNode value) {
@@ -363,7 +374,7 @@ final class Judge {
             new Seen(this, effort).properties(shape, value, seen);
             for (Map.Entry<String, JsonNode> property : value.properties()) {
                 if (!seen.contains(property.getKey()) && !fits(rest, property.getValue())) {
-                    return new Fault("unevaluatedProperties", () -> "is not allowed here").in(property.getKey());
+                    return new Fault("unevaluatedProperties", () -> "is not allowed").in(property.getKey());
                 }
             }
             return null;
@@ -372,7 +383,7 @@ final class Judge {
         new Seen(this, effort).items(shape, value, seen);
         for (int i = seen.nextClearBit(0); i < value.size(); i = seen.nextClearBit(i + 1)) {
             if (!fits(rest, value.get(i))) {
-                return new Fault("unevaluatedItems", () -> "is not allowed here").at(i);
+                return new Fault("unevaluatedItems", () -> "is not allowed").at(i);
             }
         }
         return null;

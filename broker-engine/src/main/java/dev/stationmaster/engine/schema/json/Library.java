@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.schema.json;
 
 import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaLimits;
 import dev.stationmaster.engine.schema.SchemaText;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -83,7 +84,11 @@ final class Library {
             String name = home.document().name();
             return name.isEmpty()
                     ? new SchemaFault(text, place.line(), place.column(), field)
-                    : new SchemaFault("in " + name + ", line " + place.line() + ": " + text, 0, 0, field);
+                    : new SchemaFault(
+                            "error in referenced schema " + name + " at line " + place.line() + ": " + text,
+                            0,
+                            0,
+                            field);
         }
     }
 
@@ -143,21 +148,18 @@ final class Library {
     }
 
     private Spot add(Document document) throws SchemaFault {
-        if (document.text().length() > LENGTH_MAX) {
-            throw new SchemaFault(
-                    "the schema has " + document.text().length() + " characters, at most " + LENGTH_MAX
-                            + " are allowed",
-                    0,
-                    0,
-                    document.name());
-        }
+        SchemaLimits.check("the schema has", document.text().length(), "characters", LENGTH_MAX);
         JsonNode root;
         try {
             root = JSON.readTree(document.text());
         } catch (JacksonException e) {
             Place place = Place.of(e.getLocation());
             throw new SchemaFault(
-                    "this is no JSON: " + SyntaxComplaint.of(e), place.line(), place.column(), document.name());
+                    (document.name().isEmpty() ? "the schema" : "referenced schema " + document.name())
+                            + " is not valid JSON: " + SyntaxComplaint.of(e),
+                    place.line(),
+                    place.column(),
+                    document.name());
         }
         if (!root.isObject() && !root.isBoolean()) {
             throw new SchemaFault(
@@ -217,7 +219,7 @@ final class Library {
         String id = node.path(word).isString() ? node.path(word).stringValue() : "";
         boolean isAlone = node.has("$ref") && draft.isReferenceAlone();
         if (draft != Draft.UNSAID && node.has(word) && !node.path(word).isString() && !isAlone) {
-            throw spot.in(word).fault(word + " must be an address, found " + Values.shown(node.path(word)));
+            throw spot.in(word).fault(word + " must be a URI string, found " + Values.shown(node.path(word)));
         }
         boolean isAddress = !isAlone && !id.isEmpty() && !id.startsWith("#");
         if (!isAddress && draft == spot.home().draft()) {
@@ -240,12 +242,12 @@ final class Library {
             return spot.home().draft();
         }
         if (!said.isString()) {
-            throw spot.in("$schema").fault("$schema must be an address, found " + Values.shown(said));
+            throw spot.in("$schema").fault("$schema must be a URI string, found " + Values.shown(said));
         }
         return Draft.of(said.stringValue())
                 .orElseThrow(() -> spot.in("$schema")
-                        .fault("$schema is " + Values.cut(said.stringValue())
-                                + ", which is none of the drafts 04, 06, 07, 2019-09 and 2020-12"));
+                        .fault("unsupported $schema " + Values.cut(said.stringValue())
+                                + "; supported drafts: 04, 06, 07, 2019-09, 2020-12"));
     }
 
     private static void anchors(Spot spot) {
@@ -284,7 +286,8 @@ final class Library {
             Home known = lookUp(address, whole);
             if (known == null) {
                 throw from.fault(
-                        "no registered schema is given for " + Values.cut(reference) + ", and nothing is fetched",
+                        "cannot resolve reference " + Values.cut(reference)
+                                + ": no registered schema has that name or $id (remote schemas are not fetched)",
                         reference);
             }
             home = known;
@@ -296,7 +299,7 @@ final class Library {
                 ? follow(home, fragment)
                 : home.spots().get(fragment);
         if (found == null) {
-            throw from.fault("there is no " + Values.cut(reference), reference);
+            throw from.fault("cannot resolve reference " + Values.cut(reference), reference);
         }
         return found;
     }
@@ -332,7 +335,7 @@ final class Library {
             URI uri = base.resolve(address);
             return URI.create(uri.toString().replaceFirst("#.*$", ""));
         } catch (IllegalArgumentException e) {
-            throw from.fault(Values.cut(address) + " is no address", address);
+            throw from.fault(Values.cut(address) + " is not a valid URI", address);
         }
     }
 
@@ -340,7 +343,7 @@ final class Library {
         try {
             return URLDecoder.decode(fragment.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw from.fault("#" + Values.cut(fragment) + " is no address", "#" + fragment);
+            throw from.fault("#" + Values.cut(fragment) + " is not a valid URI fragment", "#" + fragment);
         }
     }
 }

@@ -9,20 +9,20 @@ record ListInclusion(Inclusion inclusion, List<Shape.Lists> known) {
     void compare(Shape.Lists wanted, String field) {
         long most = known.stream().mapToLong(Shape.Lists::max).min().orElse(Long.MAX_VALUE);
         if (wanted.min() > 0 && known.stream().noneMatch(lists -> lists.min() >= wanted.min())) {
-            inclusion.gap(field, "must have " + wanted.min() + " or more values");
+            inclusion.gap(field, "must have " + wanted.min() + " or more items");
         }
         if (wanted.max() < most) {
-            inclusion.gap(field, "must have " + wanted.max() + " or less values");
+            inclusion.gap(field, "must have " + wanted.max() + " or fewer items");
         }
         if (wanted.isUnique() && known.stream().noneMatch(Shape.Lists::isUnique) && most > 1) {
-            inclusion.gap(field, "must have no value twice");
+            inclusion.gap(field, "must not have duplicate items");
         }
         items(wanted, most, field);
         if (wanted.contains() != null) {
             contains(wanted, wanted.contains(), field);
         }
         if (wanted.unevaluated() != null) {
-            inclusion.gap(field, "must fit unevaluatedItems, which can not be compared");
+            inclusion.gap(field, "must match unevaluatedItems (which cannot be compared)");
         }
     }
 
@@ -64,7 +64,7 @@ record ListInclusion(Inclusion inclusion, List<Shape.Lists> known) {
                                 && lists.minContains() >= wanted.minContains()
                                 && inclusion.isWithin(Known.of(List.of(lists.contains())), shape));
         if (!isEnough) {
-            inclusion.gap(field, "must have values in it that fit `contains`");
+            inclusion.gap(field, "must have " + wanted.minContains() + " or more items matching \"contains\"");
         }
         boolean isFew = wanted.maxContains() == Long.MAX_VALUE
                 || known.stream()
@@ -72,7 +72,7 @@ record ListInclusion(Inclusion inclusion, List<Shape.Lists> known) {
                                 && lists.maxContains() <= wanted.maxContains()
                                 && inclusion.isWithin(Known.of(List.of(shape)), lists.contains()));
         if (!isFew) {
-            inclusion.gap(field, "must have at most " + wanted.maxContains() + " values in it that fit `contains`");
+            inclusion.gap(field, "must have " + wanted.maxContains() + " or fewer items matching \"contains\"");
         }
     }
 }

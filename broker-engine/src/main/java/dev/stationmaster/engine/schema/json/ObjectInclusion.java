@@ -28,7 +28,7 @@ final class ObjectInclusion {
         known.forEach(objects -> names.addAll(objects.properties().keySet()));
         for (String name : wanted.required()) {
             if (!required.contains(name)) {
-                inclusion.gap(in(field, name), "must be there");
+                inclusion.gap(in(field, name), "is required");
             }
         }
         sizes(wanted, field);
@@ -43,7 +43,7 @@ final class ObjectInclusion {
         }
         dependent(wanted, field);
         if (wanted.unevaluated() != null) {
-            inclusion.gap(field, "must fit unevaluatedProperties, which can not be compared");
+            inclusion.gap(field, "must match unevaluatedProperties (which cannot be compared)");
         }
     }
 
@@ -62,7 +62,7 @@ final class ObjectInclusion {
             inclusion.gap(field, "must have " + wanted.min() + " or more properties");
         }
         if (wanted.max() < most) {
-            inclusion.gap(field, "must have " + wanted.max() + " or less properties");
+            inclusion.gap(field, "must have " + wanted.max() + " or fewer properties");
         }
     }
 
@@ -140,7 +140,7 @@ final class ObjectInclusion {
                                         && objects.properties().keySet().stream()
                                                 .allMatch(name -> Judge.isFitting(wanted, StringNode.valueOf(name)))));
         if (!isKnown) {
-            inclusion.gap(field, "must have names that fit `propertyNames`");
+            inclusion.gap(field, "must have property names that match propertyNames");
         }
     }
 
@@ -154,7 +154,7 @@ final class ObjectInclusion {
                                         .getOrDefault(name, Set.of())
                                         .contains(other));
                 if (!isThere) {
-                    inclusion.gap(in(field, other), "must be there with " + name);
+                    inclusion.gap(in(field, other), "is required when " + name + " is present");
                 }
             }
         });

@@ -5,6 +5,6 @@ final class OutOfTime extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     OutOfTime() {
-        super("out of time", null, false, false);
+        super("validation limit exceeded", null, false, false);
     }
 }

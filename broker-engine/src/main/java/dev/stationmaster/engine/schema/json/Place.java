@@ -13,9 +13,9 @@ import tools.jackson.databind.json.JsonMapper;
 record Place(int line, int column) {
     private static final Place UNKNOWN = new Place(0, 0);
 
-    /// " in line 1, column 5", or nothing when it is not known.
+    /// " at line 1, column 5", or nothing when it is not known.
     String words() {
-        return line == 0 ? "" : " in line " + line + ", column " + column;
+        return line == 0 ? "" : " at line " + line + ", column " + column;
     }
 
     static Place of(@Nullable TokenStreamLocation location) {

@@ -136,7 +136,7 @@ final class ShapeReader {
 
     private static Shape.@Nullable Choices choices(Words words) throws SchemaFault {
         if (words.has("enum") && !words.node("enum").isArray()) {
-            throw words.wrong("enum", "a list of values");
+            throw words.wrong("enum", "an array");
         }
         Shape.Choices choices = words.has("enum") ? Shape.Choices.of("enum", words.node("enum")) : null;
         if (!words.has("const")) {
@@ -152,7 +152,7 @@ final class ShapeReader {
         Shape.Bound max = bound(words, "maximum", "exclusiveMaximum", false);
         BigDecimal multipleOf = words.number("multipleOf");
         if (multipleOf != null && multipleOf.signum() <= 0) {
-            throw words.wrong("multipleOf", "a number above 0");
+            throw words.wrong("multipleOf", "a number greater than 0");
         }
         return min == null && max == null && multipleOf == null ? null : new Shape.Numbers(min, max, multipleOf);
     }
@@ -192,15 +192,16 @@ final class ShapeReader {
         try {
             return new Expression(pattern);
         } catch (PatternSyntaxException e) {
-            throw spot.fault("\"" + Values.cut(pattern) + "\" is no regular expression: "
-                    + e.getDescription().toLowerCase(java.util.Locale.ROOT));
+            throw spot.fault("\"" + Values.cut(pattern) + "\" is not a valid regular expression: "
+                    + e.getDescription().substring(0, 1).toLowerCase(java.util.Locale.ROOT)
+                    + e.getDescription().substring(1));
         }
     }
 
     private Shape.@Nullable Lists lists(Words words) throws SchemaFault {
         boolean isOldForm = words.node("items").isArray();
         if (isOldForm && words.spot().home().draft() == Draft.DRAFT_2020) {
-            throw words.wrong("items", "one schema (prefixItems is the list of them)");
+            throw words.wrong("items", "a single schema (use prefixItems for tuples in draft 2020-12)");
         }
         List<Shape> first = isOldForm ? schemas(words, "items") : schemas(words, "prefixItems");
         Shape rest = isOldForm ? schema(words, "additionalItems") : schema(words, "items");
@@ -315,7 +316,7 @@ final class ShapeReader {
             return List.of();
         }
         if (!words.node(word).isArray()) {
-            throw words.wrong(word, "a list of schemas");
+            throw words.wrong(word, "an array of schemas");
         }
         List<Shape> schemas = new ArrayList<>();
         for (int i = 0; i < words.node(word).size(); i++) {
@@ -329,7 +330,7 @@ final class ShapeReader {
             return Map.of();
         }
         if (!words.node(word).isObject()) {
-            throw words.wrong(word, "an object with a schema for each name");
+            throw words.wrong(word, "an object whose values are schemas");
         }
         Map<String, Shape> schemas = new LinkedHashMap<>();
         for (String name : words.node(word).propertyNames()) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.schema.json;
 
+import dev.stationmaster.engine.schema.SchemaLimits;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,18 +24,18 @@ final class SyntaxComplaint {
             boolean isAfterComma = text.contains("to start property name")
                     && !character.group(1).equals(",");
             return isAfterComma && "}'".contains(character.group(1))
-                    ? "a name in double quotes is missing before " + character.group(1)
-                    : "unexpected " + character.group(1);
+                    ? "expected a double-quoted property name, found " + character.group(1)
+                    : "unexpected character " + character.group(1);
         }
         Matcher token = TOKEN.matcher(text);
         if (token.matches()) {
-            return "unexpected " + Values.cut(token.group(1));
+            return "unexpected token " + Values.cut(token.group(1));
         }
         if (e instanceof UnexpectedEndOfInputException) {
-            return "it ends too early";
+            return "unexpected end of input";
         }
         if (e instanceof StreamConstraintsException) {
-            return "it is nested too deep, or a number or a name in it is too long";
+            return SchemaLimits.describeJsonLimit(text);
         }
         String first = text.split("[:(\\n]", 2)[0].strip();
         return Values.cut(first.substring(0, 1).toLowerCase(Locale.ROOT) + first.substring(1));

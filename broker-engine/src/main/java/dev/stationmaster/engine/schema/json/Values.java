@@ -90,8 +90,8 @@ final class Values {
     static String shown(JsonNode value) {
         return switch (type(value)) {
             case Shape.OBJECT -> "an object";
-            case Shape.LIST -> "a list";
-            case Shape.TEXT -> "text";
+            case Shape.LIST -> "an array";
+            case Shape.TEXT -> "a string";
             default -> cut(value.toString());
         };
     }
@@ -100,25 +100,25 @@ final class Values {
         return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "…";
     }
 
-    /// "a number", "text or null".
+    /// "a number", "a string or null".
     static String types(int types) {
         StringBuilder out = new StringBuilder();
         if ((types & Shape.NUMBER) == Shape.NUMBER) {
             or(out, "a number");
         } else if ((types & Shape.WHOLE) != 0) {
-            or(out, "a whole number");
+            or(out, "an integer");
         }
         if ((types & Shape.TEXT) != 0) {
-            or(out, "text");
+            or(out, "a string");
         }
         if ((types & Shape.BOOLEAN) != 0) {
-            or(out, "true or false");
+            or(out, "a boolean");
         }
         if ((types & Shape.OBJECT) != 0) {
             or(out, "an object");
         }
         if ((types & Shape.LIST) != 0) {
-            or(out, "a list");
+            or(out, "an array");
         }
         if ((types & Shape.NULL) != 0) {
             or(out, "null");

@@ -14,11 +14,11 @@ final class Versions {
     static Comparison compare(Shape older, Shape newer) {
         List<Difference> differences = new ArrayList<>();
         for (Gap gap : Inclusion.gaps(older, newer)) {
-            String text = name(gap) + " " + gap.text() + " now, but old messages may differ";
+            String text = name(gap) + " " + gap.text() + " in the new version, so old messages may be rejected";
             differences.add(new Difference(gap.field(), true, false, text));
         }
         for (Gap gap : Inclusion.gaps(newer, older)) {
-            String text = "in the old version " + name(gap) + " " + gap.text() + ", but new messages may differ";
+            String text = name(gap) + " " + gap.text() + " in the old version, so old readers may reject new messages";
             differences.add(new Difference(gap.field(), false, true, text));
         }
         List<String> order = newer.objects == null

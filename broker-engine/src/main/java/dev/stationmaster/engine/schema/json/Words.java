@@ -42,7 +42,7 @@ record Words(Spot spot) {
             return null;
         }
         if (!node.isString()) {
-            throw wrong(word, "text");
+            throw wrong(word, "a string");
         }
         return node.stringValue();
     }
@@ -50,7 +50,7 @@ record Words(Spot spot) {
     boolean isTrue(String word) throws SchemaFault {
         JsonNode node = node(word);
         if (!node.isMissingNode() && !node.isBoolean()) {
-            throw wrong(word, "true or false");
+            throw wrong(word, "a boolean");
         }
         return node.asBoolean(false);
     }
@@ -61,7 +61,7 @@ record Words(Spot spot) {
             return otherwise;
         }
         if (!node.isNumber() || Values.type(node) != Shape.WHOLE || Values.near(node) < 0) {
-            throw wrong(word, "a whole number from 0");
+            throw wrong(word, "a non-negative integer");
         }
         return (long) Values.near(node);
     }
@@ -84,16 +84,16 @@ record Words(Spot spot) {
 
     static Set<String> names(Spot list, String word) throws SchemaFault {
         if (!list.node().isArray()) {
-            throw list.fault(word + " must be a list of names, found " + Values.shown(list.node()));
+            throw list.fault(word + " must be an array of strings, found " + Values.shown(list.node()));
         }
         Set<String> names = new LinkedHashSet<>();
         for (int i = 0; i < list.node().size(); i++) {
             JsonNode name = list.node().path(i);
             if (!name.isString()) {
-                throw list.at(i).fault(word + " must be a list of names, found " + Values.shown(name) + " in it");
+                throw list.at(i).fault(word + " must contain only strings, found " + Values.shown(name));
             }
             if (!names.add(name.stringValue())) {
-                throw list.at(i).fault(word + " names " + Values.cut(name.stringValue()) + " twice");
+                throw list.at(i).fault(word + " has a duplicate entry \"" + Values.cut(name.stringValue()) + "\"");
             }
         }
         return names;
@@ -109,7 +109,7 @@ record Words(Spot spot) {
             return type(spot.in("type"));
         }
         if (!node.isArray() || node.isEmpty()) {
-            throw wrong("type", "a name or a list of names");
+            throw wrong("type", "a string or a non-empty array of strings");
         }
         int types = 0;
         for (int i = 0; i < node.size(); i++) {
@@ -121,7 +121,7 @@ record Words(Spot spot) {
     private static int type(Spot spot) throws SchemaFault {
         Integer type = spot.node().isString() ? TYPES.get(spot.node().stringValue()) : null;
         if (type == null) {
-            throw spot.fault("there is no type " + Values.cut(spot.node().toString()) + ", only "
+            throw spot.fault("unknown type " + Values.cut(spot.node().toString()) + "; expected one of: "
                     + String.join(", ", TYPES.keySet()));
         }
         return type;

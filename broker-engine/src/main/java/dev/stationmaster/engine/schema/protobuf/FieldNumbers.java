@@ -73,18 +73,19 @@ final class FieldNumbers {
 
     private String fault(String name, int number) {
         if (number < 1 || number > MAX) {
-            return name + " has the number " + number + ", allowed are 1 to " + MAX;
+            return "the number of field " + name + " must be between 1 and " + MAX + ", found " + number;
         }
         if (OWN_USE.has(number)) {
-            return name + " has the number " + number + ", but protobuf keeps 19000 to 19999 for itself";
+            return "field " + name + " uses number " + number
+                    + ", but 19000 to 19999 are reserved for the Protobuf library";
         }
         String other = taken.get(number);
         if (other != null) {
-            return name + " has the number " + number + ", which " + other + " has already";
+            return "field " + name + " uses number " + number + ", which is already used by field " + other;
         }
         if (reserved.stream().anyMatch(range -> range.has(number))) {
-            return name + " has the number " + number + ", which is reserved";
+            return "field " + name + " uses reserved number " + number;
         }
-        return reservedNames.contains(name) ? "the name " + name + " is reserved" : "";
+        return reservedNames.contains(name) ? "field name " + name + " is reserved" : "";
     }
 }

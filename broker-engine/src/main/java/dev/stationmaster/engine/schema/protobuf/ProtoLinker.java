@@ -140,7 +140,10 @@ final class ProtoLinker {
             // The commonest fault of all.
             if (file.getMessageTypes().stream()
                     .anyMatch(type -> words.equals(type.getFullName() + " is not defined."))) {
-                return name.place().fault("the import of " + file.getName() + " is missing", name.shown());
+                return name.place()
+                        .fault(
+                                words.substring(0, words.length() - 1) + "; add import \"" + file.getName() + "\"",
+                                name.shown());
             }
         }
         return name.place().fault(words.endsWith(".") ? words.substring(0, words.length() - 1) : words, name.shown());
@@ -163,15 +166,15 @@ final class ProtoLinker {
                     path);
         }
         if (!open.add(name)) {
-            throw place.fault(path + " is imported by what it imports itself", path);
+            throw place.fault("import cycle: " + path + " imports itself, directly or indirectly", path);
         }
         try {
             FileDescriptor file = link(name + ".proto", references.getOrDefault(name, ""), false);
             linked.put(name, file);
             return file;
         } catch (SchemaFault e) {
-            String where = e.line() == 0 ? "" : " in line " + e.line();
-            throw place.fault("the imported " + path + " is at fault" + where + ": " + e.getMessage(), path);
+            String where = e.line() == 0 ? "" : " at line " + e.line();
+            throw place.fault("error in imported file " + path + where + ": " + e.getMessage(), path);
         } finally {
             open.remove(name);
         }

@@ -39,7 +39,7 @@ final class ProtoOptions {
             }
             FieldDescriptor field = into.getDescriptorForType().findFieldByName(option.getName());
             if (field == null) {
-                throw place.fault("there is no option " + option.getName() + " here", option.getName());
+                throw place.fault("unknown option " + option.getName(), option.getName());
             }
             Object value = value(field, option, place);
             if (value != null) {
@@ -55,11 +55,11 @@ final class ProtoOptions {
             String name = use.option.getName();
             FieldDescriptor field = find(extensions, name, use.scope);
             if (field == null) {
-                throw use.place.fault("the option (" + name + ") is not defined", name);
+                throw use.place.fault("option (" + name + ") is not defined", name);
             }
             String owner = field.getContainingType().getFullName();
             if (!owner.equals(use.owner)) {
-                throw use.place.fault("the option (" + name + ") is one of " + owner + " and can not stand here", name);
+                throw use.place.fault("option (" + name + ") extends " + owner + " and cannot be used here", name);
             }
             value(field, use.option, use.place);
         }
@@ -91,8 +91,7 @@ final class ProtoOptions {
         Object value = field.getJavaType() == JavaType.MESSAGE || parts ? null : scalar(field, kind, text);
         if (value == null) {
             String name = option.getName();
-            throw place.fault(
-                    "the option " + name + " must be " + Words.of(field) + ", found " + shown(kind, text), name);
+            throw place.fault("option " + name + " must be " + Words.of(field) + ", found " + shown(kind, text), name);
         }
         return field.isRepeated() ? null : value;
     }
@@ -129,8 +128,8 @@ final class ProtoOptions {
 
     private static String shown(Kind kind, String text) {
         return switch (kind) {
-            case STRING -> "text";
-            case MAP, OPTION -> "parts";
+            case STRING -> "a string";
+            case MAP, OPTION -> "a message";
             case LIST -> "a list";
             default -> text;
         };

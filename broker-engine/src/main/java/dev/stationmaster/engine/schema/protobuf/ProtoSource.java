@@ -4,6 +4,7 @@ import com.squareup.wire.schema.Location;
 import com.squareup.wire.schema.internal.parser.ProtoFileElement;
 import com.squareup.wire.schema.internal.parser.ProtoParser;
 import dev.stationmaster.engine.schema.SchemaFault;
+import dev.stationmaster.engine.schema.SchemaLimits;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,10 +48,7 @@ final class ProtoSource {
         if (text.isBlank()) {
             throw new SchemaFault("the schema is empty", 0, 0, "");
         }
-        if (text.length() > CHARS_MAX) {
-            throw new SchemaFault(
-                    "a protobuf schema may have " + CHARS_MAX + " characters, this one has " + text.length(), 0, 0, "");
-        }
+        SchemaLimits.check("the schema has", text.length(), "characters", CHARS_MAX);
         this.text = text;
         code = code(text);
         lineStarts = IntStream.concat(
@@ -90,34 +88,34 @@ final class ProtoSource {
         Matcher twice = DEFINED_TWICE.matcher(problem);
         if (twice.matches()) {
             return new SchemaFault(
-                    twice.group(1) + " is already defined in line " + twice.group(4),
+                    twice.group(1) + " is already defined at line " + twice.group(4),
                     Integer.parseInt(twice.group(2)),
                     Integer.parseInt(twice.group(3)),
                     twice.group(1));
         }
         Matcher number = NO_NUMBER.matcher(problem);
         if (number.matches()) {
-            return at(Math.max(0, code.indexOf(number.group(1)))).fault(number.group(1) + " is no number here", "");
+            return at(Math.max(0, code.indexOf(number.group(1)))).fault(number.group(1) + " is not a valid number", "");
         }
-        return new SchemaFault("the schema can not be read: " + problem, 0, 0, "");
+        return new SchemaFault("failed to parse the schema: " + problem, 0, 0, "");
     }
 
     private String words(String problem) {
         if (problem.startsWith("'required' label forbidden")) {
-            return "required does not exist in proto3";
+            return "required fields are not allowed in proto3";
         }
         if (problem.startsWith("edition ")) {
-            return "editions can not be read, only proto2 and proto3";
+            return "editions are not supported; use proto2 or proto3 syntax";
         }
         if (problem.startsWith("unexpected label: ")) {
             String word = problem.substring("unexpected label: ".length());
-            return word + " is not expected here"
+            return "unexpected \"" + word + "\""
                     + (PROTO3.matcher(text).find()
                             ? ""
-                            : ": without syntax = \"proto3\" a field begins with optional, required or repeated");
+                            : "; proto2 fields must be optional, required or repeated (is syntax = \"proto3\" missing?)");
         }
         if (problem.startsWith("expected field declaration")) {
-            return "a group in a group can not be read";
+            return "nested groups are not supported";
         }
         return problem.replace(" but was ", ", found ");
     }
@@ -158,7 +156,7 @@ final class ProtoSource {
             char c = code.charAt(i);
             if (c == '{' || c == '[' || c == '<') {
                 if (++depth > DEPTH_MAX) {
-                    throw at(i).fault("nested more than " + DEPTH_MAX + " deep", "");
+                    throw at(i).fault("nesting depth " + depth + " exceeds the limit of " + DEPTH_MAX, "");
                 }
             } else if (c == '}' || c == ']' || c == '>') {
                 depth--;
@@ -174,7 +172,7 @@ final class ProtoSource {
             if (";,={}".indexOf(c) >= 0) {
                 parts = 1;
             } else if (c == '.' && ++parts > NAME_PARTS_MAX) {
-                throw at(i).fault("a name has more than " + NAME_PARTS_MAX + " parts", "");
+                throw at(i).fault("qualified name exceeds the limit of " + NAME_PARTS_MAX + " parts", "");
             }
         }
     }

@@ -81,7 +81,7 @@ final class ProtoTranslation {
         String shown = full.substring(scope.length());
         Name other = names.putIfAbsent(full, new Name(place, shown));
         if (other != null) {
-            throw place.fault(shown + " is already defined in line " + other.place.line(), shown);
+            throw place.fault(shown + " is already defined at line " + other.place.line(), shown);
         }
     }
 
@@ -129,7 +129,7 @@ final class ProtoTranslation {
         for (OneOfElement oneOf : message.getOneOfs()) {
             if (oneOf.getFields().isEmpty() && oneOf.getGroups().isEmpty()) {
                 throw Place.of(oneOf.getLocation())
-                        .fault("the oneof " + oneOf.getName() + " has no fields", message.getName());
+                        .fault("oneof " + oneOf.getName() + " must have at least one field", message.getName());
             }
             define(within(scope, oneOf.getName()), Place.of(oneOf.getLocation()));
             int index = out.getOneofDeclCount();
@@ -208,7 +208,7 @@ final class ProtoTranslation {
         String value = field.getDefaultValue();
         if (value != null) {
             if (proto3) {
-                throw place.fault(field.getName() + " has a default, which proto3 does not know", field.getName());
+                throw place.fault("explicit default values are not allowed in proto3", field.getName());
             }
             out.setDefaultValue(
                     out.getType() == FieldDescriptorProto.Type.TYPE_BYTES
@@ -229,10 +229,10 @@ final class ProtoTranslation {
                 field.getType().substring("map<".length(), field.getType().length() - 1);
         String key = types.substring(0, types.indexOf(',')).strip();
         if (!SCALARS.containsKey(key) || NO_KEYS.contains(key)) {
-            throw place.fault("the keys of a map are text, whole numbers or bool, not " + key, field.getName());
+            throw place.fault("map keys must be of a string, integer or bool type, found " + key, field.getName());
         }
         if (field.getLabel() != null) {
-            throw place.fault("a map is neither optional, required nor repeated", field.getName());
+            throw place.fault("map fields cannot be optional, required or repeated", field.getName());
         }
         String entry = entryName(field.getName());
         names.put(within(scope, entry) + ".value", name(within(scope, field.getName())));
@@ -279,7 +279,7 @@ final class ProtoTranslation {
             throws SchemaFault {
         Place place = Place.of(group.getLocation());
         if (proto3) {
-            throw place.fault(group.getName() + " is a group, which proto3 does not know", group.getName());
+            throw place.fault("groups are not supported in proto3", group.getName());
         }
         String inner = within(scope, group.getName());
         define(inner, place);
@@ -311,12 +311,14 @@ final class ProtoTranslation {
             define(within(outer, name), at);
             if (proto3 && seen.isEmpty() && constant.getTag() != 0) {
                 throw at.fault(
-                        "the first value of an enum must be 0 in proto3, " + name + " is " + constant.getTag(), name);
+                        "the first enum value must be 0 in proto3, found " + name + " = " + constant.getTag(), name);
             }
             String other = seen.put(constant.getTag(), name);
             if (other != null && !own.getAllowAlias()) {
                 throw at.fault(
-                        name + " has the number " + constant.getTag() + ", which " + other + " has already", name);
+                        "enum value " + name + " uses the same number as " + other + " (" + constant.getTag()
+                                + "); set option allow_alias = true if that is intended",
+                        name);
             }
             out.addValue(EnumValueDescriptorProto.newBuilder()
                     .setName(name)

@@ -39,7 +39,7 @@ final class ProtobufSchema implements MessageSchema {
 
     private void check(byte[] payload) throws Misfit {
         if (isJson(payload)) {
-            throw new Misfit("type", "", "must be protobuf of " + sent.getName() + ", found JSON text", 0);
+            throw new Misfit("type", "", "must be Protobuf-encoded (type " + sent.getName() + "), found JSON", 0);
         }
         WireWalk.check(plan, payload);
     }
@@ -74,7 +74,7 @@ final class ProtobufSchema implements MessageSchema {
         } catch (Misfit e) {
             throw new UnreadableException(e.violation().text(), e.position());
         } catch (InvalidProtocolBufferException e) {
-            throw new UnreadableException("the message can not be read: " + e.getMessage(), -1);
+            throw new UnreadableException("failed to decode the message: " + e.getMessage(), -1);
         }
     }
 

@@ -58,6 +58,6 @@ public final class ProtobufSchemas {
             }
         }
         String names = messages.stream().map(Descriptor::getName).collect(Collectors.joining(", "));
-        throw new SchemaFault("there is no message " + wanted + ", only " + names, 0, 0, wanted);
+        throw new SchemaFault("message " + wanted + " is not defined; expected one of: " + names, 0, 0, wanted);
     }
 }

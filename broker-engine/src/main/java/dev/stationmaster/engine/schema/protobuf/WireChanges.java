@@ -82,7 +82,8 @@ final class WireChanges {
                         at,
                         false,
                         field.isRequired(),
-                        at + " is gone: new readers skip it" + (field.isRequired() ? ", old ones require it" : ""));
+                        at + " was removed"
+                                + (field.isRequired() ? ", but old readers require it" : "; new readers ignore it"));
             }
         }
         choices(path, older, newer);
@@ -131,12 +132,12 @@ final class WireChanges {
                     at,
                     true,
                     true,
-                    at + " has the number " + field.getNumber() + " instead of " + before.getNumber()
-                            + ": its value is lost");
+                    at + " changed its field number from " + before.getNumber() + " to " + field.getNumber()
+                            + "; its value is lost");
         } else if (field.isRequired()) {
-            add(at, true, false, at + " is new and required, old messages lack it");
+            add(at, true, false, at + " was added as a required field, which old messages do not have");
         } else {
-            add(at, false, false, at + " is new: old readers skip it");
+            add(at, false, false, at + " was added; old readers ignore it");
         }
     }
 
@@ -148,21 +149,22 @@ final class WireChanges {
                         at,
                         true,
                         true,
-                        at + " has the number that was " + before.getName() + "'s: each is taken for the other");
+                        at + " uses the former field number of " + before.getName()
+                                + "; readers would confuse the two fields");
                 return;
             }
-            add(at, false, false, at + " was called " + before.getName() + ", which only JSON shows");
+            add(at, false, false, at + " was renamed from " + before.getName() + "; this affects only the JSON form");
         }
         if (before.isRequired() != field.isRequired()) {
             String text =
-                    field.isRequired() ? " is required now" : " is not required any more: old readers still want it";
+                    field.isRequired() ? " is now required" : " is no longer required, but old readers require it";
             add(at, field.isRequired(), before.isRequired(), at + text);
         }
         if (before.isRepeated() != field.isRepeated()) {
             // One value is a list of one; of a list the last one is kept, or none when the list is packed.
             String text = field.isRepeated()
-                    ? " is a list now, of which old readers keep one value at most"
-                    : " is no list any more: one value at most is kept";
+                    ? " is now repeated; old readers keep at most one value"
+                    : " is no longer repeated; new readers keep at most one value";
             add(at, before.isRepeated(), field.isRepeated(), at + text);
         }
         boolean composed = before.getJavaType() == JavaType.MESSAGE && field.getJavaType() == JavaType.MESSAGE;
@@ -173,7 +175,7 @@ final class WireChanges {
         boolean backward = reads(before, field);
         boolean forward = reads(field, before);
         if (!backward || !forward) {
-            add(at, !backward, !forward, at + " was " + name(before) + " and is " + name(field));
+            add(at, !backward, !forward, at + " changed type from " + name(before) + " to " + name(field));
         } else if (before.getJavaType() == JavaType.ENUM && field.getJavaType() == JavaType.ENUM) {
             values(at, before.getEnumType(), field.getEnumType());
         } else if (before.getType() != field.getType()) {
@@ -181,8 +183,8 @@ final class WireChanges {
                     at,
                     false,
                     false,
-                    at + " was " + name(before) + " and is " + name(field)
-                            + ": the same bytes, but a value that does not fit is cut");
+                    at + " changed type from " + name(before) + " to " + name(field)
+                            + "; the wire format is compatible, but out-of-range values are truncated");
         }
     }
 
@@ -229,16 +231,16 @@ final class WireChanges {
                         at,
                         false,
                         lost,
-                        at + " may be " + is.getName() + " now, which old readers "
-                                + (lost ? "drop" : "see as " + number));
+                        at + " has a new enum value " + is.getName() + ", which old readers "
+                                + (lost ? "drop" : "read as " + number));
             } else if (is == null && was != null) {
                 boolean lost = after.isClosed();
                 add(
                         at,
                         lost,
                         false,
-                        at + " can not be " + was.getName() + " any more, which new readers "
-                                + (lost ? "drop" : "see as " + number));
+                        at + " no longer has the enum value " + was.getName() + ", which new readers "
+                                + (lost ? "drop" : "read as " + number));
             }
         }
         Map<String, Integer> byName = new LinkedHashMap<>();
@@ -255,7 +257,7 @@ final class WireChanges {
                         true,
                         false,
                         path + choice.getName()
-                                + " is a choice now: of old messages with several of its fields one is kept");
+                                + " is now a oneof; if an old message sets several of its fields, only the last is kept");
             }
         }
         for (OneofDescriptor choice : older.getRealOneofs()) {
@@ -265,7 +267,7 @@ final class WireChanges {
                         false,
                         true,
                         path + choice.getName()
-                                + " is no choice any more: of several of its fields old readers keep one");
+                                + " is no longer a oneof; if a new message sets several of its fields, old readers keep only the last");
             }
         }
     }

@@ -104,9 +104,11 @@ final class WirePlan {
             case BOOLEAN, STRING, BYTE_STRING, ENUM, MESSAGE -> false;
         };
         String found = switch (wireType) {
-            case WireFormat.WIRETYPE_LENGTH_DELIMITED -> "text, bytes or a message";
+            case WireFormat.WIRETYPE_LENGTH_DELIMITED -> "a length-delimited value";
             case WireFormat.WIRETYPE_START_GROUP -> "a group";
-            default -> number ? "a number of another type" : "a number";
+            case WireFormat.WIRETYPE_FIXED32 -> "a 32-bit value";
+            case WireFormat.WIRETYPE_FIXED64 -> "a 64-bit value";
+            default -> "a varint";
         };
         String wanted = number ? field.getType().name().toLowerCase(Locale.ROOT) : Words.of(field);
         return "must be " + wanted + ", found " + found;

@@ -39,7 +39,7 @@ final class WireWalk {
     private void message(@Nullable WirePlan plan, int end, int group, int depth) throws Misfit {
         int start = at;
         if (depth > DEPTH_MAX) {
-            throw new Misfit("depth", "", "is nested more than " + DEPTH_MAX + " deep", at);
+            throw new Misfit("depth", "", "exceeds the nesting limit of " + DEPTH_MAX + " levels", at);
         }
         boolean[] seen = plan == null || plan.required.length == 0 ? NONE : new boolean[plan.required.length];
         while (hasUnusual(plan, end, depth)) {
@@ -48,11 +48,12 @@ final class WireWalk {
             int number = (int) (tag >>> 3);
             int wireType = (int) tag & 7;
             if (number == 0 || tag >>> 32 != 0) {
-                throw new Misfit("wire", "", "is not protobuf: no field has the number " + (tag >>> 3), tagAt);
+                throw new Misfit("wire", "", "is not valid Protobuf: invalid field number " + (tag >>> 3), tagAt);
             }
             if (wireType == WIRETYPE_END_GROUP) {
                 if (number != group) {
-                    throw new Misfit("wire", "", "ends the group " + number + " that did not begin", tagAt);
+                    throw new Misfit(
+                            "wire", "", "is not valid Protobuf: unmatched end-group tag for field " + number, tagAt);
                 }
                 checkRequired(plan, seen, tagAt);
                 return;
@@ -72,7 +73,7 @@ final class WireWalk {
             }
         }
         if (group != 0) {
-            throw new Misfit("wire", "", "is cut off: the group " + group + " has no end", at);
+            throw new Misfit("wire", "", "is truncated: missing end-group tag for field " + group, at);
         }
         checkRequired(plan, seen, at);
     }
@@ -118,7 +119,7 @@ final class WireWalk {
     private static void checkRequired(@Nullable WirePlan plan, boolean[] seen, int position) throws Misfit {
         for (int i = 0; i < seen.length; i++) {
             if (!seen[i] && plan != null) {
-                throw new Misfit("required", plan.required[i], "is required and missing", position);
+                throw new Misfit("required", plan.required[i], "is required but missing", position);
             }
         }
     }
@@ -144,7 +145,7 @@ final class WireWalk {
             at = to;
             if (!isAscii(textAt, to)
                     && !UnsafeByteOperations.unsafeWrap(in, textAt, to - textAt).isValidUtf8()) {
-                throw new Misfit("type", "", "must be text, found bytes that are not UTF-8", from);
+                throw new Misfit("type", "", "must be a UTF-8 string, found invalid UTF-8", from);
             }
         } else {
             skip(number, wireType, end, depth);
@@ -177,7 +178,7 @@ final class WireWalk {
             case WIRETYPE_FIXED32 -> forward(4, end);
             case WIRETYPE_LENGTH_DELIMITED -> at = length(end);
             case WIRETYPE_START_GROUP -> message(null, end, number, depth + 1);
-            default -> throw new Misfit("wire", "", "is not protobuf: there is no wire type " + wireType, at - 1);
+            default -> throw new Misfit("wire", "", "is not valid Protobuf: invalid wire type " + wireType, at - 1);
         }
     }
 
@@ -186,15 +187,14 @@ final class WireWalk {
         int from = at;
         long length = varint(end);
         if (length < 0 || length > end - at) {
-            throw new Misfit(
-                    "wire", "", "is cut off: " + length + " bytes are announced, " + (end - at) + " left", from);
+            throw new Misfit("wire", "", "is truncated: expected " + length + " bytes, found " + (end - at), from);
         }
         return at + (int) length;
     }
 
     private void forward(int count, int end) throws Misfit {
         if (count > end - at) {
-            throw new Misfit("wire", "", "is cut off: a number has " + count + " bytes, " + (end - at) + " left", at);
+            throw new Misfit("wire", "", "is truncated: expected " + count + " bytes, found " + (end - at), at);
         }
         at += count;
     }
@@ -211,7 +211,7 @@ final class WireWalk {
         long value = 0;
         for (int shift = 0; shift < 70; shift += 7) {
             if (at == end) {
-                throw new Misfit("wire", "", "is cut off in the middle of a number", from);
+                throw new Misfit("wire", "", "is truncated in the middle of a varint", from);
             }
             byte next = in[at++];
             value |= (long) (next & 0x7F) << shift;
@@ -219,7 +219,7 @@ final class WireWalk {
                 return value;
             }
         }
-        throw new Misfit("wire", "", "is not protobuf: a number has more than 10 bytes", from);
+        throw new Misfit("wire", "", "is not valid Protobuf: varint is longer than 10 bytes", from);
     }
 
     /// The name of a field, with its place among those of the same number when there may be several.

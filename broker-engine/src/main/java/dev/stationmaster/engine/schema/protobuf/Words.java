@@ -8,14 +8,16 @@ final class Words {
 
     static String of(FieldDescriptor field) {
         return switch (field.getJavaType()) {
-            case INT, LONG -> "a whole number";
+            case INT, LONG -> "an integer";
             case FLOAT, DOUBLE -> "a number";
-            case BOOLEAN -> "true or false";
-            case STRING -> "text";
+            case BOOLEAN -> "a boolean";
+            case STRING -> "a string";
             case BYTE_STRING -> "bytes";
-            case ENUM -> "a value of " + field.getEnumType().getName();
+            case ENUM -> "a value of enum " + field.getEnumType().getName();
             case MESSAGE ->
-                field.isMapField() ? "a map" : field.getMessageType().getName();
+                field.isMapField()
+                        ? "a map"
+                        : "a message of type " + field.getMessageType().getName();
         };
     }
 }

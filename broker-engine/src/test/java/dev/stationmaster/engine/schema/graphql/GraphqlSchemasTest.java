@@ -29,14 +29,14 @@ class GraphqlSchemasTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            type Query { a: Nope }                   | 14 | Query.a   | Query.a has the type Nope, which is not there
-            type Query { a: Int a: Int }             | 21 | Query.a   | Query.a is there twice
-            type Query { a(x: Query): Int }          | 16 | Query.a.x | Query.a.x can not be a Query, which is no input type
-            type Query { a: In } input In { b: Int } | 14 | Query.a   | Query.a can not be a In, which is only for arguments
-            type Query { a: Int } type Query { b: Int } | 23 | Query  | the type Query is there twice
-            type Query { a: Int : }                  | 21 | ``        | ":" can not stand here
-            type Query { a: Int                      | 20 | ``        | the text ends too early, is a } missing?
-            { a }                                    | 1  | ``        | this is part of an operation, not of a schema
+            type Query { a: Nope }                   | 14 | Query.a   | Query.a has unknown type Nope
+            type Query { a: Int a: Int }             | 21 | Query.a   | Query.a is already defined
+            type Query { a(x: Query): Int }          | 16 | Query.a.x | Query.a.x must have an input type, found Query
+            type Query { a: In } input In { b: Int } | 14 | Query.a   | Query.a must have an output type, found In
+            type Query { a: Int } type Query { b: Int } | 23 | Query  | type Query is already defined
+            type Query { a: Int : }                  | 21 | ``        | unexpected ":"
+            type Query { a: Int                      | 20 | ``        | unexpected end of input
+            { a }                                    | 1  | ``        | operations and fragments are not allowed in a schema
             type Wagon { a: Int }                    | 0  | query     | A schema MUST have a query operation defined
             """)
     void aFaultIsToldWithItsPlace(String schema, int column, String field, String text) {
@@ -49,12 +49,12 @@ class GraphqlSchemasTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            { wagon(id: 1) { colour } } | fieldUndefined | wagon.colour | wagon.colour is no field of Wagon
-            { wagon { id } }            | missingFieldArgument | wagon | wagon needs the argument id
-            { wagon(id: "x") { id } }   | wrongType | wagon | wagon can not take x for id, which is Int
-            { wagon(id: 1) }            | subselectionRequired | wagon | wagon must name the fields of Wagon that are wanted
-            type A { a: Int }           | nonExecutableDefinition | `` | the message is refused: Type A definition is not executable
-            { wagon(id: 1               | syntax | `` | the message is no GraphQL operation: the text ends too early, is a } missing? (line 1, column 14)
+            { wagon(id: 1) { colour } } | fieldUndefined | wagon.colour | wagon.colour is not a field of type Wagon
+            { wagon { id } }            | missingFieldArgument | wagon | wagon is missing the required argument id
+            { wagon(id: "x") { id } }   | wrongType | wagon | wagon has an invalid value for argument id: expected Int, found x
+            { wagon(id: 1) }            | subselectionRequired | wagon | wagon of type Wagon must have a selection of subfields
+            type A { a: Int }           | nonExecutableDefinition | `` | the message is invalid: Type A definition is not executable
+            { wagon(id: 1               | syntax | `` | the message is not a valid GraphQL operation: unexpected end of input (line 1, column 14)
             """)
     void aViolationReadsLikeASentence(String operation, String rule, String field, String text) throws SchemaFault {
         assertThat(judge(YARD, operation)).contains(new Violation(rule, field, text));
@@ -81,11 +81,11 @@ class GraphqlSchemasTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             type Query { a: Int } | type Query { a: String } | ``
-            type Query { a: Int } | type Query { a: B } type B { b: Int } | Query.a is an object, whose fields have to be named now, but old messages may differ; in the old version Query.a has no fields of its own, but new messages may differ
-            type Query { a(x: E): Int } enum E { A B } | type Query { a(x: E): Int } enum E { A } | E.B is not there now, but old messages may differ
-            type Query { a(x: I): Int } input I { b: Int } | type Query { a(x: I): Int } input I { b: Int c: Int! } | I.c has to be given now, but old messages may differ; in the old version I.c is not there, but new messages may differ
+            type Query { a: Int } | type Query { a: B } type B { b: Int } | Query.a requires a selection of subfields in the new version, so old messages may be rejected; Query.a has no subfields in the old version, so old readers may reject new messages
+            type Query { a(x: E): Int } enum E { A B } | type Query { a(x: E): Int } enum E { A } | E.B is not defined in the new version, so old messages may be rejected
+            type Query { a(x: I): Int } input I { b: Int } | type Query { a(x: I): Int } input I { b: Int c: Int! } | I.c is required in the new version, so old messages may be rejected; I.c is not defined in the old version, so old readers may reject new messages
             type Query { a: Int } type Unused { b: Int } | type Query { a: Int } | ``
-            type Query { a: Int } directive @fast on FIELD | type Query { a: Int } | @fast is not there now, but old messages may differ
+            type Query { a: Int } directive @fast on FIELD | type Query { a: Int } | @fast is not defined in the new version, so old messages may be rejected
             """)
     void versionsDifferByTheOperationsThatStayValid(String older, String newer, String texts) throws SchemaFault {
         Comparison comparison = GraphqlSchemas.compare(

@@ -31,19 +31,19 @@ class JsonSchemasTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {'type': 'nonsense'}                          | 1 | 2  | there is no type "nonsense", only object, array, string, boolean, null, integer, number
-            {'properties': []}                            | 1 | 2  | properties must be an object with a schema for each name, found a list
-            {'required': ['a', 'a']}                      | 1 | 20 | required names a twice
-            {'minLength': -1}                             | 1 | 2  | minLength must be a whole number from 0, found -1
-            {'multipleOf': 0}                             | 1 | 2  | multipleOf must be a number above 0, found 0
+            {'type': 'nonsense'}                          | 1 | 2  | unknown type "nonsense"; expected one of: object, array, string, boolean, null, integer, number
+            {'properties': []}                            | 1 | 2  | properties must be an object whose values are schemas, found an array
+            {'required': ['a', 'a']}                      | 1 | 20 | required has a duplicate entry "a"
+            {'minLength': -1}                             | 1 | 2  | minLength must be a non-negative integer, found -1
+            {'multipleOf': 0}                             | 1 | 2  | multipleOf must be a number greater than 0, found 0
             {'allOf': []}                                 | 1 | 2  | allOf must have at least one schema
-            {'items': {'$ref': '#/$defs/a'}}              | 1 | 12 | there is no #/$defs/a
-            {'$ref': 'https://example.com/a.json'}        | 1 | 2  | no registered schema is given for https://example.com/a.json, and nothing is fetched
-            {'$schema': 'http://json-schema.org/draft-03/schema#'} | 1 | 2 | $schema is http://json-schema.org/draft-03/schema#, which is none of the drafts 04, 06, 07, 2019-09 and 2020-12
-            {'pattern': '(a'}                             | 1 | 2  | "(a" is no regular expression: unclosed group
-            {'pattern': 'a**'}                            | 1 | 2  | "a**" is no regular expression: nothing to repeat
-            {'allOf': [{'$ref': '#'}]}                    | 1 | 1  | this leads to itself without an end
-            []                                            | 0 | 0  | a schema must be an object, found a list
+            {'items': {'$ref': '#/$defs/a'}}              | 1 | 12 | cannot resolve reference #/$defs/a
+            {'$ref': 'https://example.com/a.json'}        | 1 | 2  | cannot resolve reference https://example.com/a.json: no registered schema has that name or $id (remote schemas are not fetched)
+            {'$schema': 'http://json-schema.org/draft-03/schema#'} | 1 | 2 | unsupported $schema http://json-schema.org/draft-03/schema#; supported drafts: 04, 06, 07, 2019-09, 2020-12
+            {'pattern': '(a'}                             | 1 | 2  | "(a" is not a valid regular expression: unclosed group
+            {'pattern': 'a**'}                            | 1 | 2  | "a**" is not a valid regular expression: nothing to repeat
+            {'allOf': [{'$ref': '#'}]}                    | 1 | 1  | circular $ref causes infinite recursion
+            []                                            | 0 | 0  | a schema must be an object, found an array
             ``                                            | 0 | 0  | the schema is empty
             """)
     void aFaultIsToldWithItsPlace(String schema, int line, int column, String text) {
@@ -55,20 +55,20 @@ class JsonSchemasTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {'properties': {'amount': {'type': 'number'}}} | {'amount': 'x'} | type | amount | amount must be a number, found text
+            {'properties': {'amount': {'type': 'number'}}} | {'amount': 'x'} | type | amount | amount must be a number, found a string
             {'properties': {'amount': {'maximum': 5}}}     | {'amount': 5.5} | maximum | amount | amount must be at most 5, found 5.5
             {'multipleOf': 0.01}                           | 19.995 | multipleOf | `` | the message must be a multiple of 0.01, found 19.995
-            {'items': {'required': ['id']}}                | [{'id': 1}, {}] | required | [1].id | [1].id is missing
-            {'properties': {'per kg': {'items': {'type': 'integer'}}}} | {'per kg': [1, 'a']} | type | ["per kg"][1] | ["per kg"][1] must be a whole number, found text
-            {'additionalProperties': false}                | {'b': 1} | additionalProperties | b | b is not allowed here
-            {'type': 'string', 'format': 'date'}           | '2026-02-30' | format | `` | the message must be a date like 2026-01-02, found "2026-02-30"
-            {'anyOf': [{'type': 'null'}, {'type': 'string'}]} | 5 | type | `` | the message must be text or null, found 5
+            {'items': {'required': ['id']}}                | [{'id': 1}, {}] | required | [1].id | [1].id is required but missing
+            {'properties': {'per kg': {'items': {'type': 'integer'}}}} | {'per kg': [1, 'a']} | type | ["per kg"][1] | ["per kg"][1] must be an integer, found a string
+            {'additionalProperties': false}                | {'b': 1} | additionalProperties | b | b is not allowed (additional property)
+            {'type': 'string', 'format': 'date'}           | '2026-02-30' | format | `` | the message must be a date (such as 2026-01-02), found "2026-02-30"
+            {'anyOf': [{'type': 'null'}, {'type': 'string'}]} | 5 | type | `` | the message must be a string or null, found 5
             {'anyOf': [{'type': 'null'}, {'type': 'string', 'minLength': 3}]} | 'ab' | minLength | `` | the message must have at least 3 characters, found 2
-            {'oneOf': [{'properties': {'kind': {'const': 'a'}}}, {'properties': {'kind': {'const': 'b'}}, 'required': ['kg']}]} | {'kind': 'b'} | required | kg | kg is missing
-            {'oneOf': [{'minimum': 5}, {'multipleOf': 7}]} | 3 | oneOf | `` | the message fits none of the 2 forms that are allowed
+            {'oneOf': [{'properties': {'kind': {'const': 'a'}}}, {'properties': {'kind': {'const': 'b'}}, 'required': ['kg']}]} | {'kind': 'b'} | required | kg | kg is required but missing
+            {'oneOf': [{'minimum': 5}, {'multipleOf': 7}]} | 3 | oneOf | `` | the message matches none of the 2 schemas in oneOf
             {'anyOf': [{'type': 'null'}, {'properties': {'a': {'const': 1}}, 'type': 'object'}]} | {'a': 2} | const | a | a must be 1, found 2
-            {}                                             | {'a': 1,} | syntax | `` | the message is no JSON: a name in double quotes is missing before } in line 1, column 9
-            {}                                             | `` | syntax | `` | the message is no JSON: it is empty
+            {}                                             | {'a': 1,} | syntax | `` | the message is not valid JSON: expected a double-quoted property name, found } at line 1, column 9
+            {}                                             | `` | syntax | `` | the message is not valid JSON: the payload is empty
             """)
     void aViolationReadsLikeASentence(String schema, String message, String rule, String field, String text)
             throws SchemaFault {
@@ -119,7 +119,8 @@ class JsonSchemasTest {
         SchemaText text =
                 new SchemaText(SchemaKind.JSON, "{\"$ref\": \"wagon\"}", "", Map.of("wagon", "{\n\"type\": 5}"));
         assertThatThrownBy(() -> JsonSchemas.read(text))
-                .hasMessageStartingWith("in wagon, line 2: type must be a name or a list of names, found 5");
+                .hasMessageStartingWith(
+                        "error in referenced schema wagon at line 2: type must be a string or a non-empty array of strings, found 5");
     }
 
     @Test
@@ -171,17 +172,17 @@ class JsonSchemasTest {
                 .isEqualTo("{\"a\": 1}");
         UnreadableException fault = catchThrowableOfType(
                 UnreadableException.class, () -> schema.readable("{\"a\": x}".getBytes(StandardCharsets.UTF_8)));
-        assertThat(fault).hasMessage("the message is no JSON: unexpected x");
+        assertThat(fault).hasMessage("the message is not valid JSON: unexpected token x");
         assertThat(fault.position()).isBetween(6, 7);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {'properties': {'a': {}}} | {'properties': {'a': {'type': 'string'}}} | a must be text now, but old messages may differ
-            {'required': ['a']} | {} | in the old version a must be there, but new messages may differ
-            {'properties': {'a': {'enum': ['x', 'y']}}} | {'properties': {'a': {'enum': ['x']}}} | a can not be "y" now, but old messages may differ
-            {'minimum': 5} | {'minimum': 3} | in the old version the message must be at least 5, but new messages may differ
-            {'items': {'type': 'integer'}} | {'items': {'type': 'integer', 'maximum': 9}} | [] must be at most 9 now, but old messages may differ
+            {'properties': {'a': {}}} | {'properties': {'a': {'type': 'string'}}} | a must be a string in the new version, so old messages may be rejected
+            {'required': ['a']} | {} | a is required in the old version, so old readers may reject new messages
+            {'properties': {'a': {'enum': ['x', 'y']}}} | {'properties': {'a': {'enum': ['x']}}} | a must not be "y" in the new version, so old messages may be rejected
+            {'minimum': 5} | {'minimum': 3} | the message must be at least 5 in the old version, so old readers may reject new messages
+            {'items': {'type': 'integer'}} | {'items': {'type': 'integer', 'maximum': 9}} | [] must be at most 9 in the new version, so old messages may be rejected
             {'type': 'object', 'not': {'required': ['a']}} | {'type': 'object', 'not': {'required': ['a']}} | ``
             {'anyOf': [{'type': 'string'}, {'type': 'integer'}]} | {'type': ['integer', 'string']} | ``
             {'type': 'integer', 'exclusiveMinimum': 0} | {'type': 'integer', 'minimum': 1} | ``
