@@ -28,6 +28,9 @@ final class InputLines implements Iterator<byte[]> {
     private final InputStream in;
     private final long bytesMax;
     private final boolean isText;
+    private final byte[] chunk = new byte[1 << 13];
+    private int chunkPosition;
+    private int chunkLength;
     private @Nullable Charset charset;
     private long lineNumber;
     /// Blank lines before `next`. They are held back until it is known that they are not trailing.
@@ -140,20 +143,33 @@ final class InputLines implements Iterator<byte[]> {
 
     /// @param lineFeed one code unit of the input's encoding
     private byte[] readUntil(byte[] lineFeed) throws IOException {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        byte[] unit = new byte[lineFeed.length];
-        for (long units = 0; units <= bytesMax + UNCOUNTED_UNITS_MAX; units++) {
-            int length = in.readNBytes(unit, 0, unit.length);
-            hasEnded = length < unit.length;
-            if (!hasEnded && Arrays.equals(unit, lineFeed)) {
-                return line.toByteArray();
+        int width = lineFeed.length;
+        long rawBytesMax = (bytesMax + UNCOUNTED_UNITS_MAX + 1) * width;
+        byte[] line = new byte[256];
+        int length = 0;
+        while (length < rawBytesMax) {
+            if (chunkPosition == chunkLength && !fillChunk()) {
+                return Arrays.copyOf(line, length);
             }
-            line.write(unit, 0, length);
-            if (hasEnded) {
-                return line.toByteArray();
+            if (length == line.length) {
+                line = Arrays.copyOf(line, (int) Math.min(2L * length, rawBytesMax));
+            }
+            byte last = chunk[chunkPosition++];
+            line[length++] = last;
+            if (last == lineFeed[width - 1]
+                    && length % width == 0
+                    && Arrays.equals(line, length - width, length, lineFeed, 0, width)) {
+                return Arrays.copyOf(line, length - width);
             }
         }
         throw new LineTooLongException(lineNumber, bytesMax);
+    }
+
+    private boolean fillChunk() throws IOException {
+        chunkPosition = 0;
+        chunkLength = Math.max(0, in.read(chunk));
+        hasEnded = chunkLength == 0;
+        return !hasEnded;
     }
 
     /// Any line may start with a byte-order mark, because the input may be several files joined together.

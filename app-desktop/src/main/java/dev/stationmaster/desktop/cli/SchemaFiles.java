@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.stationmaster.engine.input.TextFiles;
+import dev.stationmaster.gateway.contract.SchemaRequest;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the files of the `schema` commands.
 final class SchemaFiles {
-    private static final int SCHEMA_BYTES_MAX = 250_000;
+
     private static final int PAYLOAD_BYTES_MAX = 8 * 1024 * 1024;
     private static final Map<String, String> KINDS_BY_EXTENSION =
             Map.of("proto", "protobuf", "avsc", "avro", "json", "json", "graphql", "graphql", "gql", "graphql");
@@ -25,7 +26,7 @@ final class SchemaFiles {
 
     /// Drops trailing blank lines, so that they do not make a different version.
     static String readSchema(Path file) {
-        String text = TextFiles.read(file, SCHEMA_BYTES_MAX);
+        String text = TextFiles.read(file, SchemaRequest.TEXT_BYTES_MAX);
         int lastLineEnd = text.indexOf('\n', text.stripTrailing().length());
         return lastLineEnd < 0 ? text : text.substring(0, lastLineEnd + 1);
     }
