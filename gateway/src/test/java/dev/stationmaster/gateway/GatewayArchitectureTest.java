@@ -65,9 +65,10 @@ class GatewayArchitectureTest {
                         .and(not(resideInAnyPackage(
                                 "dev.stationmaster.engine.contract..",
                                 "dev.stationmaster.engine.input",
+                                "dev.stationmaster.engine.message",
                                 "dev.stationmaster.engine.schema"))))
                 .because("brokers are other processes: what crosses their border is all that is known of them, and how"
-                        + " schemas are read, which is pure and must be the same on both sides")
+                        + " schemas and headers are read, which is pure and must be the same on both sides")
                 .check(classes);
     }
 

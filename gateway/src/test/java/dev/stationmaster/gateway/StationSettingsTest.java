@@ -82,7 +82,7 @@ class StationSettingsTest {
                 "POST|console/deadletters/drop|{\"ids\":[1,\"x\"]}|ids[1] is \"x\" (expected: an integer)",
                 "POST|console/deadletters/resend|{\"ids\":[1,null]}|ids[1] is null (expected: an integer)",
                 "POST|console/stations/kept/messages|{\"text\":\"x\",\"headers\":{\"a\":\"x\\r\\nInjected: 1\"}}"
-                        + "|Header a has a control character in its value (expected: a text of one line)",
+                        + "|Header a must not contain a line break",
                 "POST|console/stations/kept/messages|{\"text\":\"x\",\"headers\":{\"a\":null}}"
                         + "|Header a has no value (expected: a text of one line)",
             })

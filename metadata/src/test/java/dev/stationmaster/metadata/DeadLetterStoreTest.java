@@ -487,6 +487,20 @@ class DeadLetterStoreTest {
     }
 
     @Test
+    void headersAreStoredWithoutLoss() {
+        Map<String, List<String>> headers = Map.of(
+                "\0nul",
+                List.of("\0", "\\u0000", "\\\0"),
+                "unpaired\udce9",
+                List.of("\udcff", "\ud83d", "\ud83d\ude82"),
+                "n".repeat(60_000),
+                List.of("東京", ""));
+        long id = letters.add(new NewDeadLetter(
+                "orders", 1, 1, 1, DeadLetter.Kind.POISON, "g", "", 1, "p", headers, new byte[1], Instant.EPOCH, NOON));
+        assertThat(letters.byId(id).orElseThrow().headers()).isEqualTo(headers);
+    }
+
+    @Test
     void aLetterLeavesOnceForTheSameWish() {
         long one = letters.add(poison("orders", 1, "g", "", NOON));
         long two = letters.add(poison("orders", 2, "g", "", NOON));

@@ -1,18 +1,25 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.link.StationClient;
-import io.nats.client.JetStream;
-import io.nats.client.JetStreamSubscription;
-import io.nats.client.Message;
-import io.nats.client.PullSubscribeOptions;
+import dev.stationmaster.gateway.broker.BrokerException;
+import dev.stationmaster.gateway.broker.Delivery;
+import dev.stationmaster.gateway.broker.NatsPull;
+import dev.stationmaster.gateway.broker.Pull;
+import io.nats.client.Connection;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import dev.stationmaster.desktop.cluster.ClusterException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +33,9 @@ import picocli.CommandLine.Parameters;
 final class ConsumeCommand implements Callable<Integer> {
     private static final String MEMBER = "stationmaster-cli";
     private static final int BATCH_MAX = 256;
+    private static final long BATCH_BYTES_MAX = 16L << 20;
+    private static final byte[] ACK = "+ACK".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] NAK = "-NAK".getBytes(StandardCharsets.US_ASCII);
     private static final Duration ACK_WAIT = Duration.ofSeconds(30);
     private static final Duration FETCH_WAIT = Duration.ofMillis(300);
 
@@ -51,6 +61,9 @@ final class ConsumeCommand implements Callable<Integer> {
     @Option(names = "--new", description = "If the group is new, skip the messages that are already stored.")
     private boolean fromNewest;
 
+    /// By partition, for those whose last pull failed.
+    private final NavigableMap<Integer, BrokerException> failures = new TreeMap<>();
+
     private final Output out = Output.stdout();
 
     @Override
@@ -59,15 +72,7 @@ final class ConsumeCommand implements Callable<Integer> {
         try (StationClient client = remote.brokers()) {
             List<Integer> partitions =
                     client.createMember(station, MEMBER, group, fromNewest, StationClient.Redelivery.after(ACK_WAIT));
-            JetStream stream = client.connection().jetStream();
-            List<JetStreamSubscription> subscriptions = new ArrayList<>();
-            for (int partition : partitions) {
-                subscriptions.add(stream.subscribe(
-                        StationClient.subject(station, partition),
-                        PullSubscribeOptions.bind(
-                                StationClient.stream(station, partition), StationClient.internal(group))));
-            }
-            take(subscriptions);
+            take(client.connection(), partitions);
             client.connection().flush(Duration.ofSeconds(5));
         }
         return 0;
@@ -75,19 +80,19 @@ final class ConsumeCommand implements Callable<Integer> {
 
     /// Begins with few and goes on with more, since a reader that wants few messages closes our output after them,
     /// and the others are for the group.
-    private void take(List<JetStreamSubscription> subscriptions) throws IOException, InterruptedException {
+    private void take(Connection connection, List<Integer> partitions) throws IOException, InterruptedException {
         int batch = 1;
         long taken = 0;
         long idleSince = System.nanoTime();
         while (taken < count && System.nanoTime() - idleSince < (long) (wait * 1e9)) {
-            for (JetStreamSubscription subscription : subscriptions) {
+            for (int partition : partitions) {
                 int wanted = (int) Math.min(batch, count - taken);
-                List<Message> messages = wanted == 0 ? List.of() : subscription.fetch(wanted, FETCH_WAIT);
+                List<Delivery> messages = wanted == 0 ? List.of() : fetch(connection, partition, wanted);
                 if (!handOver(messages)) {
-                    messages.forEach(Message::nak);
+                    messages.forEach(message -> connection.publish(message.ackSubject(), NAK));
                     return;
                 }
-                messages.forEach(Message::ack);
+                messages.forEach(message -> connection.publish(message.ackSubject(), ACK));
                 taken += messages.size();
                 if (!messages.isEmpty()) {
                     idleSince = System.nanoTime();
@@ -95,31 +100,54 @@ final class ConsumeCommand implements Callable<Integer> {
                 }
             }
         }
+        if (taken < count && !failures.isEmpty()) {
+            throw ClusterException.failed(
+                    "SM-BROKER",
+                    "Failed to consume from " + station + ": "
+                            + failures.firstEntry().getValue().text());
+        }
+    }
+
+    private List<Delivery> fetch(Connection connection, int partition, int batch) throws InterruptedException {
+        long maxBytes = Math.max(BATCH_BYTES_MAX, 2 * connection.getMaxPayload());
+        Pull pull = new Pull(
+                StationClient.stream(station, partition), StationClient.internal(group), batch, maxBytes, FETCH_WAIT);
+        long deadline = System.nanoTime() + FETCH_WAIT.toNanos();
+        List<Delivery> messages = List.of();
+        try {
+            messages = NatsPull.fetch(connection, pull);
+            failures.remove(partition);
+        } catch (BrokerException e) {
+            // The partition may be electing a leader: retry until --wait has passed.
+            failures.put(partition, e);
+        }
+        if (messages.isEmpty()) {
+            TimeUnit.NANOSECONDS.sleep(deadline - System.nanoTime());
+        }
+        return messages;
     }
 
     /// Writes few messages at once, so that a reader has seen all of them or none.
     ///
     /// @return false when nobody reads our output any more
-    private boolean handOver(List<Message> messages) throws IOException {
+    private boolean handOver(List<Delivery> messages) throws IOException {
         if (remote.json()) {
             messages.forEach(message -> out.printJson(json(message)));
         } else {
-            out.printPayloads(messages.stream().map(Message::getData).toList());
+            out.printPayloads(messages.stream().map(Delivery::payload).toList());
         }
         return !out.isClosed();
     }
 
-    private static Map<String, Object> json(Message message) {
+    private static Map<String, Object> json(Delivery message) {
         Map<String, Object> line = new LinkedHashMap<>();
-        line.put("stream", message.metaData().getStream());
-        line.put("sequence", message.metaData().streamSequence());
-        line.put("deliveries", message.metaData().deliveredCount());
+        line.put("stream", message.stream());
+        line.put("sequence", message.sequence());
+        line.put("deliveries", message.deliveries());
         Map<String, String> headers = new LinkedHashMap<>();
-        if (message.getHeaders() != null) {
-            message.getHeaders().forEach((key, values) -> headers.put(key, values.getFirst()));
-        }
+        message.headers().forEach(header -> headers.putIfAbsent(header.getKey(), header.getValue()));
         line.put("headers", headers);
-        line.put("payload", Base64.getEncoder().encodeToString(message.getData()));
+        line.put("payload", Base64.getEncoder().encodeToString(message.payload()));
         return line;
     }
 }

@@ -4,11 +4,16 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.traffic.MessageTemplate;
 import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.gateway.broker.NatsHeaders;
+import dev.stationmaster.gateway.broker.Outgoing;
+import dev.stationmaster.gateway.sdk.PartitionChoice;
 import io.nats.client.JetStream;
 import io.nats.client.api.PublishAck;
 import io.nats.client.impl.Headers;
 import java.time.Clock;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +23,7 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,6 +71,12 @@ final class ProduceCommand implements Callable<Integer> {
             description = "Send only to this partition (default: round robin).")
     private @Nullable Integer partition;
 
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "Choose the partition by this partition key. Messages with the same key go to the same partition.")
+    private @Nullable String key;
+
     private record InFlight(CompletableFuture<PublishAck> ack, int bytes) {}
 
     private final Queue<InFlight> inFlight = new ArrayDeque<>();
@@ -75,6 +87,9 @@ final class ProduceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         input.validate(message);
+        if (key != null && partition != null) {
+            throw ClusterException.wrongUsage("--key and --partition cannot be used together");
+        }
         try (StationClient client = remote.brokers()) {
             long bytesMax = client.connection().getServerInfo().getMaxPayload();
             Iterator<byte[]> payloads = input.payloads(message, System.in, bytesMax);
@@ -151,6 +166,9 @@ final class ProduceCommand implements Callable<Integer> {
     }
 
     private List<Integer> partitions(List<Integer> all) {
+        if (key != null && !key.isEmpty()) {
+            return List.of(new PartitionChoice.Key(key).of(all.stream().sorted().toList(), new AtomicInteger()));
+        }
         if (partition == null) {
             return all;
         }
@@ -163,11 +181,11 @@ final class ProduceCommand implements Callable<Integer> {
     }
 
     private Headers headers(StationClient client) {
-        Headers all = new Headers();
-        input.headers().forEach(header -> all.add(header.getKey(), header.getValue()));
-        all.add("$memphis_connectionId", client.connectionId());
-        all.add("$memphis_producedBy", PRODUCER);
-        return all;
+        List<Map.Entry<String, String>> all = new ArrayList<>(input.headers());
+        all.forEach(header -> Outgoing.checkHeaderName(header.getKey()));
+        all.add(Map.entry("$memphis_connectionId", client.connectionId()));
+        all.add(Map.entry("$memphis_producedBy", PRODUCER));
+        return NatsHeaders.of(all);
     }
 
     private void awaitAll() throws InterruptedException {

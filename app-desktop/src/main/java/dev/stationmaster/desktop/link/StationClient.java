@@ -1,8 +1,10 @@
 package dev.stationmaster.desktop.link;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.engine.contract.ConsumerCreation;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Patience;
+import dev.stationmaster.gateway.broker.NatsConnections;
 import dev.stationmaster.gateway.contract.ConnectView;
 import io.nats.client.Connection;
 import io.nats.client.Message;
@@ -44,15 +46,19 @@ public final class StationClient implements AutoCloseable {
     public static StationClient connect(ConnectView view, Credentials own) throws InterruptedException {
         String user = own.user();
         String id = UUID.randomUUID().toString();
-        Options options = servers(view, own)
+        Options.Builder options = servers(view, own)
                 .userInfo(user, own.password())
                 .connectionName(id + "::" + user)
                 .connectionTimeout(Patience.READ)
                 .reconnectWait(RECONNECT_WAIT)
-                .errorListener(new io.nats.client.ErrorListener() {})
-                .build();
+                .errorListener(new io.nats.client.ErrorListener() {});
         try {
-            return new StationClient(Nats.connect(options), id, user);
+            return new StationClient(
+                    NatsConnections.connect(
+                            options,
+                            Thread.ofPlatform().name("broker-reader").daemon().factory()),
+                    id,
+                    user);
         } catch (IOException cause) {
             throw ClusterException.failed(
                     "SM-BROKER", "no broker of " + view.clients() + " lets " + user + " in: " + cause.getMessage());
@@ -111,7 +117,7 @@ public final class StationClient implements AutoCloseable {
         }
     }
 
-    /// Makes a member of the group, and the group where there is none.
+    /// Makes a member of the group, and the group where there is none. An existing group keeps its settings.
     ///
     /// @return the station's partitions
     public List<Integer> createMember(
@@ -122,6 +128,7 @@ public final class StationClient implements AutoCloseable {
         request.put("consumers_group", group);
         request.put("max_ack_time_ms", redelivery.after.toMillis());
         request.put("max_msg_deliveries", redelivery.deliveriesMax);
+        request.put(ConsumerCreation.KEEP_GROUP_SETTINGS, true);
         request.put("start_consume_from_sequence", 1);
         request.put("last_messages", fromNewest ? 0 : -1);
         return partitions(ask("$memphis_consumer_creations", request));

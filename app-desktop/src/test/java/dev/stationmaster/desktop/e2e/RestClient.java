@@ -32,6 +32,10 @@ final class RestClient {
         token = Product.JSON.readTree(login.body()).get("jwt").asString();
     }
 
+    String token() {
+        return token;
+    }
+
     HttpResponse<String> produce(String station, byte[] body, String contentType) {
         return send(request("/stations/" + station + "/produce/single")
                 .header("Authorization", "Bearer " + token)
@@ -47,15 +51,21 @@ final class RestClient {
     }
 
     JsonNode consume(String station, String group, int count, Duration wait) {
-        String body = Product.JSON.writeValueAsString(Map.of(
-                "consumer_name",
-                group,
-                "consumer_group",
-                group,
-                "batch_size",
-                count,
-                "batch_max_wait_time_ms",
-                wait.toMillis()));
+        return consume(
+                station,
+                Map.of(
+                        "consumer_name",
+                        group,
+                        "consumer_group",
+                        group,
+                        "batch_size",
+                        count,
+                        "batch_max_wait_time_ms",
+                        wait.toMillis()));
+    }
+
+    JsonNode consume(String station, Map<String, Object> fields) {
+        String body = Product.JSON.writeValueAsString(fields);
         HttpResponse<String> answer = send(request("/stations/" + station + "/consume/batch")
                 .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/json")

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.BrowseRequest.Direction;
 import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.HeaderText;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.storage.DamagedRecordException;
@@ -112,8 +113,12 @@ final class PageRead {
                 head.message().sequence(),
                 head.message().timeNanos(),
                 head.message().subject(),
-                HeaderBlock.headers(headers).stream()
-                        .map(header -> new BrowsePage.Header(header.name(), header.value()))
+                HeaderBlock.exactHeaders(headers).stream()
+                        .map(header -> new BrowsePage.Header(
+                                HeaderText.printable(header.name()),
+                                HeaderText.printable(header.value()),
+                                HeaderText.base64IfBinary(header.name()),
+                                HeaderText.base64IfBinary(header.value())))
                         .toList(),
                 headers.length,
                 payload,

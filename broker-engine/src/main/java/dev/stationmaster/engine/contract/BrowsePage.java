@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.contract;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Answers a [BrowseRequest].
 ///
@@ -47,7 +49,20 @@ public record BrowsePage(
         }
     }
 
-    public record Header(String name, String value) {}
+    /// In `name` and `value`, U+FFFD stands for bytes that are not valid UTF-8.
+    ///
+    /// @param nameBase64 the exact bytes of such a name; null for any other
+    /// @param valueBase64 the exact bytes of such a value; null for any other
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Header(
+            String name,
+            String value,
+            @Nullable String nameBase64,
+            @Nullable String valueBase64) {
+        public Header(String name, String value) {
+            this(name, value, null, null);
+        }
+    }
 
     /// Messages that were looked at, whether they match or not.
     ///

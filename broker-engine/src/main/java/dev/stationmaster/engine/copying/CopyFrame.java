@@ -48,7 +48,7 @@ final class CopyFrame {
         }
         List<Header> headers = new ArrayList<>();
         if (message.headers().length > 0) {
-            for (Header header : HeaderBlock.headers(message.headers())) {
+            for (Header header : HeaderBlock.exactHeaders(message.headers())) {
                 if (!header.name().equals(ORIGIN) && !header.name().startsWith(EXPECTED)) {
                     headers.add(header);
                 }

@@ -381,7 +381,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     /// stays readable under another name.
     private static List<Header> headersOfCopy(byte[] block) {
         List<Header> headers = new ArrayList<>();
-        for (Header header : HeaderBlock.headers(block)) {
+        for (Header header : HeaderBlock.exactHeaders(block)) {
             String name = header.name().toLowerCase(Locale.ROOT);
             if (name.equals(MESSAGE_ID) || name.equals("nats-" + MESSAGE_ID)) {
                 headers.add(new Header("original-" + MESSAGE_ID, header.value()));
@@ -434,7 +434,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     private static Map<String, List<String>> headerMap(byte[] block) {
         Map<String, List<String>> headers = new LinkedHashMap<>();
         if (block.length > 0) {
-            for (Header header : HeaderBlock.headers(block)) {
+            for (Header header : HeaderBlock.exactHeaders(block)) {
                 headers.computeIfAbsent(header.name(), ignored -> new ArrayList<>())
                         .add(header.value());
             }

@@ -67,11 +67,30 @@ public final class HeaderBlock {
         return isWhole(block) ? block : NONE;
     }
 
-    /// The block with headers added before its end; a new block when there was none.
+    /// The block with a space in place of each CR or LF that is not part of a CR LF. Readers disagree on whether those
+    /// end
+    /// a line, so one could see a header that another does not.
+    public static byte[] withoutBareLineEnds(byte[] block) {
+        byte[] copy = null;
+        for (int at = 0; at < block.length; at++) {
+            boolean isBare = block[at] == '\n'
+                    ? at == 0 || block[at - 1] != '\r'
+                    : block[at] == '\r' && (at + 1 == block.length || block[at + 1] != '\n');
+            if (isBare) {
+                copy = copy == null ? block.clone() : copy;
+                copy[at] = ' ';
+            }
+        }
+        return copy == null ? block : copy;
+    }
+
+    /// The block with headers added before its end; a new block when there was none. A CR or LF in a header becomes a
+    /// space.
     public static byte[] append(byte[] block, List<Header> headers) {
         StringBuilder text = new StringBuilder(64);
         for (Header header : headers) {
-            text.append(header.name()).append(": ").append(header.value()).append("\r\n");
+            text.append(HeaderText.singleLine(header.name() + ": " + header.value()))
+                    .append("\r\n");
         }
         return appendLines(block, text);
     }
@@ -80,7 +99,7 @@ public final class HeaderBlock {
     ///
     /// @param lines each ends in CR LF
     public static byte[] appendLines(byte[] block, CharSequence lines) {
-        byte[] added = (lines + "\r\n").getBytes(StandardCharsets.UTF_8);
+        byte[] added = HeaderText.encode(lines + "\r\n");
         boolean whole = isWhole(block);
         byte[] start = whole ? block : FIRST_LINE;
         int startLength = whole ? block.length - 2 : start.length;
@@ -106,7 +125,7 @@ public final class HeaderBlock {
 
     /// The block without the headers of that exact name; [#NONE] when no header is left.
     public static byte[] without(byte[] block, String name) {
-        List<Header> kept = new ArrayList<>(headers(block));
+        List<Header> kept = new ArrayList<>(exactHeaders(block));
         if (!kept.removeIf(header -> header.name().equals(name))) {
             return block;
         }
@@ -157,13 +176,21 @@ public final class HeaderBlock {
         return false;
     }
 
-    /// All headers, in order, with repetitions.
+    /// All headers, in order, with repetitions. What is not valid UTF-8 reads as U+FFFD.
     public static List<Header> headers(byte[] block) {
+        List<Header> headers = exactHeaders(block);
+        headers.replaceAll(
+                header -> new Header(HeaderText.printable(header.name()), HeaderText.printable(header.value())));
+        return headers;
+    }
+
+    /// As [#headers], but decoded by [HeaderText], so that [#of] writes the same bytes again.
+    public static List<Header> exactHeaders(byte[] block) {
         List<Header> headers = new ArrayList<>();
         for (int start = nextLine(block, 0); start < block.length; start = nextLine(block, start)) {
             int colon = colon(block, start);
             if (colon > start) {
-                headers.add(new Header(text(block, start, colon), valueAt(block, colon + 1)));
+                headers.add(new Header(HeaderText.decode(block, start, colon), exactValueAt(block, colon + 1)));
             }
         }
         return headers;
@@ -234,6 +261,10 @@ public final class HeaderBlock {
     }
 
     private static String valueAt(byte[] block, int from) {
+        return HeaderText.printable(exactValueAt(block, from));
+    }
+
+    private static String exactValueAt(byte[] block, int from) {
         int end = from;
         while (end < block.length && !(block[end] == '\r' && end + 1 < block.length && block[end + 1] == '\n')) {
             end++;
@@ -245,7 +276,7 @@ public final class HeaderBlock {
         while (end > start && isBlank(block[end - 1])) {
             end--;
         }
-        return text(block, start, end);
+        return HeaderText.decode(block, start, end);
     }
 
     private static boolean isBlank(byte b) {

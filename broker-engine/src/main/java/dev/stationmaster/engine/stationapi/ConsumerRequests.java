@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.stationapi;
 
 import dev.stationmaster.engine.auth.Access;
+import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.contract.ConsumerCreation;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.meta.PartitionNames;
@@ -15,6 +17,7 @@ import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -79,17 +82,23 @@ final class ConsumerRequests {
         if (!problem.isNone() || station == null) {
             return Reply.plain(problem.or(() -> Problem.unknownStation(form.station())));
         }
+        boolean keepsLimits = body.flag(ConsumerCreation.KEEP_GROUP_SETTINGS);
+        // The dashboard shows a group's limits from the row of its newest member.
+        Optional<ConsumerConfig> kept =
+                keepsLimits ? durables.find(station, PartitionNames.internal(group)) : Optional.empty();
         ConsumerMember member = new ConsumerMember(
                 0,
                 form.row(station, node),
                 group,
-                ackMillis <= 0 ? ACK_MILLIS : ackMillis,
-                StationPlan.maxDeliver(body.count("max_msg_deliveries", 0)),
+                kept.map(config -> TimeUnit.NANOSECONDS.toMillis(config.ackWaitNanos()))
+                        .orElse(ackMillis <= 0 ? ACK_MILLIS : ackMillis),
+                kept.map(ConsumerConfig::maxDeliver)
+                        .orElse(StationPlan.maxDeliver(body.count("max_msg_deliveries", 0))),
                 start,
                 last);
         boolean omitsError = from.lang().equals("java")
                 || (form.version() == 3 && body.string("app_id").isEmpty());
-        return join(station, member, omitsError, from);
+        return join(station, member, keepsLimits, omitsError, from);
     }
 
     private static String startProblem(RequestBody body, long start, long last) {
@@ -135,7 +144,8 @@ final class ConsumerRequests {
                 : Problem.notAllowed(from, "create station " + form.station());
     }
 
-    private Reply join(StationRef station, ConsumerMember member, boolean omitsError, ClientIdentity from) {
+    private Reply join(
+            StationRef station, ConsumerMember member, boolean keepsLimits, boolean omitsError, ClientIdentity from) {
         ObjectNode schema;
         try {
             schema = schemas.update(station.settings().schema());
@@ -147,6 +157,7 @@ final class ConsumerRequests {
                 PartitionNames.internal(member.group()),
                 member.maxAckTimeMillis(),
                 member.maxDeliveries(),
+                keepsLimits,
                 member.startSequence(),
                 member.lastMessages(),
                 () -> tell(from, "group-create", "Created", member.group(), station));

@@ -17,6 +17,7 @@ import dev.stationmaster.engine.station.StationPlan;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -53,8 +54,24 @@ final class GroupDurables {
     ///
     /// @param group internal name
     /// @param last -1: not asked
+    /// @param keepsLimits whether ack wait and deliveries apply only where the durable is new
     /// @param onMade runs when the group is new; must not block
-    record Wish(String group, long ackMillis, int deliveries, long start, long last, Runnable onMade) {}
+    record Wish(
+            String group,
+            long ackMillis,
+            int deliveries,
+            boolean keepsLimits,
+            long start,
+            long last,
+            Runnable onMade) {}
+
+    /// The group's durable on the first partition; empty when there is none or its leader does not respond.
+    Optional<ConsumerConfig> find(StationRef station, String group) {
+        return info(station.partitions().getFirst(), group)
+                .thenApply(info -> errorCode(info) == 0 ? Optional.of(config(info)) : Optional.<ConsumerConfig>empty())
+                .exceptionally(_ -> Optional.empty())
+                .join();
+    }
 
     /// Makes the group on all partitions, or adjusts ack wait and deliveries where it is; its position stays.
     ///
@@ -82,8 +99,9 @@ final class GroupDurables {
                 .thenCompose(info -> {
                     int error = errorCode(info);
                     if (error == 0) {
-                        ConsumerConfig config =
-                                StationPlan.withLimits(config(info), wish.ackMillis(), wish.deliveries());
+                        ConsumerConfig config = wish.keepsLimits()
+                                ? config(info)
+                                : StationPlan.withLimits(config(info), wish.ackMillis(), wish.deliveries());
                         return declare(partition, config, mark, "update");
                     }
                     return error == CONSUMER_NOT_FOUND

@@ -67,14 +67,12 @@ class HeaderFuzzTest {
             await().atMost(PATIENCE).untilAsserted(() -> {
                 assertThat(streams.getConsumerInfo("odd", "bare").getNumPending())
                         .isZero();
+                assertThat(streams.getStreamInfo("copy").getStreamState().getLastSequence())
+                        .as("seed %d", seed)
+                        .isEqualTo(streams.getStreamInfo("odd").getStreamState().getLastSequence());
             });
             assertThat(connection.jetStream().publish("odd.last", new byte[1]).getSeqno())
                     .isGreaterThan(1);
-            // The counts may differ: the copy drops duplicates by its own window of message ids.
-            await("the last message in the copy, seed " + seed)
-                    .atMost(PATIENCE)
-                    .ignoreExceptions()
-                    .until(() -> streams.getLastMessage("copy", "odd.last") != null);
             assertThat(stored.get()).isPositive();
             assertThat(complaints.heard()).as("seed %d", seed).isEmpty();
         }

@@ -8,7 +8,7 @@ import java.util.Map;
 /// @param ackSubject where to settle it; tells where the message stands as well:
 ///     `$JS.ACK.<stream>.<consumer>.<deliveries>.<sequence>.<consumer sequence>.<nanoseconds>.<pending>`,
 ///     with domain and account in front of the stream where there are any
-/// @param headers in the order stored
+/// @param headers as [NatsHeaders#read] returns them
 public record Delivery(String subject, String ackSubject, List<Map.Entry<String, String>> headers, byte[] payload) {
     private static final int SHORT_FORM = 9;
 
@@ -19,6 +19,11 @@ public record Delivery(String subject, String ackSubject, List<Map.Entry<String,
     /// Name of the stream that holds it.
     public String stream() {
         return word(2);
+    }
+
+    /// How often it has been delivered, this time included.
+    public long deliveries() {
+        return Long.parseLong(word(4));
     }
 
     public long sequence() {

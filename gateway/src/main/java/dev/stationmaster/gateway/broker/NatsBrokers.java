@@ -3,7 +3,6 @@ package dev.stationmaster.gateway.broker;
 import dev.stationmaster.gateway.broker.BrokerException.Kind;
 import io.nats.client.AuthenticationException;
 import io.nats.client.Connection;
-import io.nats.client.Nats;
 import io.nats.client.Options;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
@@ -24,6 +24,8 @@ import org.slf4j.LoggerFactory;
 public final class NatsBrokers implements Brokers {
     private static final Logger log = LoggerFactory.getLogger(NatsBrokers.class);
     private static final int MAX_PAYLOAD_ASSUMED = 8 * 1024 * 1024;
+    private static final ThreadFactory READERS =
+            Thread.ofVirtual().name("broker-reader-", 0).factory();
 
     private final List<String> servers;
     private final Optional<SSLContext> tls;
@@ -62,10 +64,11 @@ public final class NatsBrokers implements Brokers {
         String last = "";
         while (!closed) {
             try {
-                internal.attach(Nats.connect(options(internal, "stationmaster-gateway")
-                        .userInfo(user, password)
-                        .maxReconnects(-1)
-                        .build()));
+                internal.attach(NatsConnections.connect(
+                        options(internal, "stationmaster-gateway")
+                                .userInfo(user, password)
+                                .maxReconnects(-1),
+                        READERS));
                 maxPayload = internal.maxPayload();
                 log.info("connected to the brokers as {}", user);
                 return;
@@ -103,16 +106,16 @@ public final class NatsBrokers implements Brokers {
             threads.execute(() -> close(connecting));
         });
         String name = connectionId + "::" + credentials.username();
-        Options options = withCredentials(options(link, name), credentials);
+        Options.Builder options = withCredentials(options(link, name), credentials);
         threads.execute(() -> open(options, opened));
         link.attach(join(opened));
         maxPayload = link.maxPayload();
         return link;
     }
 
-    private static void open(Options options, CompletableFuture<Connection> opened) {
+    private static void open(Options.Builder options, CompletableFuture<Connection> opened) {
         try {
-            Connection connection = Nats.connect(options);
+            Connection connection = NatsConnections.connect(options, READERS);
             if (!opened.complete(connection)) {
                 close(connection);
             }
@@ -147,12 +150,11 @@ public final class NatsBrokers implements Brokers {
         return new BrokerException(Kind.LOGIN_REFUSED, reason);
     }
 
-    private static Options withCredentials(Options.Builder options, Credentials credentials) {
+    private static Options.Builder withCredentials(Options.Builder options, Credentials credentials) {
         options.maxReconnects(60);
         return credentials.password().isEmpty()
-                ? options.token(credentials.connectionToken().toCharArray()).build()
-                : options.userInfo(credentials.username(), credentials.password())
-                        .build();
+                ? options.token(credentials.connectionToken().toCharArray())
+                : options.userInfo(credentials.username(), credentials.password());
     }
 
     private Options.Builder options(NatsLink link, String name) {
@@ -173,7 +175,6 @@ public final class NatsBrokers implements Brokers {
                 .executor(threads)
                 .callbackExecutor(threads)
                 .connectExecutor(threads)
-                .readerExecutor(threads)
                 .writerExecutor(threads)
                 .scheduledExecutor(timer)
                 .errorListener(link)

@@ -9,16 +9,11 @@ import io.nats.client.Dispatcher;
 import io.nats.client.ErrorListener;
 import io.nats.client.JetStreamStatusException;
 import io.nats.client.Message;
-import io.nats.client.Subscription;
 import io.nats.client.impl.Headers;
-import io.nats.client.support.Status;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -44,10 +39,6 @@ import tools.jackson.databind.JsonNode;
 /// brings the two together, so that a caller hears at once instead of running into his timeout.
 final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     private static final Logger log = LoggerFactory.getLogger(NatsLink.class);
-    private static final Duration PULL_GRACE = Duration.ofSeconds(2);
-    /// How often a pull that waits looks whether anybody still wants it.
-    private static final long LOOK_UP_NANOS = 100_000_000;
-    private static final int NO_RESPONDERS_STATUS = 503;
     /// `err_code` of what was not done and may be asked again.
     private static final int TEMPORARILY_UNAVAILABLE = 10008;
     /// `code` of a publish of which nobody knows whether it was stored.
@@ -124,7 +115,7 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     @Override
     public CompletableFuture<PubAck> publish(Outgoing message, Duration timeout) {
         try {
-            Headers headers = headers(message.headers());
+            Headers headers = headers(message);
             checkSize(headers, message.payload());
             return ask(message.subject(), headers, message.payload(), timeout).handle((reply, failure) -> {
                 if (failure != null) {
@@ -223,7 +214,7 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     @Override
     public void send(Outgoing message) {
         try {
-            Headers headers = headers(message.headers());
+            Headers headers = headers(message);
             checkSize(headers, message.payload());
             connected().publish(message.subject(), headers, message.payload());
         } catch (IllegalStateException | IllegalArgumentException e) {
@@ -234,83 +225,10 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     @Override
     public List<Delivery> pull(Pull pull) throws InterruptedException {
         Connection c = connected();
-        List<Delivery> got = new ArrayList<>();
-        Subscription inbox = c.subscribe(c.createInbox());
         try {
-            inbox.setPendingLimits(-1, -1);
-            c.publish(
-                    "$JS.API.CONSUMER.MSG.NEXT." + pull.stream() + "." + pull.durable(),
-                    inbox.getSubject(),
-                    pullBody(pull));
-            long end = System.nanoTime() + pull.expires().plus(PULL_GRACE).toNanos();
-            while (got.size() < pull.batch()) {
-                long left = end - System.nanoTime();
-                // Without a listener on the inbox the broker drops the pull, and no message is spent on it.
-                if (left <= 0 || pull.isGivenUp().getAsBoolean()) {
-                    break;
-                }
-                Message message = inbox.nextMessage(Duration.ofNanos(Math.min(left, LOOK_UP_NANOS)));
-                if (message == null) {
-                    continue;
-                }
-                if (!message.isStatusMessage()) {
-                    got.add(delivery(message));
-                } else if (isEnd(pull, message.getStatus(), got.isEmpty())) {
-                    break;
-                }
-            }
+            return NatsPull.fetch(c, pull);
         } catch (IllegalStateException e) {
-            if (got.isEmpty()) {
-                throw asBrokerException(pull.stream(), e);
-            }
-        } finally {
-            unsubscribe(inbox);
-        }
-        return got;
-    }
-
-    private static byte[] pullBody(Pull pull) {
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("batch", pull.batch());
-        body.put("max_bytes", pull.bytesMax());
-        if (!pull.expires().isZero()) {
-            body.put("expires", pull.expires().toNanos());
-        }
-        body.put("no_wait", true);
-        return Json.bytes(body);
-    }
-
-    private static boolean isEnd(Pull pull, Status status, boolean gotNothing) {
-        if (status.isHeartbeat() || status.isFlowControl()) {
-            return false;
-        }
-        boolean consumerGone = status.getCode() == NO_RESPONDERS_STATUS
-                || status.getMessage().toLowerCase(Locale.ROOT).contains("consumer deleted");
-        if (consumerGone && gotNothing) {
-            throw new BrokerException(
-                    Kind.NO_RESPONDERS, "no consumer " + pull.durable() + " on stream " + pull.stream());
-        }
-        if (status.getCode() == 400) {
-            throw new BrokerException(Kind.REFUSED, "nats: " + status.getMessage());
-        }
-        return true;
-    }
-
-    private static Delivery delivery(Message message) {
-        List<Map.Entry<String, String>> headers = new ArrayList<>();
-        Headers stored = message.getHeaders();
-        if (stored != null) {
-            stored.forEach((key, values) -> values.forEach(value -> headers.add(Map.entry(key, value))));
-        }
-        String reply = message.getReplyTo();
-        return new Delivery(message.getSubject(), reply == null ? "" : reply, headers, message.getData());
-    }
-
-    private static void unsubscribe(Subscription inbox) {
-        try {
-            inbox.unsubscribe();
-        } catch (IllegalStateException _) {
-            // The connection closed meanwhile; its subscriptions went with it.
+            throw asBrokerException(pull.stream(), e);
         }
     }
 
@@ -341,7 +259,7 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     @Override
     public Subscribed subscribe(String subject, String group, java.util.function.Consumer<Delivery> onMessage) {
         Connection c = connected();
-        Dispatcher dispatcher = c.createDispatcher(message -> onMessage.accept(delivery(message)));
+        Dispatcher dispatcher = c.createDispatcher(message -> onMessage.accept(NatsPull.delivery(message)));
         dispatcher.subscribe(subject, group);
         return () -> c.closeDispatcher(dispatcher);
     }
@@ -354,13 +272,8 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
         return c;
     }
 
-    private static @Nullable Headers headers(List<Map.Entry<String, String>> entries) {
-        if (entries.isEmpty()) {
-            return null;
-        }
-        Headers headers = new Headers();
-        entries.forEach(entry -> headers.add(entry.getKey(), entry.getValue()));
-        return headers;
+    private static @Nullable Headers headers(Outgoing message) {
+        return message.headers().isEmpty() ? null : NatsHeaders.of(message.headers());
     }
 
     private static BrokerException lost() {

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.contract;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -78,7 +79,20 @@ public record MessagesView(
         }
     }
 
-    public record Header(String name, String value) {}
+    /// In `name` and `value`, U+FFFD stands for bytes that are not valid UTF-8.
+    ///
+    /// @param nameBase64 the exact bytes of such a name; null for any other
+    /// @param valueBase64 the exact bytes of such a value; null for any other
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Header(
+            String name,
+            String value,
+            @Nullable String nameBase64,
+            @Nullable String valueBase64) {
+        public Header(String name, String value) {
+            this(name, value, null, null);
+        }
+    }
 
     /// @param state `settled`, `inflight` (delivered, or among those delivered and not all settled), `waiting` or
     ///     `dead`

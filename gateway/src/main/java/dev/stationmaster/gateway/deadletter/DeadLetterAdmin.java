@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.deadletter;
 
+import dev.stationmaster.engine.message.HeaderText;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.JobOutcomesView;
@@ -41,6 +42,10 @@ public final class DeadLetterAdmin implements TakesBack {
     private static final Logger log = LoggerFactory.getLogger(DeadLetterAdmin.class);
     private static final String DROP = "dead-letter-drop";
     private static final String OWN_HEADERS = "$memphis";
+
+    /// Where a header name is a JSON property name. Parsers limit the length of those, Jackson to 50,000 bytes.
+    private static final int SHOWN_NAME_MAX = 10_000;
+
     private static final long KEPT_HOURS_MAX = 30 * 24;
     private static final int LIST_MAX = 1000;
     private static final int PAYLOAD_HEAD_BYTES = 16 * 1024;
@@ -147,7 +152,11 @@ public final class DeadLetterAdmin implements TakesBack {
         List<MessagesView.Header> headers = new ArrayList<>();
         letter.headers().forEach((name, values) -> {
             if (!name.startsWith(OWN_HEADERS)) {
-                values.forEach(value -> headers.add(new MessagesView.Header(name, value)));
+                values.forEach(value -> headers.add(new MessagesView.Header(
+                        HeaderText.printable(name),
+                        HeaderText.printable(value),
+                        HeaderText.base64IfBinary(name),
+                        HeaderText.base64IfBinary(value))));
             }
         });
         return new DeadLettersView.Whole(
@@ -212,7 +221,8 @@ public final class DeadLetterAdmin implements TakesBack {
         Map<String, String> shown = new LinkedHashMap<>();
         row.headers().forEach((name, values) -> {
             if (!name.startsWith(OWN_HEADERS)) {
-                shown.put(name, String.join(", ", values));
+                String key = name.substring(0, Math.min(name.length(), SHOWN_NAME_MAX));
+                shown.put(HeaderText.printable(key), HeaderText.printable(String.join(", ", values)));
             }
         });
         return shown;

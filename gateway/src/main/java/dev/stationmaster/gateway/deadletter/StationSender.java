@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.deadletter;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.message.HeaderText;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
@@ -85,7 +86,7 @@ final class StationSender implements LetterSender {
     private CompletableFuture<PubAck> publish(DeadLetter letter, String name, Optional<StationsReply.Station> station) {
         try {
             StationsReply.Station to = station.orElseThrow(() -> Refusal.unknownStation(name));
-            byte[] payload = mended(letter.payload());
+            byte[] payload = edits.isEmpty() ? letter.payload() : mended(letter.payload());
             schemaCheck.accept(to, payload);
             return link.publish(new Outgoing(subject(letter, to), headers(letter), payload), TIMEOUT);
         } catch (BrokerException | Refusal e) {
@@ -118,9 +119,9 @@ final class StationSender implements LetterSender {
         letter.headers().forEach((name, values) -> {
             String lower = name.toLowerCase(Locale.ROOT);
             boolean isId = lower.equals(MESSAGE_ID) || lower.equals("nats-" + MESSAGE_ID);
-            if (isId || !(lower.startsWith("nats-") || Lives.isOwn(lower))) {
-                String kept = isId ? "original-" + MESSAGE_ID : name;
-                values.forEach(value -> headers.add(Map.entry(kept, value)));
+            if (isId || !(name.isEmpty() || lower.startsWith("nats-") || Lives.isOwn(lower))) {
+                String kept = isId ? "original-" + MESSAGE_ID : HeaderText.singleLine(name);
+                values.forEach(value -> headers.add(Map.entry(kept, HeaderText.singleLine(value))));
             }
         });
         headers.addAll(Lives.headers(letter, job.user()));

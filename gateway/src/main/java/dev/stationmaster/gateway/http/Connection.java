@@ -221,7 +221,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         }
         Head head;
         try {
-            Headers headers = new Headers(request.headers().entries());
+            Headers headers = HeadEncoding.decode(request.headers().entries());
             head = new Head(
                     request.method().name(),
                     Target.of(request.uri()),

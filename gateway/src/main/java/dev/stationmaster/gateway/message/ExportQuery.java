@@ -122,7 +122,8 @@ public final class ExportQuery {
                 Instant.ofEpochSecond(0, message.stored().storedNanos()).toString(),
                 message.stored().subject(),
                 message.stored().headers().stream()
-                        .map(header -> new MessagesView.Header(header.name(), header.value()))
+                        .map(header -> new MessagesView.Header(
+                                header.name(), header.value(), header.nameBase64(), header.valueBase64()))
                         .toList(),
                 text,
                 text == null ? Base64.getEncoder().encodeToString(message.payload()) : null);

@@ -176,7 +176,8 @@ public final class MessagesQuery {
                 message.producer(),
                 message.size(),
                 message.shownHeaders().stream()
-                        .map(header -> new MessagesView.Header(header.name(), header.value()))
+                        .map(header -> new MessagesView.Header(
+                                header.name(), header.value(), header.nameBase64(), header.valueBase64()))
                         .toList(),
                 Base64.getEncoder().encodeToString(message.payload()),
                 !message.isWhole(),
@@ -248,11 +249,7 @@ public final class MessagesQuery {
         List<Map.Entry<String, String>> headers = new ArrayList<>();
         Map<String, String> given = request.headers() == null ? Map.of() : request.headers();
         given.forEach((key, value) -> {
-            if (key.isEmpty() || key.startsWith("$memphis") || !key.matches("[\\x21-\\x39\\x3b-\\x7e]+")) {
-                throw Refusal.invalid(
-                        "Header name '" + key
-                                + "' is not allowed (expected: printable characters without colon, not starting with $memphis)");
-            }
+            Outgoing.checkHeaderName(key);
             if (value == null) {
                 throw Refusal.invalid("Header " + key + " has no value (expected: a text of one line)");
             }

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.produce;
 
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.auth.Session;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerException.Kind;
@@ -23,6 +24,10 @@ public final class ProduceBatch {
 
         MalformedBatchException() {
             super("unsupported request");
+        }
+
+        MalformedBatchException(InvalidInputException cause) {
+            super(cause.getMessage(), cause);
         }
     }
 
@@ -56,7 +61,8 @@ public final class ProduceBatch {
     }
 
     /// @throws MalformedBatchException before anything is published
-    public Result batch(Session session, Produce.Order order, byte[] body) {
+    public Result batch(Session session, Produce.Order order, byte[] received) {
+        byte[] body = BatchElements.asUtf8(received);
         BatchElements.check(body);
         Tally tally = new Tally();
         Queue<UnderWay> underWay = new ArrayDeque<>();

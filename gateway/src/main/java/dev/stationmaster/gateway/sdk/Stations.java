@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.sdk;
 
+import dev.stationmaster.engine.contract.ConsumerCreation;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.broker.BrokerException;
@@ -144,7 +145,8 @@ public final class Stations {
         producers.remove(station);
     }
 
-    /// A member of a group on a station; the group starts with all stored messages and delivers each once.
+    /// A member of a group on a station; a new group starts with all stored messages, an existing one keeps its
+    /// settings.
     ///
     /// @throws BrokerException when the brokers refuse it
     public OpenConsumer consumer(Name station, Name name, Name group, Duration ackWait, int maxDeliveries) {
@@ -158,6 +160,7 @@ public final class Stations {
         request.put("consumers_group", group.external());
         request.put("max_ack_time_ms", ackWait.toMillis());
         request.put("max_msg_deliveries", maxDeliveries);
+        request.put(ConsumerCreation.KEEP_GROUP_SETTINGS, true);
         request.put("start_consume_from_sequence", 1);
         request.put("last_messages", -1);
         List<Integer> partitions = partitions(ask("$memphis_consumer_creations", request));
