@@ -531,7 +531,7 @@ promise(["sdk 46", "sdk 47"], forEachKind(async (t, memphis, schemaName, good, b
   eq(await t.letters(off), [], "with the switch off");
 
   await http("POST", `/api/console/stations/${name}/schema`, { enforced: true });
-  yes(await until(async () => /does not fit schema .*\(rule /.test((await t.publish(name, bad)).error?.description)), "the broker takes a bad message");
+  yes(await until(async () => /does not match schema .*\(rule /.test((await t.publish(name, bad)).error?.description)), "the broker takes a bad message");
   await fill(memphis, name, [good]);
 }));
 

@@ -143,9 +143,9 @@ class MendTest {
         assertThat(first.idle()).containsExactly(0);
         MendPreview.Sample second = preview.samples().get(1);
         assertThat(second.after()).isNull();
-        assertThat(second.reason()).isEqualTo("amount is \"many\", which is no number");
+        assertThat(second.reason()).isEqualTo("amount is \"many\", which cannot be converted to number");
         assertThat(second.stuck()).isEqualTo(1);
-        assertThat(preview.samples().getLast().reason()).isEqualTo("it is no dead letter any more");
+        assertThat(preview.samples().getLast().reason()).isEqualTo("the dead letter no longer exists");
         assertThat(gateway.metadata.deadLetters().byId(good))
                 .hasValueSatisfying(
                         letter -> assertThat(letter.payload()).asString().isEqualTo("{\"amount\":\"120.00\"}"));
@@ -196,9 +196,9 @@ class MendTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{}|ids names 0 dead letters (expected: 1 to 5 samples)",
-                "{\"ids\":[1,2,3,4,5,6]}|ids names 6 dead letters (expected: 1 to 5 samples)",
-                "{\"ids\":[1],\"edits\":[\"-a\",\"b\"]}|edits[1] is no edit: character 2: expected = and a value, or -> and a new name"
+                "{}|ids must have between 1 and 5 entries, but has 0",
+                "{\"ids\":[1,2,3,4,5,6]}|ids must have between 1 and 5 entries, but has 6",
+                "{\"ids\":[1],\"edits\":[\"-a\",\"b\"]}|edits[1] is not a valid edit: character 2: expected = and a value, or -> and a new name"
             })
     void refusesWhatCannotBeTried(String body, String message) {
         HttpResponse<String> answer = console("POST", "deadletters/preview", body);

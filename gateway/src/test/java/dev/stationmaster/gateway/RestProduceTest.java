@@ -290,7 +290,7 @@ class RestProduceTest {
         HttpResponse<String> beyond =
                 single("keyed", bytes("k"), "Content-Type", "text/plain", "X-Memphis-Partition-Number", "4");
         assertThat(beyond.statusCode()).isEqualTo(400);
-        assertThat(beyond.body()).contains("expected: 1..3");
+        assertThat(beyond.body()).contains("has partitions 1 to 3");
     }
 
     private static void keyed(String key, int partition) {

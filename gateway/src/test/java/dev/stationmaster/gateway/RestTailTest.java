@@ -149,7 +149,7 @@ class RestTailTest {
                 answer = follower.send("GET", "/stations/beloved/tail", headers, "");
             } while (answer.status() == 200 && followers.size() < 200);
             assertThat(answer.status()).isEqualTo(503);
-            assertThat(answer.body()).contains("100 callers follow stations here already");
+            assertThat(answer.body()).contains("The limit of 100 concurrent tail requests");
             assertThat(followers.size()).isLessThanOrEqualTo(101);
         } finally {
             for (RawHttp follower : followers) {

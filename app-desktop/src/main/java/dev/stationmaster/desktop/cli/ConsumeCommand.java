@@ -1,16 +1,14 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.Delivery;
 import dev.stationmaster.gateway.broker.NatsPull;
 import dev.stationmaster.gateway.broker.Pull;
 import io.nats.client.Connection;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import dev.stationmaster.desktop.cluster.ClusterException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;

@@ -13,7 +13,6 @@ import io.nats.client.impl.Headers;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +73,8 @@ final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "Choose the partition by this partition key. Messages with the same key go to the same partition.")
+            description =
+                    "Choose the partition by this partition key. Messages with the same key go to the same partition.")
     private @Nullable String key;
 
     private record InFlight(CompletableFuture<PublishAck> ack, int bytes) {}
@@ -88,7 +88,7 @@ final class ProduceCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         input.validate(message);
         if (key != null && partition != null) {
-            throw ClusterException.wrongUsage("--key and --partition cannot be used together");
+            throw ClusterException.wrongUsage("--key and --partition cannot be combined");
         }
         try (StationClient client = remote.brokers()) {
             long bytesMax = client.connection().getServerInfo().getMaxPayload();

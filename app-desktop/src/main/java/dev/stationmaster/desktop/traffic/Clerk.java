@@ -28,7 +28,7 @@ interface Clerk {
                 return;
             } catch (IOException | JetStreamApiException | IllegalStateException away) {
                 if (client.connection().getStatus() == Connection.Status.CLOSED) {
-                    throw LinkException.unreachable("no broker answers any more: " + away.getMessage());
+                    throw LinkException.unreachable("No broker is reachable: " + away.getMessage());
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }

@@ -95,14 +95,14 @@ public final class SampleTraffic {
             if (failure != null) {
                 throw failure instanceof LinkException said
                         ? said
-                        : LinkException.refused("SM-SAMPLE", "the sample traffic broke off: " + failure.getMessage());
+                        : LinkException.refused("SM-SAMPLE", "Sample traffic stopped: " + failure.getMessage());
             }
             try {
                 link.station(STATION);
             } catch (LinkException absent) {
                 if (absent.problem().code().equals("SM-STATION-UNKNOWN")) {
                     throw LinkException.refused(
-                            "SM-SAMPLE", "station " + STATION + " was removed, so its sample traffic has ended");
+                            "SM-SAMPLE", "Sample traffic stopped because station " + STATION + " was deleted");
                 }
             }
         }

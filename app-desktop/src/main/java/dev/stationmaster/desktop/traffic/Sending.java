@@ -54,6 +54,7 @@ public record Sending(String text, Map<String, String> headers, boolean isTempla
     private LinkException brokenOff(LinkException failure, int stored) {
         return LinkException.refused(
                 failure.problem().code(),
-                failure.problem().message() + "; " + stored + " of " + times + " messages were stored before");
+                failure.problem().message() + "; " + stored + " of " + times
+                        + " messages were stored before the failure");
     }
 }

@@ -6,6 +6,7 @@ import static dev.stationmaster.desktop.e2e.ProbeMessage.utf8;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
 
 /// Generates keys and messages from a seed, each as arbitrary as the way of sending it allows.
 final class ProbeGenerator {
-    /// What one part of a message may contain.
+    /// What one part of a message may contain. Each includes those before it.
     enum Alphabet {
         ASCII,
         /// Unicode without control characters.
@@ -74,10 +75,11 @@ final class ProbeGenerator {
 
     /// Without CR and LF.
     private String bytes(Alphabet alphabet) {
+        List<Alphabet> subsets = List.copyOf(EnumSet.range(Alphabet.ASCII, alphabet));
         StringBuilder bytes = new StringBuilder();
         for (int i = random.nextInt(10); i > 0; i--) {
             bytes.append(
-                    switch (Alphabet.values()[random.nextInt(alphabet.ordinal() + 1)]) {
+                    switch (pick(subsets)) {
                         case ASCII -> Character.toString(random.nextInt('a', 'z' + 1));
                         case PRINTABLE -> utf8(random.nextBoolean() ? pick(AWKWARD) : codePoint());
                         case UNICODE -> utf8(random.nextBoolean() ? pick(CONTROLS) : codePoint());
@@ -103,7 +105,7 @@ final class ProbeGenerator {
         return new String(bytes, ISO_8859_1).replaceAll("[\r\n]", "");
     }
 
-    private String pick(List<String> choices) {
+    private <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

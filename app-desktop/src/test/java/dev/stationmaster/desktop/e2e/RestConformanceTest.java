@@ -272,7 +272,9 @@ class RestConformanceTest {
         }
         HttpResponse<String> refused = produce("exact", new byte[max + 1], "Content-Type", "text/plain");
         assertThat(refused.statusCode()).isEqualTo(413);
-        assertThat(json(refused).path("error").asString()).isEqualTo("memphis: maximum payload exceeded");
+        assertThat(json(refused).path("error").asString())
+                .startsWith("memphis: maximum payload exceeded: ")
+                .contains("the limit is ");
     }
 
     @Test

@@ -179,10 +179,11 @@ class RoundTripPropertyTest {
     }
 
     private void sendByCli(String key) throws IOException {
-        ProbeMessage message = add(key, generator.message(PRINTABLE, PRINTABLE, false, BYTES));
+        ProbeMessage message = add(key, generator.message(PRINTABLE, PRINTABLE, true, BYTES));
         Path file = Files.write(directory.resolve("payload"), message.payloadBytes());
         List<String> arguments = new ArrayList<>(List.of("produce", STATION, "--key=" + key, "--file=" + file));
-        textHeaders(message).forEach((name, value) -> arguments.add("--header=" + name + "=" + value));
+        message.headers()
+                .forEach(header -> arguments.add(text("--header=" + header.getKey() + "=" + header.getValue())));
         cli(arguments.toArray(String[]::new));
     }
 

@@ -108,8 +108,7 @@ class SchemaVersionsTest {
                         .get("id");
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> !console.get(job, JobView.class).runs());
-        assertThat(console.get(job + "/outcomes", JsonNode.class).toString())
-                .contains("(rule type, field cents); it stays");
+        assertThat(console.get(job + "/outcomes", JsonNode.class).toString()).contains("(rule type, field cents)");
         assertThat(console.messages("tolls", "")).hasSize(1);
     }
 }

@@ -43,7 +43,7 @@ final class StreamCopier {
     private static final long REST_MAX_NANOS = 10_000_000_000L;
     private static final int OTHER_STREAM = JetStreamErrors.CONSUMER_STREAM_IDENTITY_MISMATCH.errorCode();
     private static final JetStreamError SILENT =
-            JetStreamErrors.STREAM_GENERAL_ERROR.with("err", "the origin does not answer");
+            JetStreamErrors.STREAM_GENERAL_ERROR.with("err", "the source stream is not responding");
 
     private final GroupScope context;
     private final PartitionView partition;
@@ -333,7 +333,11 @@ final class StreamCopier {
     private void rest(@Nullable JetStreamError why) {
         leave();
         if (why != null && !why.equals(error)) {
-            LOG.info("[stream {}] copying {} rests: {}", partition.config().name(), source.name(), why.description());
+            LOG.info(
+                    "[stream {}] Source {} is unavailable: {}; will retry",
+                    partition.config().name(),
+                    source.name(),
+                    why.description());
         }
         error = why == null ? error : why;
         schedule(restNanos, this::ask);

@@ -53,7 +53,7 @@ public final class DeadLetterIntake {
         StreamRef partition = station == null ? null : partition(station, body.number("partition", -1));
         if (partition == null) {
             LOG.info(
-                    "given-up message of station '{}', partition {} ignored: there is no such partition",
+                    "Ignoring a dead-letter request for station '{}': partition {} not found",
                     body.string("station_name"),
                     body.number("partition", -1));
             return;
@@ -108,7 +108,7 @@ public final class DeadLetterIntake {
                 Instant.now());
         if (!office.takeSchemaFailure(row)) {
             LOG.warn(
-                    "[station {}] a message that the schema refused is not recorded: too much waits for the metadata",
+                    "[station {}] Discarding the dead letter of a message rejected by the schema: the write queue is full; PostgreSQL is slow or down",
                     station.name());
         }
     }
@@ -128,13 +128,16 @@ public final class DeadLetterIntake {
             switch (message.subject()) {
                 case "$memphis_nacked_dls" -> nacked(message, from);
                 case "$memphis_schemaverse_dls" -> schemaFailed(message, from);
-                default -> LOG.debug("{} is only taken note of", message.subject());
+                default -> LOG.debug("Ignoring a message on {}", message.subject());
             }
         } catch (ApiRefusal refusal) {
-            LOG.info("{} ignored: {}", message.subject(), refusal.error().description());
+            LOG.info(
+                    "Ignoring an invalid request on {}: {}",
+                    message.subject(),
+                    refusal.error().description());
         } catch (RuntimeException e) {
             // What one client tells must not end the thread that reads others too.
-            LOG.error("{} failed", message.subject(), e);
+            LOG.error("Failed to handle a request on {}", message.subject(), e);
         }
     }
 }

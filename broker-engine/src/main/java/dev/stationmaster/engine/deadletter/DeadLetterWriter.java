@@ -183,7 +183,10 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
             store.orElseThrow().removeStreams(ids);
             return List.of();
         } catch (MetadataException e) {
-            LOG.warn("dead letters of {} removed streams wait for the metadata: {}", ids.size(), e.getMessage());
+            LOG.warn(
+                    "Failed to delete the dead letters of {} deleted streams; will retry: {}",
+                    ids.size(),
+                    e.getMessage());
             return ids;
         }
     }
@@ -314,7 +317,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
             }
             if (!left.isEmpty()) {
                 LOG.warn(
-                        "{} dead letters, from station {} on, wait for the metadata: {}",
+                        "Failed to write dead letters to the database ({} queued, the oldest from station {}); will retry: {}",
                         left.size() + unwritten.size(),
                         left.getFirst().row().station(),
                         problem.getMessage());

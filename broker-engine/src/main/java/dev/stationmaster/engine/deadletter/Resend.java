@@ -74,7 +74,7 @@ public final class Resend {
         try {
             return reachesMember(letter);
         } catch (RuntimeException e) {
-            LOG.error("dead letter {} cannot be sent again", letter.id(), e);
+            LOG.error("Failed to resend dead letter {}", letter.id(), e);
             failed.add(letter.id());
             return false;
         }

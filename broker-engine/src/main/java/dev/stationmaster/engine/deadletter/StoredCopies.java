@@ -74,7 +74,7 @@ final class StoredCopies implements Subscriber {
                 return false;
             }
             LOG.warn(
-                    "a dead-letter station does not take the copy of a dead letter, which is in the metadata: {}",
+                    "A dead-letter station rejected the copy of a dead letter: {}. The dead letter is still in the database",
                     error.string("description"));
             return true;
         } catch (ApiRefusal notJson) {

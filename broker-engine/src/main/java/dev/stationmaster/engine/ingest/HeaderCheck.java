@@ -34,8 +34,8 @@ final class HeaderCheck {
             return null;
         }
         if (!HeaderBlock.isWhole(headers)) {
-            return JetStreamErrors.BAD_REQUEST.about("headers of " + headers.length
-                    + " bytes are no header block (expected: 'NATS/1.0', a line for each header, an empty line)");
+            return JetStreamErrors.BAD_REQUEST.about("invalid header block of " + headers.length
+                    + " bytes: it must start with 'NATS/1.0' and end with an empty line");
         }
         for (Header header : said) {
             JetStreamError problem = header.value().isEmpty() ? null : problem(header.name(), said);

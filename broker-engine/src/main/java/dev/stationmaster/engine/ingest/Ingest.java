@@ -121,7 +121,7 @@ public final class Ingest implements StreamSink {
         return tooMany > 0
                 ? JetStreamErrors.BAD_REQUEST.about(String.format(
                         Locale.ROOT,
-                        "subject of %,d bytes exceeds the maximum of %,d",
+                        "subject of %,d bytes exceeds the limit of %,d bytes",
                         CommandCodec.SUBJECT_BYTES_MAX + tooMany,
                         CommandCodec.SUBJECT_BYTES_MAX))
                 : HeaderCheck.problem(message, said);

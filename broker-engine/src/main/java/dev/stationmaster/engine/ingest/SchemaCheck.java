@@ -48,8 +48,8 @@ public final class SchemaCheck {
         return new JetStreamError(
                 JetStreamErrors.BAD_REQUEST.code(),
                 JetStreamErrors.BAD_REQUEST.errorCode(),
-                "station " + PartitionNames.external(stream.station())
-                        + " refuses the message, which does not fit schema "
+                "message rejected by station " + PartitionNames.external(stream.station())
+                        + " because it does not match schema "
                         + active.ref().name() + ": " + violation.text() + " (rule " + violation.rule() + field + ")");
     }
 
@@ -59,7 +59,7 @@ public final class SchemaCheck {
                 && station.settings().dlsSchemaverse()
                 && !deadLetters.takeRefused(station.name(), stream.partition(), message, reason)) {
             log.warn(
-                    "[station {}] a message that the schema refused is not recorded: too much waits for the metadata",
+                    "[station {}] Discarding the dead letter of a message rejected by the schema: the write queue is full; PostgreSQL is slow or down",
                     station.name());
         }
     }

@@ -47,7 +47,7 @@ class HeaderCheckTest {
     void whatIsNoHeaderBlockIsRefused(String block) {
         JetStreamError problem = problem(message("", block.getBytes(UTF_8)));
         assertThat(problem).extracting(JetStreamError::errorCode).isEqualTo(10003);
-        assertThat(problem.description()).contains("headers of " + block.length() + " bytes");
+        assertThat(problem.description()).contains("header block of " + block.length() + " bytes");
     }
 
     @Test

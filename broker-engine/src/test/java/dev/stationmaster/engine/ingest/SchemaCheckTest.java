@@ -72,7 +72,7 @@ class SchemaCheckTest {
         JetStreamError problem = publish(BAD, "inbox");
         assertThat(problem.code()).isEqualTo(400);
         assertThat(problem.description())
-                .startsWith("station my.orders refuses the message, which does not fit schema order: amount ")
+                .startsWith("message rejected by station my.orders because it does not match schema order: amount ")
                 .endsWith("(rule type, field amount)");
         enforce(false);
         assertThat(publish(BAD, "inbox")).isNull();

@@ -70,12 +70,12 @@ public final class NatsBrokers implements Brokers {
                                 .maxReconnects(-1),
                         READERS));
                 maxPayload = internal.maxPayload();
-                log.info("connected to the brokers as {}", user);
+                log.info("Connected to the brokers as {}", user);
                 return;
             } catch (IOException e) {
                 String text = String.valueOf(e.getMessage());
                 if (!text.equals(last)) {
-                    log.info("waiting for a broker at {}: {}", servers, text);
+                    log.info("Waiting for a broker at {}: {}", servers, text);
                     last = text;
                 }
             } catch (InterruptedException _) {
@@ -123,7 +123,7 @@ public final class NatsBrokers implements Brokers {
             opened.completeExceptionally(refused(String.valueOf(e.getMessage())));
         } catch (IOException | RuntimeException e) {
             opened.completeExceptionally(
-                    new BrokerException(Kind.UNAVAILABLE, "no broker can be reached: " + e.getMessage(), e));
+                    new BrokerException(Kind.UNAVAILABLE, "no broker is reachable: " + e.getMessage(), e));
         } catch (InterruptedException e) {
             opened.completeExceptionally(
                     new BrokerException(Kind.UNAVAILABLE, "interrupted while connecting to a broker", e));

@@ -132,7 +132,13 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
         long max = connected().getMaxPayload();
         long size = payload.length + (headers == null ? 0L : headers.serializedLength());
         if (max > 0 && size > max) {
-            throw new BrokerException(Kind.TOO_LARGE, "nats: maximum payload exceeded");
+            throw new BrokerException(
+                    Kind.TOO_LARGE,
+                    String.format(
+                            Locale.ROOT,
+                            "nats: maximum payload exceeded: headers and payload are %,d bytes, the limit is %,d bytes",
+                            size,
+                            max));
         }
     }
 
@@ -190,14 +196,14 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
             }
             long sequence = ack.path("seq").asLong(0);
             if (sequence <= 0) {
-                throw new BrokerException(Kind.REFUSED, "nats: invalid publish acknowledgement");
+                throw new BrokerException(Kind.REFUSED, "nats: invalid publish ack");
             }
             return new PubAck(
                     ack.path("stream").asString(""),
                     sequence,
                     ack.path("duplicate").asBoolean(false));
         } catch (JacksonException e) {
-            throw new BrokerException(Kind.REFUSED, "nats: invalid publish acknowledgement", e);
+            throw new BrokerException(Kind.REFUSED, "nats: invalid publish ack", e);
         }
     }
 
@@ -208,7 +214,7 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
         Kind kind = code == TEMPORARILY_UNAVAILABLE
                 ? Kind.UNAVAILABLE
                 : error.path("code").asInt(0) == OUTCOME_UNKNOWN_STATUS ? Kind.LOST : Kind.REFUSED;
-        return new BrokerException(kind, "nats: " + error.path("description").asString("refused") + " [" + code + "]");
+        return new BrokerException(kind, "nats: " + error.path("description").asString("rejected") + " [" + code + "]");
     }
 
     @Override
@@ -267,7 +273,7 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     private Connection connected() {
         Connection c = connection;
         if (closed || c == null || c.getStatus() != Connection.Status.CONNECTED) {
-            throw new BrokerException(Kind.UNAVAILABLE, "no broker can be reached now; try again in a moment");
+            throw new BrokerException(Kind.UNAVAILABLE, "no broker is reachable; try again later");
         }
         return c;
     }
@@ -277,7 +283,7 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     }
 
     private static BrokerException lost() {
-        return new BrokerException(Kind.LOST, "the connection to the broker was lost before it answered");
+        return new BrokerException(Kind.LOST, "the connection to the broker was lost before a response arrived");
     }
 
     private static BrokerException asBrokerException(String subject, Throwable failure) {
@@ -288,11 +294,11 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
             case CancellationException e -> noResponders(e);
             case TimeoutException e -> new BrokerException(Kind.TIMEOUT, "nats: timeout on " + subject, e);
             case IllegalStateException e ->
-                new BrokerException(Kind.LOST, "the connection to the broker was lost before it answered", e);
+                new BrokerException(Kind.LOST, "the connection to the broker was lost before a response arrived", e);
             default -> {
                 // The client's own words are for the log: they name its classes.
-                log.warn("{} failed", subject, failure);
-                yield new BrokerException(Kind.REFUSED, "nats: the request could not be sent", failure);
+                log.warn("Request on {} failed", subject, failure);
+                yield new BrokerException(Kind.REFUSED, "nats: failed to send the request", failure);
             }
         };
     }
@@ -312,18 +318,21 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
                     .filter(entry -> error.contains(entry.subject) || !error.contains("\""))
                     .forEach(entry -> entry.reply.completeExceptionally(refused));
         } else {
-            log.warn("broker says to {}: {}", user, error);
+            log.warn("Broker error on the connection of user {}: {}", user, error);
         }
     }
 
     @Override
     public void exceptionOccurred(Connection conn, Exception e) {
-        log.debug("connection of {}: {}", user, e.toString());
+        log.debug("Error on the broker connection of user {}: {}", user, e.toString());
     }
 
     @Override
     public void slowConsumerDetected(Connection conn, Consumer consumer) {
-        log.warn("connection of {} is a slow consumer: {} dropped", user, consumer.getDroppedCount());
+        log.warn(
+                "Slow consumer on the broker connection of user {}: {} messages dropped",
+                user,
+                consumer.getDroppedCount());
     }
 
     // The four-argument form calls this one, and this one is abstract.

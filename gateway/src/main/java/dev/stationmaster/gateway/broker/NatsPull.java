@@ -80,7 +80,8 @@ public final class NatsPull {
                 || status.getMessage().toLowerCase(Locale.ROOT).contains("consumer deleted");
         if (consumerGone && gotNothing) {
             throw new BrokerException(
-                    Kind.NO_RESPONDERS, "no consumer " + pull.durable() + " on stream " + pull.stream());
+                    Kind.NO_RESPONDERS,
+                    "consumer " + pull.durable() + " on stream " + pull.stream() + " does not exist or has no leader");
         }
         if (status.getCode() == 400) {
             throw new BrokerException(Kind.REFUSED, "nats: " + status.getMessage());

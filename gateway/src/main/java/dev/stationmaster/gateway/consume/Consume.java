@@ -83,7 +83,7 @@ public final class Consume {
         boolean gone = isCallerGone.getAsBoolean();
         if (gone && !got.isEmpty()) {
             log.info(
-                    "caller of {} went away, {} messages are given back",
+                    "HTTP consumer of station {} disconnected; {} messages will be redelivered",
                     order.station().external(),
                     got.size());
         }
@@ -97,7 +97,7 @@ public final class Consume {
         if (gone || order.settling == Settling.AT_ONCE) {
             List<String> subjects = got.stream().map(Delivery::ackSubject).toList();
             settle(session, subjects, !gone)
-                    .forEach(one -> log.warn("{} not settled: {}", one.ackSubject, one.why.text()));
+                    .forEach(one -> log.warn("Failed to ack or nack {}: {}", one.ackSubject, one.why.text()));
         }
         return gone ? List.of() : got;
     }
@@ -257,7 +257,7 @@ public final class Consume {
                     take(pull.get());
                 } catch (ExecutionException e) {
                     if (!(e.getCause() instanceof BrokerException cause)) {
-                        throw new IllegalStateException("a pull failed for no reason of the brokers", e);
+                        throw new IllegalStateException("Pull request failed unexpectedly", e);
                     }
                     failure = Optional.of(cause);
                 }

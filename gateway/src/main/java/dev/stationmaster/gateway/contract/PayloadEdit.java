@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.contract;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.stationmaster.engine.contract.filter.FieldPath;
+import dev.stationmaster.engine.contract.filter.RegexCompiler;
 import java.util.List;
 import java.util.Locale;
 
@@ -103,6 +104,7 @@ public sealed interface PayloadEdit {
             if (regex.isEmpty()) {
                 throw new IllegalArgumentException("expected a regular expression");
             }
+            RegexCompiler.checkSize(regex);
             try {
                 Pattern.compile(regex);
                 // It also matches nothing, so that a group that is not there shows at once.

@@ -76,7 +76,7 @@ public final class DeadLetterAdmin implements TakesBack {
                 counts = new Counts(
                         System.nanoTime(), Optional.of(metadata.deadLetters().countByStation()));
             } catch (MetadataException e) {
-                log.debug("dead letters not counted: {}", e.toString());
+                log.debug("Failed to count dead letters: {}", e.toString());
                 counts = new Counts(System.nanoTime(), Optional.empty());
             }
         }
@@ -138,7 +138,8 @@ public final class DeadLetterAdmin implements TakesBack {
             return new DeadLetterStore.Place(
                     Instant.EPOCH.plus(Long.parseLong(words[0]), ChronoUnit.MICROS), Long.parseLong(words[1]));
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException | DateTimeException _) {
-            throw Refusal.invalid("after is " + after + " (expected: `next` of the page before)");
+            throw Refusal.invalid(
+                    "Invalid value '" + after + "' for after: use the value of `next` from the previous page");
         }
     }
 
@@ -176,8 +177,7 @@ public final class DeadLetterAdmin implements TakesBack {
     }
 
     public static Refusal unknown(long id) {
-        return new Refusal(
-                Refusal.Kind.UNKNOWN, "SM-DEAD-LETTER-UNKNOWN", "Dead letter " + id + " does not exist (any more)");
+        return new Refusal(Refusal.Kind.UNKNOWN, "SM-DEAD-LETTER-UNKNOWN", "Dead letter " + id + " not found");
     }
 
     private static DeadLettersView.Cause view(DeadLetterStore.Cause cause, List<Long> ids) {
@@ -272,7 +272,7 @@ public final class DeadLetterAdmin implements TakesBack {
     public void keep(DeadLettersView.Keeping keeping) {
         Long hours = keeping.hours();
         if (hours == null || hours < 1 || hours > KEPT_HOURS_MAX) {
-            throw Refusal.invalid("hours is " + hours + " (expected: a whole number from 1 to " + KEPT_HOURS_MAX + ")");
+            throw Refusal.invalid("hours must be between 1 and " + KEPT_HOURS_MAX + ", but is " + hours);
         }
         metadata.settings().put(RowRetention.DEAD_LETTER_HOURS, hours.toString());
     }

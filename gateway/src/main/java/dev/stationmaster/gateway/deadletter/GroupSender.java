@@ -52,7 +52,7 @@ final class GroupSender implements LetterSender {
                     ? Optional.empty()
                     : found.whole(id).map(letter -> Mending.apply(edits, letter.payload()));
             if (mended.isPresent() && mended.get() instanceof Mended.Impossible(var _, var reason)) {
-                impossible.add(new Outcome(id, Result.FAILED, reason + "; it stays"));
+                impossible.add(new Outcome(id, Result.FAILED, "Cannot apply the fix: " + reason));
             } else {
                 payloads.put(
                         id, mended.isPresent() && mended.get() instanceof Mended.Done(var after, var _) ? after : null);
@@ -76,14 +76,14 @@ final class GroupSender implements LetterSender {
         }
         Map<Long, Outcome> outcomes = new LinkedHashMap<>();
         ids.forEach(id -> outcomes.put(id, new Outcome(id, Result.DONE, "")));
+        put(outcomes, reply.path("noMember"), Result.FAILED, "No member of the consumer group is connected");
+        put(outcomes, reply.path("gone"), Result.SKIPPED, "The dead letter no longer exists");
+        put(outcomes, reply.path("markedBefore"), Result.SKIPPED, "Already resent by an earlier attempt");
         put(
                 outcomes,
-                reply.path("noMember"),
+                reply.path("failed"),
                 Result.FAILED,
-                "No member of a group that failed it is connected; it stays");
-        put(outcomes, reply.path("gone"), Result.SKIPPED, "It is no dead letter any more");
-        put(outcomes, reply.path("markedBefore"), Result.SKIPPED, "An earlier try had sent it");
-        put(outcomes, reply.path("failed"), Result.FAILED, "The broker could not send it, its log says why; it stays");
+                "The broker failed to resend the message; see the node's log");
         return new Step(ids.getLast(), List.copyOf(outcomes.values()), "");
     }
 

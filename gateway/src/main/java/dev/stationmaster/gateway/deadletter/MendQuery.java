@@ -31,11 +31,11 @@ public final class MendQuery {
         this.examples = examples;
     }
 
-    /// @throws Refusal `UNKNOWN` when it is no dead letter any more
+    /// @throws Refusal `UNKNOWN` when the dead letter no longer exists
     public LetterComparison compare(long id) throws InterruptedException {
         DeadLetter letter = letters.byId(id)
                 .orElseThrow(() -> new Refusal(
-                        Refusal.Kind.UNKNOWN, "SM-DEAD-LETTER-UNKNOWN", "There is no dead letter " + id + " any more"));
+                        Refusal.Kind.UNKNOWN, "SM-DEAD-LETTER-UNKNOWN", "Dead letter " + id + " not found"));
         List<Good> good = examples.of(letter.station());
         Suggestion suggestion = Suggestion.of(
                 letter.payload(),
@@ -55,8 +55,8 @@ public final class MendQuery {
     public MendPreview preview(MendPreview.Request request) {
         List<Long> ids = request.ids() == null ? List.of() : request.ids();
         if (ids.isEmpty() || ids.size() > MendPreview.SAMPLES_MAX) {
-            throw Refusal.invalid("ids names " + ids.size() + " dead letters (expected: 1 to " + MendPreview.SAMPLES_MAX
-                    + " samples)");
+            throw Refusal.invalid(
+                    "ids must have between 1 and " + MendPreview.SAMPLES_MAX + " entries, but has " + ids.size());
         }
         List<PayloadEdit> edits = edits(request.edits());
         return new MendPreview(ids.stream().map(id -> sample(id, edits)).toList());
@@ -68,15 +68,14 @@ public final class MendQuery {
     public static List<PayloadEdit> edits(@Nullable List<String> lines) {
         List<String> given = lines == null ? List.of() : lines;
         if (given.size() > MendPreview.EDITS_MAX) {
-            throw Refusal.invalid(
-                    "edits has " + given.size() + " of them (expected: " + MendPreview.EDITS_MAX + " at most)");
+            throw Refusal.invalid("edits has " + given.size() + " entries; the limit is " + MendPreview.EDITS_MAX);
         }
         List<PayloadEdit> edits = new ArrayList<>();
         for (String line : given) {
             try {
                 edits.add(PayloadEdit.parse(line));
             } catch (IllegalArgumentException e) {
-                throw Refusal.invalid("edits[" + edits.size() + "] is no edit: " + e.getMessage());
+                throw Refusal.invalid("edits[" + edits.size() + "] is not a valid edit: " + e.getMessage());
             }
         }
         return edits;
@@ -85,7 +84,7 @@ public final class MendQuery {
     private MendPreview.Sample sample(long id, List<PayloadEdit> edits) {
         Optional<DeadLetter> letter = letters.byId(id);
         if (letter.isEmpty()) {
-            return new MendPreview.Sample(id, "", null, "it is no dead letter any more", null, List.of());
+            return new MendPreview.Sample(id, "", null, "the dead letter no longer exists", null, List.of());
         }
         byte[] payload = letter.get().payload();
         String before = Base64.getEncoder().encodeToString(payload);

@@ -97,7 +97,7 @@ final class StationSender implements LetterSender {
     private byte[] mended(byte[] payload) {
         return switch (Mending.apply(edits, payload)) {
             case Mended.Done(var after, var _) -> after;
-            case Mended.Impossible(var _, var reason) -> throw Refusal.invalid(reason);
+            case Mended.Impossible(var _, var reason) -> throw Refusal.invalid("Cannot apply the fix: " + reason);
         };
     }
 
@@ -157,18 +157,16 @@ final class StationSender implements LetterSender {
 
     private static Outcome told(long id, boolean wasThere, Optional<RuntimeException> failure) {
         if (!wasThere) {
-            return new Outcome(id, Result.SKIPPED, "It is no dead letter any more");
+            return new Outcome(id, Result.SKIPPED, "The dead letter no longer exists");
         }
-        return failure.map(why -> new Outcome(
-                        id,
-                        Result.FAILED,
-                        why instanceof Refusal refusal ? refusal.text() + "; it stays" : refused(why)))
+        return failure.map(why ->
+                        new Outcome(id, Result.FAILED, why instanceof Refusal refusal ? refusal.text() : refused(why)))
                 .orElseGet(() -> new Outcome(id, Result.DONE, ""));
     }
 
     private static String refused(RuntimeException why) {
-        return "The brokers refused it: " + (why instanceof BrokerException e ? e.text() : "see the log")
-                + "; it stays";
+        return "The broker rejected the message: "
+                + (why instanceof BrokerException e ? e.text() : "see the gateway's log");
     }
 
     private static Optional<RuntimeException> failure(CompletableFuture<PubAck> ack) {

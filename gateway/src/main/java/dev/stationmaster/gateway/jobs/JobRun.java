@@ -39,10 +39,10 @@ final class JobRun {
 
     /// @param kind empty where this version does not know it
     void work(Job taken, Optional<JobKind> kind) {
-        log.info("[job {}] {} goes on at item {}", taken.id(), taken.kind(), taken.position());
+        log.info("[job {}] Running {} from item {}", taken.id(), taken.kind(), taken.position());
         try {
             if (kind.isEmpty()) {
-                end(taken, Job.State.FAILED, "This version does not know jobs of kind " + taken.kind());
+                end(taken, Job.State.FAILED, "Job kind " + taken.kind() + " is not supported by this version");
                 return;
             }
             String request = store.request(taken.id()).orElse("");
@@ -55,7 +55,7 @@ final class JobRun {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (MetadataException e) {
-            log.warn("[job {}] left where it stands: {}", taken.id(), e.getMessage());
+            log.warn("[job {}] Interrupted by a database error; will retry: {}", taken.id(), e.getMessage());
         }
     }
 
@@ -69,7 +69,7 @@ final class JobRun {
             Optional<String> wait = Obstacle.thatPasses(failure);
             if (wait.isEmpty()) {
                 if (Obstacle.isUnforeseen(failure)) {
-                    log.error("[job {}] failed after item {}", job.id(), job.position(), failure);
+                    log.error("[job {}] Failed after item {}", job.id(), job.position(), failure);
                 }
                 end(job, Job.State.FAILED, Obstacle.sentence(failure));
                 return Optional.empty();

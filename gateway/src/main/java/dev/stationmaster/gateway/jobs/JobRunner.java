@@ -58,7 +58,7 @@ final class JobRunner implements AutoCloseable {
                 }
             }
         } catch (InterruptedException _) {
-            log.debug("no further jobs are taken up");
+            log.debug("Job runner stopped");
         }
     }
 
@@ -66,7 +66,7 @@ final class JobRunner implements AutoCloseable {
         try {
             return run.take();
         } catch (MetadataException e) {
-            log.debug("no jobs are taken up: {}", e.getMessage());
+            log.debug("Failed to poll for jobs: {}", e.getMessage());
             return Optional.empty();
         }
     }
@@ -76,7 +76,7 @@ final class JobRunner implements AutoCloseable {
             run.work(job, Optional.ofNullable(kinds.get(job.kind())));
         } catch (RuntimeException e) {
             // Its hold runs out, and somebody takes it up again.
-            log.error("[job {}] left where it stands", job.id(), e);
+            log.error("[job {}] Interrupted by an unexpected error; will retry", job.id(), e);
         } finally {
             free.release();
         }
@@ -89,7 +89,7 @@ final class JobRunner implements AutoCloseable {
         thread.interrupt();
         try {
             if (!free.tryAcquire(AT_ONCE_MAX, 300, TimeUnit.MILLISECONDS)) {
-                log.info("jobs are left where they stand; they go on with the next gateway");
+                log.info("Stopping with unfinished jobs; they will resume when a gateway starts");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

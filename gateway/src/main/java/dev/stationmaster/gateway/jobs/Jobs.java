@@ -45,11 +45,11 @@ public final class Jobs implements AutoCloseable {
     /// @throws Refusal when it cannot be done
     public JobView start(JobRequest request, String user) {
         JobKind kind = Optional.ofNullable(kinds.get(String.valueOf(request.kind())))
-                .orElseThrow(() -> Refusal.invalid("kind " + request.kind() + " is unknown (expected: "
+                .orElseThrow(() -> Refusal.invalid("Unknown job kind " + request.kind() + " (expected: "
                         + String.join(", ", kinds.keySet()) + ")"));
         int rate = request.itemsPerSecond() == null ? 0 : request.itemsPerSecond();
         if (rate < 0 || rate > ITEMS_PER_SECOND_MAX) {
-            throw Refusal.invalid("itemsPerSecond is " + rate + " (expected: 0.." + ITEMS_PER_SECOND_MAX + ")");
+            throw Refusal.invalid("itemsPerSecond must be between 0 and " + ITEMS_PER_SECOND_MAX + ", but is " + rate);
         }
         JobKind.Plan plan = kind.plan(request);
         if (Boolean.TRUE.equals(request.dryRun())) {
@@ -110,7 +110,7 @@ public final class Jobs implements AutoCloseable {
                 return result;
             }
         }
-        throw Refusal.invalid("result " + word + " is unknown (expected: done, skipped, failed)");
+        throw Refusal.invalid("Unknown result " + word + " (expected: done, skipped, failed)");
     }
 
     /// Ends after the step that is under way.
@@ -163,8 +163,7 @@ public final class Jobs implements AutoCloseable {
 
     private Job find(long id) {
         return store.byId(id)
-                .orElseThrow(() -> new Refusal(
-                        Refusal.Kind.UNKNOWN, "SM-JOB-UNKNOWN", "Job " + id + " does not exist (any more)"));
+                .orElseThrow(() -> new Refusal(Refusal.Kind.UNKNOWN, "SM-JOB-UNKNOWN", "Job " + id + " not found"));
     }
 
     private static JobView view(Job job) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /// What kept a job from its next step, in words for its user.
 final class Obstacle {
-    private static final String BROKERS = "Waits for the brokers; it goes on by itself";
-    private static final String METADATA = "Waits for the metadata database; it goes on by itself";
+    private static final String BROKERS = "Waiting for the brokers; the job will resume automatically";
+    private static final String METADATA = "Waiting for the metadata database; the job will resume automatically";
 
     private Obstacle() {}
 
@@ -33,9 +33,10 @@ final class Obstacle {
 
     static String sentence(RuntimeException failure) {
         return switch (failure) {
-            case BrokerException e -> "The brokers refused it: " + e.text().replaceFirst("^(nats|memphis): ", "");
+            case BrokerException e ->
+                "The broker rejected the request: " + e.text().replaceFirst("^(nats|memphis): ", "");
             case Refusal e -> e.text();
-            default -> "It met an error that nobody expected; the gateway's log says which";
+            default -> "Unexpected error; see the gateway's log";
         };
     }
 }

@@ -61,11 +61,12 @@ final class FieldPlaces {
             }
             places.value(0, 0, 0, 0);
             if (in.nextToken() != null) {
-                throw new ImpossibleException("the payload is no JSON, for it goes on behind its end");
+                throw new ImpossibleException(
+                        "the payload is not valid JSON: unexpected content after the top-level value");
             }
             return places;
         } catch (JacksonException e) {
-            throw new ImpossibleException("the payload is no JSON: " + e.getOriginalMessage());
+            throw new ImpossibleException("the payload is not valid JSON: " + e.getOriginalMessage());
         }
     }
 

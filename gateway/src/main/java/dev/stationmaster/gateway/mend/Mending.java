@@ -52,7 +52,7 @@ public final class Mending {
                     .decode(ByteBuffer.wrap(payload))
                     .toString();
         } catch (CharacterCodingException _) {
-            throw new ImpossibleException("the payload is no text");
+            throw new ImpossibleException("the payload is not valid UTF-8");
         }
     }
 
@@ -97,9 +97,11 @@ public final class Mending {
     private static String noRoom(FieldPath field) {
         List<String> way = field.steps().subList(0, field.steps().size() - 1);
         if (FieldPath.isIndex(field.steps().getLast())) {
-            return "there is no " + field;
+            return "array element " + field + " not found";
         }
-        return way.isEmpty() ? "the payload is no object" : "there is no object " + new FieldPath(way);
+        return way.isEmpty()
+                ? "the payload is not a JSON object"
+                : "field " + new FieldPath(way) + " is missing or is not an object";
     }
 
     /// A new last member, laid out as the one before it.
@@ -124,7 +126,8 @@ public final class Mending {
     private static String converted(ConvertField edit, String json) {
         return Conversion.of(json, edit.type())
                 .orElseThrow(() -> new ImpossibleException(edit.field() + " is "
-                        + (json.length() <= SHOWN_MAX ? json : json.substring(0, SHOWN_MAX) + "…") + ", which is no "
+                        + (json.length() <= SHOWN_MAX ? json : json.substring(0, SHOWN_MAX) + "…")
+                        + ", which cannot be converted to "
                         + edit.type().word()));
     }
 
@@ -183,7 +186,7 @@ public final class Mending {
                 .map(Place::owner)
                 .collect(Collectors.toSet());
         if (places.stream().anyMatch(place -> taken.contains(place.owner()))) {
-            throw new ImpossibleException("there is a field " + new FieldPath(steps) + " already");
+            throw new ImpossibleException("field " + new FieldPath(steps) + " already exists");
         }
         String written = Json.mapper().writeValueAsString(name);
         return spliced(text, places.stream().map(place -> new Splice(place.begin(), place.nameTo(), written)));

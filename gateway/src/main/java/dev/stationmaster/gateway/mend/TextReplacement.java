@@ -25,7 +25,7 @@ final class TextReplacement {
         while (matcher.find()) {
             added += replacement.length() + groups * (matcher.end() - matcher.start());
             if (added > SIGNS_MAX) {
-                throw new ImpossibleException(edit + " would put in more than 32 million signs");
+                throw new ImpossibleException(edit + " would insert more than 32,000,000 characters");
             }
             matcher.appendReplacement(changed, replacement);
         }
@@ -45,7 +45,7 @@ final class TextReplacement {
         @Override
         public char charAt(int index) {
             if (--left < 0) {
-                throw new ImpossibleException("the expression takes too long with this payload");
+                throw new ImpossibleException("the regular expression is too slow on this payload; simplify it");
             }
             return text.charAt(index);
         }

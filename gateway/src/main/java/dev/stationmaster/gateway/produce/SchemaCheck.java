@@ -54,7 +54,7 @@ final class SchemaCheck {
         byte[] body = Json.bytes(letter);
         if (body.length > link.maxPayload()) {
             log.warn(
-                    "[station {}] a message of {} bytes that the schema refused is too large to be told as a dead letter",
+                    "[station {}] A message of {} bytes rejected by the schema is too large to be recorded as a dead letter",
                     producer.station().external(),
                     message.payload().length);
             return;
@@ -63,7 +63,7 @@ final class SchemaCheck {
             link.send(new Outgoing("$memphis_schemaverse_dls", List.of(), body));
         } catch (BrokerException e) {
             log.warn(
-                    "[station {}] a message that the schema refused is no dead letter: {}",
+                    "[station {}] Failed to record a message rejected by the schema as a dead letter: {}",
                     producer.station().external(),
                     e.text());
         }

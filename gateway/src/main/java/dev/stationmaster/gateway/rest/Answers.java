@@ -56,8 +56,7 @@ final class Answers {
 
     private static String loginText(BrokerException e) {
         return switch (e.kind()) {
-            case UNAVAILABLE, LOST, TIMEOUT, NO_RESPONDERS ->
-                "The brokers cannot be reached now; try again in a moment";
+            case UNAVAILABLE, LOST, TIMEOUT, NO_RESPONDERS -> "No broker is reachable; try again later";
             case LOGIN_REFUSED, PERMISSION, TOO_LARGE, REFUSED -> memphis(e.text());
         };
     }

@@ -63,8 +63,7 @@ final class AuthRoutes {
             if (e.kind() != MetadataException.Kind.UNAVAILABLE) {
                 throw e;
             }
-            return Answers.message(
-                    503, "The login cannot be ended now, for the database is away; try again in a moment");
+            return Answers.message(503, "Cannot log out because the database is unavailable; try again later");
         }
     }
 

@@ -78,7 +78,7 @@ final class ConsumeRoutes {
         String key = body.text("partition_key");
         long number = body.number("partition_number");
         if (!key.isEmpty() && number != 0) {
-            throw Refusal.invalid("partition_key and partition_number can not both be given");
+            throw Refusal.invalid("partition_key and partition_number cannot be used together");
         }
         if (number != 0) {
             return new PartitionChoice.Chosen(Math.clamp(number, -1, Integer.MAX_VALUE));
@@ -136,7 +136,9 @@ final class ConsumeRoutes {
         List<String> acks = opened(session, station, body.texts("acks"));
         List<String> nacks = opened(session, station, body.texts("nacks"));
         if (acks.size() + nacks.size() > BATCH_MAX) {
-            return Answers.error(400, "acks and nacks can not be more than " + BATCH_MAX + " in one call");
+            return Answers.error(
+                    400,
+                    "The request has " + (acks.size() + nacks.size()) + " acks and nacks; the limit is " + BATCH_MAX);
         }
         List<Consume.Unsettled> left = new ArrayList<>(consume.settle(session, acks, true));
         left.addAll(consume.settle(session, nacks, false));
@@ -154,8 +156,8 @@ final class ConsumeRoutes {
     private List<String> opened(Session session, String station, List<String> texts) {
         return texts.stream()
                 .map(text -> tokens.open(session.username(), station, text)
-                        .orElseThrow(
-                                () -> Refusal.invalid("an ack token is none that this user got from this station")))
+                        .orElseThrow(() ->
+                                Refusal.invalid("Invalid ack token: it was not issued to this user for this station")))
                 .toList();
     }
 
@@ -174,6 +176,6 @@ final class ConsumeRoutes {
         if (value.equals(other)) {
             return true;
         }
-        throw Refusal.invalid(name + " is " + value + " (expected: " + usual + " or " + other + ")");
+        throw Refusal.invalid(name + " must be " + usual + " or " + other + ", but is " + value);
     }
 }

@@ -42,7 +42,7 @@ final class MessageHeaders {
             String name = header.getKey().toLowerCase(Locale.ROOT);
             if (name.startsWith("$memphis")) {
                 throw Refusal.invalid(
-                        "header " + header.getKey() + " is reserved: names of headers may not start with $memphis");
+                        "header " + header.getKey() + " is reserved: header names must not start with $memphis");
             }
             if (isForwarded(name)) {
                 headers.add(Map.entry(LOWER_CASE.contains(name) ? name : canonical(name), header.getValue()));

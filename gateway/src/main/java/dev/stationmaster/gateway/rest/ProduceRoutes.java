@@ -22,14 +22,16 @@ import org.jspecify.annotations.Nullable;
 final class ProduceRoutes {
     static final Parameter[] PARAMETERS = {
         Parameter.text("partition_key")
-                .means("Messages of one key go to one partition; also as X-Memphis-Partition-Key"),
-        Parameter.text("partition_number").means("The partition; also as X-Memphis-Partition-Number"),
-        Parameter.header("msg-id", "A second message of the same id is not stored; also as Idempotency-Key"),
-        Parameter.header("X-Memphis-Async", "`true` to be answered before the message is stored")
+                .means(
+                        "Partition key. Messages with the same key go to the same partition. Alternative: header X-Memphis-Partition-Key"),
+        Parameter.text("partition_number")
+                .means("Partition to produce to. Alternative: header X-Memphis-Partition-Number"),
+        Parameter.header("msg-id", "Message ID for deduplication. Alternative: header Idempotency-Key"),
+        Parameter.header("X-Memphis-Async", "If `true`, respond without waiting for the message to be stored")
     };
 
     static final Parameter.Text OUTCOMES =
-            Parameter.oneOf("outcomes", "true", "false").means("`true` to be told what became of each message");
+            Parameter.oneOf("outcomes", "true", "false").means("If `true`, report the outcome of each message");
 
     /// Body of a batch that did not go through whole: the older and the documented shape in one.
     record BatchOutcome(boolean success, List<String> error, List<String> errors, int sent, int fail) {}
@@ -138,7 +140,7 @@ final class ProduceRoutes {
         Optional<String> number =
                 request.query("partition_number").or(() -> given(request, "X-Memphis-Partition-Number"));
         if (key.isPresent() && number.isPresent()) {
-            throw Refusal.invalid("partition_key and partition_number can not both be given");
+            throw Refusal.invalid("partition_key and partition_number cannot be used together");
         }
         if (number.isPresent()) {
             try {

@@ -68,38 +68,38 @@ public final class RestSite implements Site {
         this.router = new Router()
                 .add(Route.get("/", _ -> json(200, Map.of("name", "Stationmaster REST gateway", "status", "ok")))
                         .open()
-                        .says("What this is")
+                        .says("Get the name and status of the service")
                         .answers(Forms.Status.class))
                 .add(Route.get("/monitoring/status", _ -> json(200, Map.of("status", "ok")))
                         .open()
-                        .says("Answers as long as this gateway does")
+                        .says("Liveness check")
                         .answers(Forms.Status.class))
                 .add(Route.get("/monitoring/ready", _ -> ready(readiness))
                         .open()
-                        .says("Whether messages can be sent and fetched")
+                        .says("Readiness check: whether messages can be produced and consumed")
                         .answers(Forms.Status.class)
                         .answers(503, Forms.Status.class))
                 .add(Route.post("/auth/authenticate", auth::authenticate)
                         .login()
-                        .says("Gives a token to who has a login of the brokers")
-                        .with(Parameter.text("accountId").means("In place of account_id in the body"))
+                        .says("Log in with broker credentials and get a token")
+                        .with(Parameter.text("accountId").means("Alternative to account_id in the body"))
                         .takes(Forms.Login.class)
                         .takes("application/x-www-form-urlencoded", Forms.Login.class)
                         .answers(TokenPair.class)
                         .refuses(400, 401, 429, 503))
                 .add(Route.post("/auth/refreshToken", auth::refresh)
                         .login()
-                        .says("Gives a new token to who has a refresh token")
+                        .says("Exchange a refresh token for a new token")
                         .takes(Forms.Refresh.class)
                         .takes("application/x-www-form-urlencoded", Forms.Refresh.class)
                         .answers(TokenPair.class)
                         .refuses(400, 401, 503))
                 .add(Route.post("/auth/logout", auth::logOut)
-                        .says("Ends the login of the token that is sent, with all that was renewed from it")
+                        .says("Log out: revoke this token and all tokens refreshed from the same login")
                         .answers(Forms.Refused.class)
                         .refuses(503))
                 .add(Route.post("/stations/{station}/produce/single", inSession(produce::single))
-                        .says("Sends the body as one message")
+                        .says("Produce the request body as one message")
                         .with(ProduceRoutes.PARAMETERS)
                         .takes(Response.JSON, byte[].class)
                         .takes("text/*", byte[].class)
@@ -110,7 +110,7 @@ public final class RestSite implements Site {
                         .answers(Answers.Outcome.class)
                         .refuses(400, 403, 406, 413, 415, 503, 504))
                 .add(Route.post("/stations/{station}/produce/batch", inSession(produce::batch))
-                        .says("Sends each object of a list as a message")
+                        .says("Produce each object of a JSON array as a message")
                         .with(ProduceRoutes.PARAMETERS)
                         .with(ProduceRoutes.OUTCOMES)
                         .takes(Map[].class)
@@ -118,25 +118,25 @@ public final class RestSite implements Site {
                         .answers(ProduceRoutes.DetailedOutcome.class)
                         .refuses(400, 403, 406, 413, 415, 503, 504))
                 .add(Route.post("/stations/{station}/consume/batch", onStation(consume::batch))
-                        .says("Fetches messages for a consumer group; acknowledges them, or leaves that to the caller")
+                        .says("Consume a batch of messages for a consumer group, with automatic or manual acks")
                         .takes(Forms.Consume.class)
                         .takes("application/x-www-form-urlencoded", Forms.Consume.class)
                         .answers(Consumed[].class)
                         .refuses(400, 403, 503, 504))
                 .add(Route.post("/stations/{station}/consume/ack", onStation(consume::ack))
-                        .says("Settles messages that were fetched with `\"ack\":\"manual\"`")
+                        .says("Ack or nack messages that were consumed with `\"ack\":\"manual\"`")
                         .takes(Forms.Settle.class)
                         .answers(Answers.Outcome.class)
                         .refuses(400, 403, 503, 504))
                 .add(Route.get("/stations/{station}/tail", onStation(tail::follow))
-                        .says("Follows a station: each message as it is stored, as server-sent events")
+                        .says("Stream a station's new messages as server-sent events")
                         .with(TailRoutes.PARAMETERS)
                         .answers("text/event-stream")
                         .refuses(400, 403, 404, 503, 504));
         if (settings.tellsUsage()) {
             router.add(Route.get("/monitoring/getResourcesUtilization", _ -> json(200, OwnUsage.now()))
                     .open()
-                    .says("What this process uses of the machine, in percent")
+                    .says("Get the gateway's resource usage, in percent")
                     .answers(OwnUsage.class));
         }
     }
@@ -151,7 +151,7 @@ public final class RestSite implements Site {
     private static Response ready(Readiness readiness) {
         return readiness.isReady()
                 ? json(200, Map.of("status", "ok"))
-                : json(503, Map.of("status", "waiting", "message", "No broker can be reached yet"));
+                : json(503, Map.of("status", "waiting", "message", "No broker is reachable yet"));
     }
 
     private static Response json(int status, Object body) {
@@ -183,7 +183,7 @@ public final class RestSite implements Site {
                 }
                 caller = Optional.of(checked);
             } catch (UnauthorizedException e) {
-                log.debug("{} refused: {}", head.target().path(), e.getMessage());
+                log.debug("Rejected a request to {}: {}", head.target().path(), e.getMessage());
                 return answered(Answers.unauthorized(), head);
             }
         }
@@ -206,7 +206,7 @@ public final class RestSite implements Site {
     private static Response tooOften(Duration wait) {
         // Rounded up: who waits that long is let in.
         long seconds = wait.plusMillis(999).toSeconds();
-        return Answers.error(429, "Too many requests of this user; try again in " + seconds + " s")
+        return Answers.error(429, "Too many requests from this user; try again in " + seconds + " s")
                 .with("Retry-After", Long.toString(seconds));
     }
 
@@ -232,11 +232,11 @@ public final class RestSite implements Site {
         } catch (BodyException e) {
             return Response.text(e.status(), e.text());
         } catch (UnauthorizedException e) {
-            log.debug("{} refused: {}", request.path(), e.getMessage());
+            log.debug("Rejected a request to {}: {}", request.path(), e.getMessage());
             return Answers.unauthorized();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return Answers.error(503, "The gateway is stopping");
+            return Answers.error(503, "The gateway is shutting down");
         } catch (Exception e) {
             log.error("{} {} failed", request.method(), request.path(), e);
             return request.route().access() == Route.Access.LOGIN
@@ -278,11 +278,11 @@ public final class RestSite implements Site {
     private static String token(Head head) {
         String header = head.headers().first("Authorization").orElse("");
         if (header.isEmpty()) {
-            return head.query("authorization").orElseThrow(() -> new UnauthorizedException("no token"));
+            return head.query("authorization").orElseThrow(() -> new UnauthorizedException("missing token"));
         }
         String[] words = header.split(" ", -1);
         if (words.length != 2) {
-            throw new UnauthorizedException("Authorization header of " + words.length + " words (expected: 2)");
+            throw new UnauthorizedException("malformed Authorization header (expected: Bearer TOKEN)");
         }
         return words[1];
     }

@@ -37,9 +37,9 @@ final class TailRoutes {
     private static final int FOLLOWERS_MAX = 100;
 
     static final Parameter[] PARAMETERS = {
-        Parameter.text("after").means("Where to go on, for who cannot send Last-Event-ID"),
-        Parameter.header("Last-Event-ID", "Where to go on: the id of the last event that the caller has"),
-        Parameter.text("encoding").means("`base64` for payloads that are no text")
+        Parameter.text("after").means("Alternative to the Last-Event-ID header, for clients that cannot set headers"),
+        Parameter.header("Last-Event-ID", "ID of the last event received; the stream resumes after it"),
+        Parameter.text("encoding").means("Use `base64` for binary payloads")
     };
 
     /// Data of `event: gap`; both ends are gone.
@@ -70,7 +70,7 @@ final class TailRoutes {
         return new Refusal(
                 Refusal.Kind.UNAVAILABLE,
                 "SM-FOLLOWERS-TOO-MANY",
-                FOLLOWERS_MAX + " callers follow stations here already, which is the most; try again later");
+                "The limit of " + FOLLOWERS_MAX + " concurrent tail requests is reached; try again later");
     }
 
     /// Counted from here on, for an answer whose caller left is never written.

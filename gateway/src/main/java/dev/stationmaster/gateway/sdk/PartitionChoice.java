@@ -31,8 +31,8 @@ public sealed interface PartitionChoice {
                         % partitions.size()));
             case Chosen(int partition) -> {
                 if (!partitions.contains(partition)) {
-                    throw Refusal.invalid("partition " + partition + " does not exist (expected: "
-                            + partitions.getFirst() + ".." + partitions.getLast() + ")");
+                    throw Refusal.invalid("partition " + partition + " does not exist (the station has partitions "
+                            + partitions.getFirst() + " to " + partitions.getLast() + ")");
                 }
                 yield partition;
             }

@@ -34,7 +34,9 @@ public final class ResentLetters implements AutoCloseable {
 
     private synchronized void add(Delivery letter) {
         if (waiting.size() >= LETTERS_MAX || (!waiting.isEmpty() && bytes + letter.payload().length > BYTES_MAX)) {
-            log.warn("{}: too many letters wait for a call, one more stays where it was", letter.subject());
+            log.warn(
+                    "The queue of resent messages for HTTP consumers of {} is full; the message remains a dead letter",
+                    letter.subject());
             return;
         }
         bytes += letter.payload().length;

@@ -221,7 +221,7 @@ public final class Stations {
         List<Integer> partitions = new ArrayList<>();
         reply.path("partitions_update").path("partitions_list").forEach(n -> partitions.add(n.asInt()));
         if (partitions.isEmpty()) {
-            throw new BrokerException(Kind.REFUSED, "memphis: the broker named no partitions");
+            throw new BrokerException(Kind.REFUSED, "memphis: the broker's response lists no partitions");
         }
         partitions.sort(null);
         return partitions;

@@ -142,7 +142,7 @@ class JobsTest {
         long id = jobs.start(CountingKind.upTo(5), "ann").id();
         Awaitility.await()
                 .atMost(PATIENCE)
-                .until(() -> jobs.get(id).note().equals("Waits for the brokers; it goes on by itself"));
+                .until(() -> jobs.get(id).note().equals("Waiting for the brokers; the job will resume automatically"));
         assertThat(jobs.get(id).state()).isEqualTo(State.RUNNING);
         away.set(0);
         assertThat(ended(id).note()).isEmpty();
@@ -182,13 +182,13 @@ class JobsTest {
     void refusesWhatItDoesNotKnow() {
         assertThatThrownBy(() -> jobs.start(
                         new JobRequest("dance", null, null, null, null, null, null, null, null, null), "ann"))
-                .hasMessage("kind dance is unknown (expected: count)");
+                .hasMessage("Unknown job kind dance (expected: count)");
         assertThatThrownBy(() -> jobs.start(CountingKind.upTo(1, -5), "ann"))
-                .hasMessage("itemsPerSecond is -5 (expected: 0..10000)");
-        assertThatThrownBy(() -> jobs.get(99)).hasMessageContaining("Job 99 does not exist");
-        assertThatThrownBy(() -> jobs.pause(99)).hasMessageContaining("Job 99 does not exist");
+                .hasMessage("itemsPerSecond must be between 0 and 10000, but is -5");
+        assertThatThrownBy(() -> jobs.get(99)).hasMessageContaining("Job 99 not found");
+        assertThatThrownBy(() -> jobs.pause(99)).hasMessageContaining("Job 99 not found");
         long id = jobs.start(CountingKind.upTo(1), "ann").id();
         assertThatThrownBy(() -> jobs.outcomes(id, Optional.of("odd"), 0, 1))
-                .hasMessage("result odd is unknown (expected: done, skipped, failed)");
+                .hasMessage("Unknown result odd (expected: done, skipped, failed)");
     }
 }

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.mend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.testing.TestRun;
@@ -38,21 +39,21 @@ class MendingTest {
                 "{}|c=3|{\"c\":3}",
                 "{\"a\":{\"b\":[1,2]}}|a.b[1]=null|{\"a\":{\"b\":[1,null]}}",
                 "{\"lines\":[{\"n\":1},{\"m\":2},7]}|lines.n=0|{\"lines\":[{\"n\":0},{\"m\":2,\"n\":0},7]}",
-                "{\"a\":1}|b.c=3|! there is no object b",
-                "{\"a\":[1]}|a[1]=3|! there is no a[1]",
-                "[1]|a=3|! the payload is no object",
+                "{\"a\":1}|b.c=3|! field b is missing or is not an object",
+                "{\"a\":[1]}|a[1]=3|! array element a[1] not found",
+                "[1]|a=3|! the payload is not a JSON object",
                 // convert
                 "{\"amount\":\"120.00\"}|amount=number(amount)|{\"amount\":120.00}",
                 "{\"amount\":\" +5 \"}|amount=number(amount)|{\"amount\":5}",
                 "{\"amount\":\"12345678901234567890.123\"}|amount=number(amount)|{\"amount\":12345678901234567890.123}",
                 "{\"amount\":1e2}|amount=number(amount)|{\"amount\":1e2}",
-                "{\"amount\":\"abc\"}|amount=number(amount)|! amount is \"abc\", which is no number",
-                "{\"amount\":null}|amount=number(amount)|! amount is null, which is no number",
-                "{\"amount\":{\"x\":1}}|amount=text(amount)|! amount is {\"x\":1}, which is no text",
+                "{\"amount\":\"abc\"}|amount=number(amount)|! amount is \"abc\", which cannot be converted to number",
+                "{\"amount\":null}|amount=number(amount)|! amount is null, which cannot be converted to number",
+                "{\"amount\":{\"x\":1}}|amount=text(amount)|! amount is {\"x\":1}, which cannot be converted to text",
                 "{\"amount\":1.50,\"ok\":true}|amount=text(amount)|{\"amount\":\"1.50\",\"ok\":true}",
                 "{\"ok\":\"True\"}|ok=boolean(ok)|{\"ok\":true}",
                 "{\"ok\":0}|ok=boolean(ok)|{\"ok\":false}",
-                "{\"ok\":2}|ok=boolean(ok)|! ok is 2, which is no boolean",
+                "{\"ok\":2}|ok=boolean(ok)|! ok is 2, which cannot be converted to boolean",
                 "{\"l\":[{\"n\":\"1\"},{\"n\":[\"2\",3]}]}|l.n=number(l.n)|{\"l\":[{\"n\":1},{\"n\":[2,3]}]}",
                 // remove
                 "{\"a\":1, \"b\":2, \"c\":3}|-a|{\"b\":2, \"c\":3}",
@@ -65,14 +66,14 @@ class MendingTest {
                 "{\"l\":[1,2]}|-l[1]|{\"l\":[1]}",
                 // rename
                 "{\"old\" : 1, \"b\":2}|old->new|{\"new\" : 1, \"b\":2}",
-                "{\"old\":1,\"new\":2}|old->new|! there is a field new already",
+                "{\"old\":1,\"new\":2}|old->new|! field new already exists",
                 "{\"l\":[{\"old\":1},{\"new\":2}]}|l.old->new|{\"l\":[{\"new\":1},{\"new\":2}]}",
                 // text
                 "amount: 12,50 EUR|/(\\d+),(\\d+)/$1.$2/|amount: 12.50 EUR",
                 "{\"a\":\"x/y\"}|/x\\/y/z/|{\"a\":\"z\"}",
                 // no JSON
-                "hello|-a|! the payload is no JSON: Unrecognized token 'hello': was expecting (JSON String, Number, Array, Object or token 'null', 'true' or 'false')",
-                "{} {}|-a|! the payload is no JSON, for it goes on behind its end",
+                "hello|-a|! the payload is not valid JSON: Unrecognized token 'hello': was expecting (JSON String, Number, Array, Object or token 'null', 'true' or 'false')",
+                "{} {}|-a|! the payload is not valid JSON: unexpected content after the top-level value",
                 "``|-a|! the payload is empty"
             })
     void editsAPayload(String payload, String edit, String result) {
@@ -105,13 +106,13 @@ class MendingTest {
     @Test
     void tellsWhichEditCannotBeDone() {
         assertThat(apply("{\"a\":\"x\"}", "-b", "a=number(a)"))
-                .isEqualTo(new Mended.Impossible(1, "a is \"x\", which is no number"));
+                .isEqualTo(new Mended.Impossible(1, "a is \"x\", which cannot be converted to number"));
     }
 
     @Test
     void bytesThatAreNoTextAreRefused() {
         assertThat(Mending.apply(List.of(PayloadEdit.parse("-a")), new byte[] {(byte) 0xC3, 0x28}))
-                .isEqualTo(new Mended.Impossible(0, "the payload is no text"));
+                .isEqualTo(new Mended.Impossible(0, "the payload is not valid UTF-8"));
     }
 
     @Test
@@ -120,13 +121,14 @@ class MendingTest {
         String payload = "a".repeat(10_000);
         assertThat(result(payload, "/a|x{500}/c/")).isEqualTo("c".repeat(10_000));
         // Each match looks for a b up to the end.
-        assertThat(result(payload, "/a.*b|a|x{500}/c/")).isEqualTo("! the expression takes too long with this payload");
+        assertThat(result(payload, "/a.*b|a|x{500}/c/"))
+                .isEqualTo("! the regular expression is too slow on this payload; simplify it");
     }
 
     @Test
     void aReplacementThatGrowsWithoutEndIsStopped() {
         assertThat(result("a".repeat(100_000), "/a/" + "b".repeat(1_000) + "/"))
-                .endsWith("would put in more than 32 million signs");
+                .endsWith("would insert more than 32,000,000 characters");
     }
 
     private record Member(String name, String colon, String value) {
@@ -178,5 +180,12 @@ class MendingTest {
 
     private static String text(List<Member> members, String comma) {
         return members.stream().map(Member::text).collect(Collectors.joining(comma, "{", "}"));
+    }
+
+    @Test
+    void anExpressionThatWouldExhaustTheHeapIsRejectedBeforeItIsCompiled() {
+        assertThatThrownBy(() -> new PayloadEdit.ReplaceText("(([0-9]{900}){900}){900}", "x"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("the limit is 2,000");
     }
 }

@@ -49,7 +49,7 @@ class PartitionChoiceTest {
     void refusesANumberThatTheStationDoesNotHave() {
         assertThatThrownBy(() -> new PartitionChoice.Chosen(4).of(List.of(1, 2, 3), new AtomicInteger()))
                 .isInstanceOf(Refusal.class)
-                .hasMessage("partition 4 does not exist (expected: 1..3)");
+                .hasMessage("partition 4 does not exist (the station has partitions 1 to 3)");
         assertThat(new PartitionChoice.Chosen(4).of(List.of(1), new AtomicInteger()))
                 .isEqualTo(1);
     }

@@ -54,7 +54,7 @@ class MendModelTest {
         MendModel model = model("-trace", "region=number(region)");
         assertThat(model.stateProperty().get().tried())
                 .extracting(Tried::reason)
-                .containsOnly("region is \"eu\", which is no number");
+                .containsOnly("region is \"eu\", which cannot be converted to number");
         assertThat(obstacle(model)).startsWith("orders/2 · " + Figures.count(12_403) + " cannot be fixed so.");
         model.write(1, "region=text(region)");
         assertThat(obstacle(model)).isEmpty();

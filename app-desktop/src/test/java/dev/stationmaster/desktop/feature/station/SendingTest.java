@@ -51,7 +51,7 @@ class SendingTest {
     void aFailureOnTheWaySaysHowManyAreStored() {
         storedMax = 2;
         assertThatThrownBy(() -> send(new Sending("a", Map.of(), true, 5, 1000)))
-                .hasMessage("the disk is full; 2 of 5 messages were stored before");
+                .hasMessage("the disk is full; 2 of 5 messages were stored before the failure");
     }
 
     @Test

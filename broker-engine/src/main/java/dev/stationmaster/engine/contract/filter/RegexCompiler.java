@@ -5,13 +5,14 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 
 /// Compiles the regular expressions of one filter within a common limit.
 ///
 /// RE2/J writes out counted repetitions and recurses over the result, without a limit of its own:
 /// `((a{999}){999}){999}` would exhaust the heap of a broker.
-final class RegexCompiler {
+public final class RegexCompiler {
     private static final int SIZE_MAX = 2_000;
     private static final int DEPTH_MAX = 50;
 
@@ -23,10 +24,12 @@ final class RegexCompiler {
 
     private long total;
 
+    RegexCompiler() {}
+
     Pattern compile(Token token, boolean ignoresCase) {
         String expression = UnicodeText.normalize(token.text());
-        total += expandedSize(expression, token);
-        check(total, token);
+        total += expandedSize(expression, token::error);
+        check(total, problem -> token.error(problem + " per filter"));
         try {
             return Pattern.compile(expression, ignoresCase ? Pattern.CASE_INSENSITIVE : 0);
         } catch (PatternSyntaxException e) {
@@ -34,7 +37,14 @@ final class RegexCompiler {
         }
     }
 
-    private static long expandedSize(String expression, Token token) {
+    /// Applies the same limits to an expression outside a filter, before it is compiled.
+    ///
+    /// @throws IllegalArgumentException when it is too large or nested too deeply
+    public static void checkSize(String expression) {
+        expandedSize(expression, IllegalArgumentException::new);
+    }
+
+    private static long expandedSize(String expression, Function<String, RuntimeException> error) {
         Deque<Long> groupStarts = new ArrayDeque<>();
         long size = 0;
         long last = 0;
@@ -49,7 +59,7 @@ final class RegexCompiler {
             } else if (text.equals("(")) {
                 groupStarts.push(size++);
                 if (groupStarts.size() > DEPTH_MAX) {
-                    throw token.error("regular expression nesting depth of " + groupStarts.size()
+                    throw error.apply("regular expression nesting depth of " + groupStarts.size()
                             + " exceeds the limit of " + DEPTH_MAX);
                 }
             } else if (text.equals(")") && !groupStarts.isEmpty()) {
@@ -60,16 +70,16 @@ final class RegexCompiler {
                 boolean keepsLast = "*+?".contains(text) || text.startsWith("(") || text.equals("\\Q\\E");
                 last = keepsLast ? last + 1 : 1;
             }
-            check(size, token);
+            check(size, error);
         }
         return size;
     }
 
-    private static void check(long size, Token token) {
+    private static void check(long size, Function<String, RuntimeException> error) {
         if (size > SIZE_MAX) {
-            throw token.error(String.format(
+            throw error.apply(String.format(
                     Locale.ROOT,
-                    "regular expression expands to at least %,d elements; the limit is %,d per filter",
+                    "regular expression expands to at least %,d elements; the limit is %,d",
                     size,
                     SIZE_MAX));
         }

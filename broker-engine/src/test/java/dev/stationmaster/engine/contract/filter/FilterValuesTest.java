@@ -133,7 +133,7 @@ class FilterValuesTest {
             text matches "(a{600}){2}" or text matches "(b{600}){2}"
             """)
     void limitsTheExpansionOfRegularExpressions(String filter) {
-        assertThatThrownBy(() -> parse(filter)).hasMessageContaining("the limit is 2,000 per filter");
+        assertThatThrownBy(() -> parse(filter)).hasMessageContaining("the limit is 2,000");
     }
 
     /// Brokers search on virtual threads.
