@@ -4,6 +4,7 @@ import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.UserKind;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,10 +22,10 @@ public enum Action {
     NODE_KILL(Glyph.CROSS, Guard.CONFIRM, null, "node kill {0}"),
     NODE_REPLACE(Glyph.LIVE, Guard.CONFIRM, null, "node replace {0} --yes"),
     STATION_CREATE(Glyph.PLUS, Guard.NONE, KeyCode.N, "station create {0}"),
-    STATION_EDIT(Glyph.SETTINGS, Guard.NONE, null, "station edit {*}"),
+    STATION_EDIT(Glyph.SETTINGS, Guard.NONE, null, "station edit {0} {1*}"),
     STATION_PURGE(Glyph.CROSS, Guard.TYPE_NAME, null, "station purge {0} --yes"),
     STATION_REMOVE(Glyph.CROSS, Guard.TYPE_NAME, KeyCode.DELETE, "station rm {0} --yes"),
-    GROUP_RESET(Glyph.LIVE, Guard.UNDO, null, "group reset {1*} --station {0}"),
+    GROUP_RESET(Glyph.LIVE, Guard.UNDO, null, "group reset {1} {2*} --station {0}"),
     GROUP_STRICT(Glyph.SETTINGS, Guard.NONE, null, "group edit {1} --station {0} --strict-order=true"),
     GROUP_RELAX(Glyph.SETTINGS, Guard.NONE, null, "group edit {1} --station {0} --strict-order=false"),
     GROUP_PAUSE(Glyph.PAUSE, Guard.NONE, null, "group pause {1} --station {0}"),
@@ -34,12 +35,12 @@ public enum Action {
     JOB_PAUSE(Glyph.PAUSE, Guard.NONE, null, "job pause {0}"),
     JOB_RESUME(Glyph.PLAY, Guard.NONE, null, "job resume {0}"),
     JOB_CANCEL(Glyph.STOP, Guard.NONE, null, "job cancel {0}"),
-    MESSAGE_SEND(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "produce {*}"),
-    MESSAGES_EXPORT(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "export {*}"),
+    MESSAGE_SEND(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "produce {0} {1} {2*}"),
+    MESSAGES_EXPORT(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "export {0} {1*}"),
     MESSAGES_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "delete {0} {2*} --yes"),
     OPEN(Glyph.UP_RIGHT, Guard.NONE, null, "open {0}"),
     NOTIFY(Glyph.BELL, Guard.NONE, null, "notify ls"),
-    NOTIFY_SET(Glyph.CHECK, Guard.NONE, null, "notify add {*}"),
+    NOTIFY_SET(Glyph.CHECK, Guard.NONE, null, "notify add {0} {1*}"),
     NOTIFY_TEST(Glyph.UP_RIGHT, Guard.NONE, null, "notify test {0}"),
     /// Its dialog asks itself.
     NOTIFY_REMOVE(Glyph.CROSS, Guard.NONE, null, "notify rm {0} --yes"),
@@ -49,7 +50,7 @@ public enum Action {
     SCHEMA_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "schema rm {0} --yes"),
     USER_ADD(Glyph.PLUS, Guard.NONE, KeyCode.N, "user add {0}"),
     PERSON_ADD(Glyph.PLUS, Guard.NONE, null, "user add {0} --kind=management"),
-    USER_ROLE(Glyph.SETTINGS, Guard.NONE, null, "user role {*}"),
+    USER_ROLE(Glyph.SETTINGS, Guard.NONE, null, "user role {0} {1*}"),
     /// Its dialog asks itself.
     USER_PASSWORD(Glyph.LIVE, Guard.NONE, null, "user passwd {0}"),
     USER_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "user rm {0} --yes"),
@@ -153,26 +154,33 @@ public enum Action {
 
     /// The same on the command line, as it is typed into a shell.
     ///
-    /// @param gaps what fills `{0}`, `{1}`…, or all together `{*}`, or from the third on `{2*}`
-    /// @param options that lead to the cluster
+    /// @param gaps `{0}`, `{1}`… are values; `{*}` (all) and `{2*}` (from the third on) may also contain options
+    /// @param options pairs of name and value that select the cluster
     public String command(List<String> gaps, List<String> options) {
-        StringBuilder line = new StringBuilder("stationmaster");
-        for (String word : template.split(" ")) {
-            if (word.endsWith("*}")) {
-                int first = word.equals("{*}") ? 0 : word.charAt(1) - '0';
-                gaps.stream().skip(first).forEach(gap -> line.append(' ').append(quoted(gap)));
-            } else if (word.startsWith("{")) {
-                line.append(' ').append(quoted(gaps.get(word.charAt(1) - '0')));
+        CommandText command = new CommandText();
+        Iterator<String> parts = List.of(template.split(" ")).iterator();
+        while (parts.hasNext()) {
+            String part = parts.next();
+            if (part.endsWith("*}")) {
+                command.addArguments(
+                        gaps.stream().skip(part.equals("{*}") ? 0 : index(part)).toList());
+            } else if (part.startsWith("{")) {
+                command.addOperand(gaps.get(index(part)));
+            } else if (part.equals("--station")) {
+                command.addOption(part, gaps.get(index(parts.next())));
+            } else if (part.startsWith("--")) {
+                command.addOption(part);
             } else {
-                line.append(' ').append(word);
+                command.addSubcommand(part);
             }
         }
-        options.forEach(option -> line.append(' ').append(quoted(option)));
-        return line.toString();
+        for (int i = 0; i < options.size(); i += 2) {
+            command.addOption(options.get(i), options.get(i + 1));
+        }
+        return command.toString();
     }
 
-    /// As a POSIX shell and PowerShell take it for one word.
-    private static String quoted(String word) {
-        return word.matches("[A-Za-z0-9_./:@%+=,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    private static int index(String placeholder) {
+        return placeholder.charAt(1) - '0';
     }
 }

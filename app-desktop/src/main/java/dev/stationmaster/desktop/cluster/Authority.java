@@ -91,7 +91,7 @@ record Authority(Path folder, String cluster) {
             }
         } catch (IOException | GeneralSecurityException | OperatorCreationException cause) {
             throw ClusterException.failed(
-                    "SM-TLS", "cannot make certificates in " + folder + ": " + cause.getMessage());
+                    "SM-TLS", "failed to create certificates in " + folder + ": " + cause.getMessage());
         }
     }
 

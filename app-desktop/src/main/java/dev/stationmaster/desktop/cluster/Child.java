@@ -119,8 +119,8 @@ final class Child {
             }
         } catch (IOException | JacksonException cause) {
             String end = awaitExit(Duration.ofSeconds(5))
-                    ? "ended with exit code " + process.exitValue() + " before it was ready"
-                    : "said no JSON: " + cause.getMessage();
+                    ? "exited with code " + process.exitValue() + " before it was ready"
+                    : "did not report readiness: " + cause.getMessage();
             ready.completeExceptionally(
                     ClusterException.failed("SM-PROCESS-START", name + " " + end + " (log: " + log.file() + ")"));
         }
@@ -131,14 +131,14 @@ final class Child {
         String code = line.path("code").asString("SM-PROCESS-START");
         int exit = code.equals("SM-PORT-TAKEN") ? ClusterException.PORT_TAKEN : ClusterException.FAILED;
         return new ClusterException(
-                code, exit, name + " did not start: " + line.path("message").asString("it gave no reason"));
+                code, exit, name + " failed to start: " + line.path("message").asString("no reason given"));
     }
 
     private static String readLine(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int read = in.read(); read != '\n'; read = in.read()) {
             if (read < 0 || line.size() == FIRST_LINE_BYTES_MAX) {
-                throw new IOException("no ready line on stdout, but " + line.size() + " other bytes");
+                throw new IOException("expected a ready line on stdout, got " + line.size() + " bytes without one");
             }
             line.write(read);
         }

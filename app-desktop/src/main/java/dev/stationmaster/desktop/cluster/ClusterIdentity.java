@@ -31,8 +31,8 @@ public record ClusterIdentity(int version, String name, int nodes, String sync, 
             if (stored.version != VERSION) {
                 throw ClusterException.failed(
                         "SM-DATA-VERSION",
-                        "the data directory " + data + " is of version " + stored.version + " (expected: " + VERSION
-                                + "); use the Stationmaster that made it");
+                        "the data directory " + data + " has format version " + stored.version + " (expected: "
+                                + VERSION + "); use the Stationmaster version that created it");
             }
         });
         return found;
@@ -56,9 +56,8 @@ public record ClusterIdentity(int version, String name, int nodes, String sync, 
             throw ClusterException.failed(
                     "SM-NODE-COUNT",
                     "the cluster in " + data + " has " + stored.nodes + (stored.nodes == 1 ? " node" : " nodes")
-                            + ", not " + asked + "; `stationmaster scale --nodes " + asked
-                            + "` is not implemented yet, so leave --nodes out"
-                            + " or name another folder with --data");
+                            + ", not " + asked
+                            + "; the number of nodes cannot be changed. Omit --nodes, or use another directory with --data");
         }
         String sync = options.sync().orElse(stored.sync);
         ClusterIdentity identity = new ClusterIdentity(VERSION, stored.name, stored.nodes, sync, stored.diskIds);
@@ -77,15 +76,15 @@ public record ClusterIdentity(int version, String name, int nodes, String sync, 
             if (Files.exists(data.node(node).resolve("raft"))) {
                 throw ClusterException.failed(
                         "SM-DATA-IDENTITY",
-                        data.node(node) + " holds messages, but " + data.clusterFile()
-                                + " is missing; bring that file back, or use another data directory");
+                        data.node(node) + " contains messages, but " + data.clusterFile()
+                                + " is missing; restore that file, or use another data directory");
             }
             String diskId = randomHex(DISK_ID_BYTES);
             try {
                 ClusterStorage.format(data.node(node), diskId);
             } catch (IOException cause) {
                 throw ClusterException.failed(
-                        "SM-DATA", "cannot make " + data.node(node) + ": " + DataDirectory.reason(cause));
+                        "SM-DATA", "failed to create " + data.node(node) + ": " + DataDirectory.reason(cause));
             }
             diskIds.add(diskId);
         }

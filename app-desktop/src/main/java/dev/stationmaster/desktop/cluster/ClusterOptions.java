@@ -46,25 +46,24 @@ public record ClusterOptions(
             throw ClusterException.wrongUsage("--trusted-proxy: " + cause.getMessage());
         }
         nodes.filter(count -> count != 1 && count != 3 && count != 5).ifPresent(count -> {
-            throw ClusterException.wrongUsage("--nodes " + count + " (expected: 1, 3 or 5)");
+            throw ClusterException.wrongUsage("--nodes must be 1, 3 or 5, got " + count);
         });
         sync.filter(mode -> !mode.equals("always") && !mode.equals("interval")).ifPresent(mode -> {
-            throw ClusterException.wrongUsage("--sync " + mode + " (expected: always or interval)");
+            throw ClusterException.wrongUsage("--sync must be always or interval, got '" + mode + "'");
         });
         if (!token.orElse("").matches("[!-~]{0,256}")) {
-            throw ClusterException.wrongUsage(
-                    "--token cannot be used (expected: up to 256 letters, digits and signs of ASCII, no blanks)");
+            throw ClusterException.wrongUsage("--token must be at most 256 printable ASCII characters, without spaces");
         }
         nodeMemory.ifPresent(size -> NodeMemory.parse(size, NodeMemory.machineMebibytes()));
         if (host.isBlank()) {
-            throw ClusterException.wrongUsage("--host is empty (expected: an address of this machine)");
+            throw ClusterException.wrongUsage("--host must not be empty");
         }
         password.filter(String::isEmpty).ifPresent(empty -> {
-            throw ClusterException.wrongUsage("--password is empty");
+            throw ClusterException.wrongUsage("--password must not be empty");
         });
         postgresUrl.filter(url -> !url.startsWith("jdbc:postgresql:")).ifPresent(url -> {
             throw ClusterException.wrongUsage(
-                    "--postgres " + url + " (expected: jdbc:postgresql://host:port/database)");
+                    "--postgres must be a JDBC URL such as jdbc:postgresql://host:port/database");
         });
     }
 

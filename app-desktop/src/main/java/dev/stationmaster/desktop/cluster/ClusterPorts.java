@@ -41,13 +41,12 @@ record ClusterPorts(Map<String, Integer> byName) {
         for (Name name : names(nodes)) {
             int port = bases.of(name.key()).orElse(name.key().standard()) + name.offset();
             if (port > 65_535) {
-                throw ClusterException.wrongUsage(
-                        "the " + name.words() + " would be " + port + " (expected: 1..65535)");
+                throw ClusterException.wrongUsage("the " + name.words() + " must be between 1 and 65535, got " + port);
             }
             Name other = users.put(port, name);
             if (other != null) {
                 throw ClusterException.wrongUsage(
-                        "port " + port + " would be both the " + other.words() + " and the " + name.words());
+                        "port " + port + " is assigned to both the " + other.words() + " and the " + name.words());
             }
             ports.put(name.toString(), port);
         }

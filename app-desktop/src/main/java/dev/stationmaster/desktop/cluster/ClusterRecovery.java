@@ -37,7 +37,7 @@ public final class ClusterRecovery implements AutoCloseable {
             ClusterIdentity identity = ClusterIdentity.load(data).orElseThrow(() -> noCluster(data));
             if (from.isPresent() && (from.getAsInt() < 1 || from.getAsInt() > identity.nodes())) {
                 throw ClusterException.wrongUsage(
-                        "--from " + from.getAsInt() + " (expected: 1.." + identity.nodes() + ")");
+                        "--from must be between 1 and " + identity.nodes() + ", got " + from.getAsInt());
             }
             LeftOvers.end(data, Programs.STANDARD);
             NodeDisks disks = new NodeDisks(data, identity, secrets);
@@ -45,8 +45,7 @@ public final class ClusterRecovery implements AutoCloseable {
             QuorumRecovery.GroupPlan meta = plan.groups().getFirst();
             if (from.isPresent() && !meta.isComplete() && meta.source() != from.getAsInt()) {
                 throw ClusterException.failed(
-                        "SM-DATA",
-                        "node " + from.getAsInt() + " has no usable replica of the meta group; leave --from out");
+                        "SM-DATA", "node " + from.getAsInt() + " has no usable replica of the meta group; omit --from");
             }
             return new ClusterRecovery(data, lock, disks, plan);
         } catch (RuntimeException failure) {
@@ -75,7 +74,7 @@ public final class ClusterRecovery implements AutoCloseable {
         log("recovery started by " + System.getProperty("user.name"), describe());
         disks.recordNewIds(disks.nodes());
         disks.change(plan::apply);
-        log("recovery finished", List.of("Disk ids " + before + " are replaced by " + disks.ids() + "."));
+        log("recovery finished", List.of("Disk IDs " + before + " were replaced by " + disks.ids() + "."));
     }
 
     public Path logFile() {
@@ -88,7 +87,7 @@ public final class ClusterRecovery implements AutoCloseable {
     }
 
     private static String describe(QuorumRecovery.GroupPlan group) {
-        String state = "Group " + group.group() + ": " + group.intact() + " of "
+        String state = "Raft group " + group.group() + ": " + group.intact() + " of "
                 + group.members().size() + " replicas intact; ";
         if (group.source() == 0) {
             return state + "no node has its data. Its stations and streams restart empty.";
@@ -110,12 +109,13 @@ public final class ClusterRecovery implements AutoCloseable {
             Files.write(
                     logFile(), lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
         } catch (IOException cause) {
-            throw ClusterException.failed("SM-DATA", "cannot write " + logFile() + ": " + DataDirectory.reason(cause));
+            throw ClusterException.failed(
+                    "SM-DATA", "failed to write " + logFile() + ": " + DataDirectory.reason(cause));
         }
     }
 
     private static ClusterException noCluster(DataDirectory data) {
         return ClusterException.failed(
-                "SM-DATA", data + " holds no cluster to recover: cluster.json or secrets.json is missing");
+                "SM-DATA", data + " contains no cluster to recover: cluster.json or secrets.json is missing");
     }
 }

@@ -68,7 +68,10 @@ final class ClusterTls {
                         .forEach(address -> names.add(address.getHostAddress().replaceFirst("%.*", "")));
                 names.add(InetAddress.getLocalHost().getHostName());
             } catch (IOException unknown) {
-                LOG.warn("the certificate is only for {}: {}", names, unknown.getMessage());
+                LOG.warn(
+                        "Failed to list this machine's addresses; the certificate covers only {}: {}",
+                        names,
+                        unknown.getMessage());
             }
         }
         return names;
@@ -82,7 +85,7 @@ final class ClusterTls {
         } catch (ClusterException unusable) {
             if (!problem.equals(unusable.text())) {
                 problem = unusable.text();
-                LOG.warn("TLS goes on with the former certificates: {}", problem);
+                LOG.warn("Failed to reload the TLS certificates; keeping the previous ones: {}", problem);
             }
         }
     }

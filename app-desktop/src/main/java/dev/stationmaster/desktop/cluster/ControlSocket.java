@@ -43,7 +43,7 @@ final class ControlSocket implements AutoCloseable {
             throw new ClusterException(
                     "SM-DATA",
                     ClusterException.FAILED,
-                    "cannot open the supervisor's socket: " + cause.getMessage(),
+                    "failed to open the supervisor's control socket: " + cause.getMessage(),
                     cause);
         }
     }
@@ -64,7 +64,7 @@ final class ControlSocket implements AutoCloseable {
             server.close();
 
         } catch (IOException cause) {
-            LOG.warn("the supervisor's socket {} was not removed: {}", path(), cause.getMessage());
+            LOG.warn("Failed to delete the control socket {}: {}", path(), cause.getMessage());
         }
     }
 
@@ -96,7 +96,7 @@ final class ControlSocket implements AutoCloseable {
                 }
             }
         } catch (IOException gone) {
-            LOG.debug("a control connection ended: {}", gone.getMessage());
+            LOG.debug("Control connection closed: {}", gone.getMessage());
         } finally {
             connections.release();
         }
@@ -108,7 +108,7 @@ final class ControlSocket implements AutoCloseable {
         } catch (ClusterException cause) {
             return Map.of("ok", false, "code", cause.code(), "message", cause.text());
         } catch (JacksonException cause) {
-            return Map.of("ok", false, "code", "SM-USAGE", "message", "the request is no JSON");
+            return Map.of("ok", false, "code", "SM-USAGE", "message", "the request is not valid JSON");
         }
     }
 

@@ -3,7 +3,11 @@ package dev.stationmaster.desktop.cluster;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
@@ -138,9 +142,14 @@ public record DataDirectory(Path root) {
 
     /// What went wrong without the class names that files' exceptions put in their messages.
     static String reason(IOException cause) {
-        return cause instanceof java.nio.file.FileSystemException file && file.getReason() != null
-                ? file.getReason() + " (" + file.getFile() + ")"
-                : cause.getClass().getSimpleName().replace("Exception", "") + " " + cause.getMessage();
+        return switch (cause) {
+            case FileSystemException file
+            when file.getReason() != null -> file.getReason() + " (" + file.getFile() + ")";
+            case AccessDeniedException file -> "permission denied (" + file.getFile() + ")";
+            case NoSuchFileException file -> "no such file or directory (" + file.getFile() + ")";
+            case FileAlreadyExistsException file -> "file already exists (" + file.getFile() + ")";
+            default -> cause.getClass().getSimpleName().replace("Exception", "") + " " + cause.getMessage();
+        };
     }
 
     @Override

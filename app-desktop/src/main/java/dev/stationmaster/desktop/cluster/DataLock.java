@@ -29,14 +29,14 @@ final class DataLock implements AutoCloseable {
                         "SM-DATA-IN-USE",
                         ClusterException.DATA_IN_USE,
                         "the data directory " + data + " is in use" + holder
-                                + "; `stationmaster down --data DIR` ends it, or use another directory");
+                                + "; stop it with `stationmaster down --data DIR`, or use another directory");
             }
             return new DataLock(channel);
         } catch (IOException cause) {
             throw new ClusterException(
                     "SM-DATA",
                     ClusterException.FAILED,
-                    "cannot lock " + data + ": " + DataDirectory.reason(cause),
+                    "failed to lock " + data + ": " + DataDirectory.reason(cause),
                     cause);
         }
     }

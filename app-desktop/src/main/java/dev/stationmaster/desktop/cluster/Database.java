@@ -119,7 +119,7 @@ final class Database {
                 }
             }
             if (!starting.join(START_END_PATIENCE)) {
-                LOG.warn("PostgreSQL's start does not end");
+                LOG.warn("Timed out waiting for PostgreSQL's startup to be canceled");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -152,7 +152,7 @@ final class Database {
             }
         }
         if (Thread.interrupted()) {
-            throw new EmbeddedDatabaseException("SM-STOPPED", "stopped while it was starting");
+            throw new EmbeddedDatabaseException("SM-STOPPED", "stopped during startup");
         }
     }
 
@@ -165,13 +165,13 @@ final class Database {
             state = Supervised.State.STOPPED;
             return;
         }
-        startAgain("PostgreSQL ended with exit code " + code);
+        startAgain("PostgreSQL exited with code " + code);
     }
 
     private void startAgain(String why) {
         Duration wait = policy.onEnd(System.nanoTime()).orElseThrow();
         state = Supervised.State.RESTARTING;
-        LOG.warn("{}; it starts again in {} s", why, wait.toSeconds());
+        LOG.warn("{}; restarting in {} s", why, wait.toSeconds());
         loop.schedule(wait, this::restart);
     }
 
@@ -216,9 +216,9 @@ final class Database {
             if (wrong.found() > wrong.needed()) {
                 throw ClusterException.failed(
                         "SM-METADATA-VERSION",
-                        "the metadata has schema " + wrong.found()
-                                + ", made by a newer Stationmaster (this one knows " + wrong.needed()
-                                + "); use that version");
+                        "the metadata database has schema version " + wrong.found()
+                                + ", written by a newer Stationmaster (this version supports " + wrong.needed()
+                                + "); use the newer version");
             }
             MetadataStores.migrate(connection);
         }

@@ -51,7 +51,7 @@ public final class DetachedSupervisor {
             }
             throw calledOff;
         } catch (IOException cause) {
-            throw ClusterException.failed("SM-PROCESS-START", "cannot run a supervisor: " + cause.getMessage());
+            throw ClusterException.failed("SM-PROCESS-START", "failed to start the supervisor: " + cause.getMessage());
         }
     }
 
@@ -106,7 +106,7 @@ public final class DetachedSupervisor {
             throw new ClusterException(
                     json.path("code").asString("SM-START"),
                     exit,
-                    json.path("message").asString("it gave no reason"));
+                    json.path("message").asString("no reason given"));
         } catch (JacksonException cause) {
             throw endedSilently(options);
         }
@@ -115,7 +115,7 @@ public final class DetachedSupervisor {
     private static ClusterException endedSilently(ClusterOptions options) {
         return ClusterException.failed(
                 "SM-START",
-                "the supervisor ended without a word (log: " + options.data().log("supervisor-errors") + ")");
+                "the supervisor exited unexpectedly (log: " + options.data().log("supervisor-errors") + ")");
     }
 
     /// Passwords go by the environment: a command line is seen by everybody on the machine.

@@ -85,9 +85,11 @@ public final class HealthProbe {
             }
             return response.has("error")
                     ? node.assessed(DEGRADED, response.path("error").asString(""), health)
-                    : node.assessed(UNKNOWN, "its monitoring port " + node.monitor() + " reports no health", null);
+                    : node.assessed(
+                            UNKNOWN, "its monitoring port " + node.monitor() + " returned no health report", null);
         } catch (IOException | JacksonException cause) {
-            String reason = "its process is running, but its monitoring port " + node.monitor() + " does not respond: ";
+            String reason =
+                    "its process is running, but its monitoring port " + node.monitor() + " is not responding: ";
             return node.assessed(UNKNOWN, reason + cause.getMessage(), null);
         }
     }

@@ -63,7 +63,7 @@ final class HeldRelease implements AutoCloseable {
         if (!jars.stream().allMatch(Jar::isInPlace)) {
             classPath = copies();
             letGo();
-            LOG.info("{} is no longer installed: until `stationmaster restart` it is started from {}", release, refuge);
+            LOG.info("{} is no longer installed; using the copy in {} until `stationmaster restart`", release, refuge);
         }
         return classPath;
     }
@@ -84,7 +84,7 @@ final class HeldRelease implements AutoCloseable {
                 Files.delete(file);
             }
         } catch (IOException | UncheckedIOException cause) {
-            LOG.warn("{} was not removed: {}", folder, cause.getMessage());
+            LOG.warn("Failed to delete {}: {}", folder, cause.getMessage());
         }
     }
 
@@ -103,7 +103,7 @@ final class HeldRelease implements AutoCloseable {
             delete(refuge);
             throw ClusterException.failed(
                     "SM-DATA",
-                    release + " is no longer installed and cannot be kept in " + refuge + ": "
+                    release + " is no longer installed and could not be copied to " + refuge + ": "
                             + DataDirectory.reason(cause));
         }
     }
@@ -113,7 +113,7 @@ final class HeldRelease implements AutoCloseable {
             try {
                 jar.content().close();
             } catch (IOException cause) {
-                LOG.debug("{} was not closed", jar.path(), cause);
+                LOG.debug("Failed to close {}", jar.path(), cause);
             }
         }
         jars.clear();

@@ -71,7 +71,7 @@ final class Installation {
 
     private static ClusterException unusable(String why) {
         return ClusterException.failed(
-                "SM-INSTALLATION", "the installed program cannot be used: " + why + "; install it again");
+                "SM-INSTALLATION", "the installation is broken: " + why + "; reinstall Stationmaster");
     }
 
     /// Past the class loader, which goes on reading the files that it opened at the start.

@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.TextFiles;
 import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -23,6 +26,8 @@ final class JsonFile {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
+    private static final long FILE_BYTES_MAX = 1 << 20;
+
     private JsonFile() {}
 
     /// What a cluster cannot be without.
@@ -31,30 +36,36 @@ final class JsonFile {
     /// @throws ClusterException when it is damaged
     static <T> Optional<T> read(Path file, Class<T> type) {
         try {
-            return Optional.ofNullable(JSON.readValue(Files.readAllBytes(file), type));
-        } catch (NoSuchFileException absent) {
-            return Optional.empty();
-        } catch (IOException cause) {
-            throw new ClusterException(
-                    "SM-DATA",
-                    ClusterException.FAILED,
-                    "cannot read " + file + ": " + DataDirectory.reason(cause),
-                    cause);
+            return Optional.ofNullable(JSON.readValue(TextFiles.read(file, FILE_BYTES_MAX), type));
+        } catch (InvalidInputException cause) {
+            if (cause.getCause() instanceof NoSuchFileException) {
+                return Optional.empty();
+            }
+            String code = cause.getCause() instanceof IOException ? "SM-DATA" : "SM-DATA-DAMAGED";
+            throw new ClusterException(code, ClusterException.FAILED, String.valueOf(cause.getMessage()), cause);
         } catch (JacksonException cause) {
             throw new ClusterException(
                     "SM-DATA-DAMAGED",
                     ClusterException.FAILED,
-                    file + " is " + (file.toFile().length() == 0 ? "empty" : "damaged")
-                            + "; bring it back from a backup, or use another data directory",
+                    file + " is " + (file.toFile().length() == 0 ? "empty" : "damaged" + position(cause))
+                            + "; fix it, restore it from a backup, or use another data directory",
                     cause);
         }
+    }
+
+    /// Leaves out the parser's message, which may quote a secret.
+    private static String position(JacksonException cause) {
+        TokenStreamLocation location = cause.getLocation();
+        return location == null || location.getLineNr() < 1
+                ? ""
+                : " at line " + location.getLineNr() + ", column " + location.getColumnNr();
     }
 
     /// What is made anew at the next start: a damaged file counts as none.
     static <T> Optional<T> readIfWhole(Path file, Class<T> type) {
         try {
-            return Optional.ofNullable(JSON.readValue(Files.readAllBytes(file), type));
-        } catch (IOException | JacksonException unusable) {
+            return read(file, type);
+        } catch (ClusterException unusable) {
             return Optional.empty();
         }
     }
@@ -94,7 +105,7 @@ final class JsonFile {
             throw new ClusterException(
                     "SM-DATA",
                     ClusterException.FAILED,
-                    "cannot write " + file + ": " + DataDirectory.reason(cause),
+                    "failed to write " + file + ": " + DataDirectory.reason(cause),
                     cause);
         }
     }

@@ -24,7 +24,8 @@ public final class LocalSupervisor {
 
     /// For what cannot be done without one.
     public static SupervisorClient require(DataDirectory data) {
-        return find(data).orElseThrow(() -> ClusterException.failed("SM-NOT-RUNNING", "nothing runs on " + data));
+        return find(data)
+                .orElseThrow(() -> ClusterException.failed("SM-NOT-RUNNING", "no cluster is running in " + data));
     }
 
     /// Stops the whole cluster; returns when its supervisor has ended. Without a supervisor, ends the processes
@@ -63,8 +64,8 @@ public final class LocalSupervisor {
         } catch (TimeoutException late) {
             throw ClusterException.failed(
                     "SM-STOP",
-                    "the supervisor (pid " + supervisor.pid() + ") still runs after " + Patience.CHANGE.toSeconds()
-                            + " s");
+                    "the supervisor (pid " + supervisor.pid() + ") is still running after "
+                            + Patience.CHANGE.toSeconds() + " s");
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         } catch (InterruptedException interrupted) {

@@ -24,7 +24,8 @@ public final class MigrationMain {
 
     private static void migrate(DataDirectory data) {
         Credentials kept = Credentials.read(data)
-                .orElseThrow(() -> ClusterException.failed("SM-CREDENTIALS", "cannot read " + data.credentialsFile()));
+                .orElseThrow(
+                        () -> ClusterException.failed("SM-CREDENTIALS", "failed to read " + data.credentialsFile()));
         MetadataConfig connection = new MetadataConfig(kept.jdbcUrl(), kept.jdbcUser(), kept.jdbcPassword());
         try (MetadataStores stores = MetadataStores.connect(connection)) {
             Database.migrate(stores, connection);

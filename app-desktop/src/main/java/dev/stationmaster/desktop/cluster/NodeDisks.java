@@ -51,8 +51,8 @@ final class NodeDisks {
             throw new ClusterException(
                     "SM-DATA",
                     ClusterException.FAILED,
-                    "cannot change the node directories in " + data + ": " + DataDirectory.reason(cause)
-                            + "; fix that and repeat the command",
+                    "failed to update the node directories in " + data + ": " + DataDirectory.reason(cause)
+                            + "; fix the cause and run the command again",
                     cause);
         }
     }

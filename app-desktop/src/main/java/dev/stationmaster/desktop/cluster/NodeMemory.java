@@ -1,11 +1,10 @@
 package dev.stationmaster.desktop.cluster;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.Sizes;
 import java.lang.management.ManagementFactory;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +13,6 @@ import org.slf4j.LoggerFactory;
 final class NodeMemory {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMemory.class);
     private static final String AUTO = "auto";
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([mg])(?:i?b)?");
     private static final long MEBIBYTES_MIN = 256;
     private static final long DEFAULT_MEBIBYTES_MIN = 384;
     private static final long DEFAULT_MEBIBYTES_MAX = 2048;
@@ -43,15 +41,16 @@ final class NodeMemory {
         if (size.equals(AUTO)) {
             return 0;
         }
-        Matcher parts = SIZE.matcher(size.toLowerCase(Locale.ROOT));
-        if (!parts.matches()) {
+        long mebibytes;
+        try {
+            mebibytes = Sizes.parseBinary(size) >> 20;
+        } catch (InvalidInputException e) {
             throw ClusterException.wrongUsage(
-                    "--node-memory " + size + " (expected: a size such as 512m or 2g, or auto)");
+                    "--node-memory must be a size such as 512m or 2g, or auto. " + e.getMessage());
         }
-        long mebibytes = Long.parseLong(parts.group(1)) * (parts.group(2).equals("g") ? 1024 : 1);
         if (mebibytes < MEBIBYTES_MIN || mebibytes > machineMebibytes) {
-            throw ClusterException.wrongUsage("--node-memory " + size + " (expected: from " + MEBIBYTES_MIN + "m to "
-                    + machineMebibytes + "m, the memory of this machine)");
+            throw ClusterException.wrongUsage("--node-memory must be between " + MEBIBYTES_MIN + "m and "
+                    + machineMebibytes + "m (the memory of this machine), got " + size);
         }
         return mebibytes;
     }
@@ -85,7 +84,7 @@ final class NodeMemory {
             return false;
         }
         LOG.warn(
-                "{} ran out of memory with {} MiB of heap and starts again with {} MiB; purge or delete streams, or"
+                "{} ran out of memory with {} MiB of heap; restarting with {} MiB. Purge or delete streams, or"
                         + " keep this size with `up --node-memory {}m`",
                 node,
                 mebibytes,

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// Replaces the disk of a node in a running cluster, one node at a time: the node gets a new disk id and empty
+/// Replaces the disk of a node in a running cluster, one node at a time: the node gets a new disk ID and empty
 /// replicas, which the other nodes fill. Thread-safe; it blocks, so it must not run on the supervisor's loop.
 final class NodeReplacement {
     /// The code of a node whose Raft log fails its checksums.
@@ -54,18 +54,18 @@ final class NodeReplacement {
     /// @throws ClusterException if it would refuse
     String describe(int node) {
         requireQuorum(node);
-        String restart = "Node " + node + " restarts with a new disk id and copies its replicas from the other nodes. ";
+        String restart = "Node " + node + " restarts with a new disk ID and copies its replicas from the other nodes. ";
         if (disks.storage().hasSingleReplicaFiles(node)) {
             return restart + "Its single-replica stations and streams are kept.";
         }
-        String lost = "The files of its single-replica stations and streams are gone. They restart empty, without"
+        String lost = "The files of its single-replica stations and streams are missing. They restart empty, without"
                 + " consumers";
         return restart
                 + singleReplicaNames(node)
                         .map(names -> names.isEmpty()
                                 ? "It has no single-replica stations or streams, so nothing is lost."
                                 : lost + ": " + abbreviate(names) + ".")
-                        .orElse(lost + "; the other nodes did not list their names.");
+                        .orElse(lost + "; the other nodes did not report their names.");
     }
 
     /// Returns when the node is ready; it may still be catching up.
@@ -110,7 +110,7 @@ final class NodeReplacement {
         try {
             disks.nodes().forEach(this::maybeRejoin);
         } catch (ClusterException failure) {
-            LOG.warn("A node with a damaged Raft log did not rejoin: {}", failure.text());
+            LOG.warn("A node with a damaged Raft log failed to rejoin: {}", failure.text());
         } finally {
             lock.unlock();
         }
@@ -127,7 +127,7 @@ final class NodeReplacement {
         }
         String why = disks.nodes().size() == 1
                 ? "it is the only node. If its disk is lost"
-                : "without it, these groups have no quorum: " + String.join(", ", groups)
+                : "without it, these Raft groups have no quorum: " + String.join(", ", groups)
                         + ". Start the other nodes, or wait until a replaced one has caught up. If their disks are"
                         + " lost too";
         throw ClusterException.failed(
@@ -143,7 +143,7 @@ final class NodeReplacement {
                 try {
                     return Optional.of(namesInGroup(other, "r1-" + node));
                 } catch (IOException | JacksonException failure) {
-                    LOG.info("node-{} did not list its stations: {}", other, failure.getMessage());
+                    LOG.info("Failed to list the stations of node-{}: {}", other, failure.getMessage());
                 }
             }
         }

@@ -73,9 +73,9 @@ final class NodeStarts {
         boolean disksLost = causes.stream()
                 .anyMatch(cause -> cause instanceof ClusterException refusal
                         && NodeReplacement.LOST_DISK.contains(refusal.code()));
-        String text = causes.size() + " of " + count + " nodes did not start, so there is no quorum. "
+        String text = causes.size() + " of " + count + " nodes failed to start, so there is no quorum. "
                 + (disksLost
-                        ? "`node replace` needs a quorum: bring the disks back, or run `stationmaster recover`. "
+                        ? "`node replace` needs a quorum: restore the disks, or run `stationmaster recover`. "
                         : "")
                 + causes.stream().map(Throwable::getMessage).collect(Collectors.joining(". "));
         return new ClusterException(disksLost ? "SM-NO-QUORUM" : known.code(), known.exitCode(), text, first);

@@ -19,11 +19,11 @@ public record PortBases(Map<PortKey, Integer> given) {
             int equals = part.indexOf('=');
             String word = equals < 0 ? part : part.substring(0, equals).strip();
             PortKey key = PortKey.of(word)
-                    .orElseThrow(() -> ClusterException.wrongUsage("--port-base names '" + word
-                            + "' (expected: key=port with key one of " + PortKey.words() + ")"));
+                    .orElseThrow(() -> ClusterException.wrongUsage("Unknown key '" + word
+                            + "' in --port-base; expected key=port with one of: " + PortKey.words()));
             String value = equals < 0 ? "" : part.substring(equals + 1).strip();
             if (bases.put(key, port(word, value)) != null) {
-                throw ClusterException.wrongUsage("--port-base names " + word + " twice");
+                throw ClusterException.wrongUsage("--port-base specifies " + word + " twice");
             }
         }
         return new PortBases(bases);
@@ -45,7 +45,8 @@ public record PortBases(Map<PortKey, Integer> given) {
     private static int port(String word, String value) {
         int port = value.matches("[0-9]{1,5}") ? Integer.parseInt(value) : 0;
         if (port < 1 || port > 65_535) {
-            throw ClusterException.wrongUsage("--port-base " + word + "=" + value + " (expected: 1..65535)");
+            throw ClusterException.wrongUsage(
+                    "--port-base " + word + " must be between 1 and 65535, got '" + value + "'");
         }
         return port;
     }

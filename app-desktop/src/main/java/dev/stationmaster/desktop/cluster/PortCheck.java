@@ -65,15 +65,15 @@ final class PortCheck {
         return new ClusterException(
                 "SM-PORT-TAKEN",
                 ClusterException.PORT_TAKEN,
-                "port " + port + " (" + what + ") is taken" + holder
-                        + "; end that program, or use `--ports auto` or `--port-base`");
+                "port " + port + " (" + what + ") is already in use" + holder
+                        + "; stop that program, or use `--ports auto` or `--port-base`");
     }
 
     private static ClusterException reserved(String what, int port) {
         return new ClusterException(
                 "SM-PORT-RESERVED",
                 ClusterException.PORT_TAKEN,
-                "port " + port + " (" + what + ") is reserved by the system, no program holds it;"
+                "port " + port + " (" + what + ") is reserved by the operating system;"
                         + " use `--ports auto` or `--port-base`");
     }
 
@@ -93,12 +93,12 @@ final class PortCheck {
             }
             for (InetAddress served : InetAddress.getAllByName(host)) {
                 if (!exists(served)) {
-                    throw ClusterException.wrongUsage("--host " + host + " is no address of this machine");
+                    throw ClusterException.wrongUsage("--host " + host + " is not an address of this machine");
                 }
                 all.add(served);
             }
         } catch (IOException cause) {
-            throw ClusterException.wrongUsage("--host " + host + " is unknown");
+            throw ClusterException.wrongUsage("--host " + host + " cannot be resolved");
         }
         return new ArrayList<>(all);
     }

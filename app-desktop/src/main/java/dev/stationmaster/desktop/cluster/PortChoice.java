@@ -62,9 +62,7 @@ final class PortChoice {
             }
         }
         throw new ClusterException(
-                "SM-PORT-TAKEN",
-                ClusterException.PORT_TAKEN,
-                "no port between " + LOWEST + " and " + highest + " is free");
+                "SM-PORT-TAKEN", ClusterException.PORT_TAKEN, "no free port between " + LOWEST + " and " + highest);
     }
 
     private static int ephemeralStart() {

@@ -98,7 +98,7 @@ final class Processes {
             JsonFile.write(data.pidsFile(), new Form(running));
         } catch (ClusterException cause) {
             // A full disk must not keep a process from being restarted.
-            LOG.warn("The list of running processes is out of date: {}", cause.text());
+            LOG.warn("Failed to update the list of running processes: {}", cause.text());
         }
     }
 

@@ -16,20 +16,20 @@ record RestartOrder(JsonNode cluster) {
         for (JsonNode group : groups()) {
             for (JsonNode member : group.path("members")) {
                 if (!isUp(member)) {
-                    return "node " + member.path("node") + " does not respond";
+                    return "node " + member.path("node") + " is not responding";
                 }
             }
             if (group.path("leader").asInt(0) == 0) {
-                return "group " + group.path("id").asString("") + " has no leader";
+                return "Raft group " + group.path("id").asString("") + " has no leader";
             }
             for (JsonNode member : group.path("members")) {
                 if (!isInSync(member)) {
-                    return "the replica of group " + group.path("id").asString("") + " on node " + member.path("node")
-                            + " is not in sync";
+                    return "the replica of Raft group " + group.path("id").asString("") + " on node "
+                            + member.path("node") + " is not in sync";
                 }
             }
         }
-        return groups().isEmpty() ? "a node knows nothing of the cluster yet" : "";
+        return groups().isEmpty() ? "a node has not received the cluster state yet" : "";
     }
 
     /// One of `candidates` that has a replica out of sync, which a restart may cure, and whose absence costs no

@@ -42,15 +42,16 @@ final class RollingRestart {
     /// Refuses a cluster that has no node to spare, or does not run.
     static void requireWhole(SupervisorStatus status) {
         if (!status.state().equals("running")) {
-            throw ClusterException.failed("SM-RESTART", "the cluster is " + status.state());
+            throw ClusterException.failed("SM-RESTART", "cannot restart while the cluster is " + status.state());
         }
         for (SupervisorStatus.Node node : status.nodes()) {
             if (node.pid() == null) {
                 throw ClusterException.failed(
                         "SM-RESTART",
                         "node " + node.id() + " is " + node.state()
-                                + ", and a restart needs all nodes: `stationmaster node start " + node.id()
-                                + "` first, or `down` and `up`");
+                                + ", but a rolling restart requires all nodes; run `stationmaster node start "
+                                + node.id()
+                                + "` first, or use `down` and `up`");
             }
         }
     }
@@ -71,8 +72,7 @@ final class RollingRestart {
             replace(gateway);
         } catch (ClusterException cause) {
             throw ClusterException.failed(
-                    cause.code(),
-                    cause.text() + "; the restart went no further, `stationmaster status` says what runs");
+                    cause.code(), cause.text() + "; the rolling restart was aborted. Check `stationmaster status`");
         }
     }
 
@@ -99,7 +99,7 @@ final class RollingRestart {
             throw Supervisor.unwrapped(failed);
         } catch (IOException cause) {
             throw ClusterException.failed(
-                    "SM-PROCESS-START", "the installed release cannot be run: " + cause.getMessage());
+                    "SM-PROCESS-START", "failed to run the installed release: " + cause.getMessage());
         }
     }
 
@@ -127,13 +127,13 @@ final class RollingRestart {
                     return stuck;
                 }
             } catch (IOException | JacksonException cause) {
-                why = "node " + asked + " does not respond: " + cause.getMessage();
+                why = "node " + asked + " is not responding: " + cause.getMessage();
             }
             if (waited > STEP_PATIENCE.toNanos()) {
                 throw ClusterException.failed(
                         "SM-RESTART",
                         "the replicas are not in sync after " + STEP_PATIENCE.toSeconds() + " s: " + why
-                                + "; `down` and `up` restart all nodes at once");
+                                + "; use `down` and `up` to restart all nodes at once");
             }
             Supervisor.pause();
         }

@@ -25,7 +25,7 @@ public final class RootPassword {
     public static boolean reset(DataDirectory data, String password) {
         check(password);
         if (data.isNew()) {
-            throw ClusterException.failed("SM-DATA", "there is no cluster in " + data);
+            throw ClusterException.failed("SM-DATA", "no cluster found in " + data);
         }
         Optional<SupervisorClient> supervisor = LocalSupervisor.find(data);
         if (supervisor.isPresent()) {
@@ -68,7 +68,7 @@ public final class RootPassword {
                     waiting.hash(),
                     List.of(new AuditEntry(0, "", "user-password", "root", told, "root", "", Instant.now())));
             if (!file.toFile().delete()) {
-                throw ClusterException.failed("SM-DATA", "cannot delete " + file);
+                throw ClusterException.failed("SM-DATA", "failed to delete " + file);
             }
             return PasswordHash.matches(plan.secrets().rootPassword(), waiting.hash());
         });

@@ -58,16 +58,16 @@ record Secrets(
     static void requirePassword(ClusterOptions options, String rootPassword) {
         if (!options.isLocal() && rootPassword.equals(ClusterOptions.DEFAULT_PASSWORD)) {
             throw ClusterException.wrongUsage("--host " + options.host()
-                    + " with the default password lets anybody in; set another with --password"
-                    + " (at the first start of a data directory) or `stationmaster user passwd root`");
+                    + " is not allowed with the default password; set a password with --password"
+                    + " (on the first start of a data directory) or `stationmaster user passwd root`");
         }
     }
 
     private void requireToken(ClusterOptions options) {
         if (!options.isLocal() && !connectionToken.isEmpty() && connectionToken.length() < PUBLIC_TOKEN_LENGTH_MIN) {
-            throw ClusterException.wrongUsage("--host " + options.host() + " with a connection token of "
-                    + connectionToken.length() + " characters, with which anybody can be root (expected: "
-                    + PUBLIC_TOKEN_LENGTH_MIN + " or more); set another with --token, or none with --token ''");
+            throw ClusterException.wrongUsage("--host " + options.host() + " requires a connection token of at least "
+                    + PUBLIC_TOKEN_LENGTH_MIN + " characters, got " + connectionToken.length()
+                    + "; set a longer one with --token, or disable it with --token ''");
         }
     }
 

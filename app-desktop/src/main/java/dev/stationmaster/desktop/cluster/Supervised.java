@@ -171,7 +171,7 @@ final class Supervised {
             return ready.exceptionallyComposeAsync(failure -> afterFailedStart(started, failure), loop::execute);
         } catch (IOException cause) {
             return notRun(ClusterException.failed(
-                    "SM-PROCESS-START", program.name() + " cannot be run: " + cause.getMessage()));
+                    "SM-PROCESS-START", program.name() + " failed to start: " + cause.getMessage()));
         } catch (ClusterException cause) {
             return notRun(cause);
         }
@@ -187,7 +187,7 @@ final class Supervised {
                 ? retry
                 : CompletableFuture.failedFuture(ClusterException.failed(
                         "SM-OUT-OF-MEMORY",
-                        name() + " ran out of memory while it started (log: "
+                        name() + " ran out of memory during startup (log: "
                                 + program.log().file() + ")"));
     }
 
@@ -232,7 +232,7 @@ final class Supervised {
             retry = launch();
             return;
         }
-        startAgain(reason.isEmpty() ? "ended with exit code " + code : reason);
+        startAgain(reason.isEmpty() ? "exited with code " + code : reason);
     }
 
     /// After the wait of its policy, unless it ended too often.
@@ -243,7 +243,7 @@ final class Supervised {
             transition(State.CRASHED, why);
             return;
         }
-        transition(State.RESTARTING, why + "; starts again in " + wait.get().toSeconds() + " s");
+        transition(State.RESTARTING, why + "; restarting in " + wait.get().toSeconds() + " s");
         loop.schedule(wait.get(), this::restart);
     }
 

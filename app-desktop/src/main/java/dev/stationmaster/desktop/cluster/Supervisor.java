@@ -172,7 +172,7 @@ public final class Supervisor {
         Secrets secrets = Secrets.loadOrMake(options);
         List<String> left = LeftOvers.end(data, programs);
         if (!left.isEmpty()) {
-            notice.accept("ended what a dead supervisor had left: " + String.join(", ", left));
+            notice.accept("stopped processes left behind by a previous supervisor: " + String.join(", ", left));
         }
         NodeDisks disks = new NodeDisks(data, identity, secrets);
         markFormed(disks);
@@ -242,8 +242,8 @@ public final class Supervisor {
         if (first && isKnown && free < FIRST_START_BYTES_MIN) {
             throw ClusterException.failed(
                     "SM-DISK-FULL",
-                    "no space for a cluster in " + data + ": " + (free >> 20)
-                            + " MB are free (needed for the first start: " + (FIRST_START_BYTES_MIN >> 20) + " MB)");
+                    "not enough disk space in " + data + ": " + (free >> 20)
+                            + " MiB free, but the first start requires " + (FIRST_START_BYTES_MIN >> 20) + " MiB");
         }
     }
 
@@ -323,7 +323,7 @@ public final class Supervisor {
     private CompletableFuture<JsonNode> startOnLoop(Supervised process) {
         return loop.call(() -> {
                     if (stopping) {
-                        throw ClusterException.failed("SM-STOPPED", "stopped while it was starting");
+                        throw ClusterException.failed("SM-STOPPED", "stopped during startup");
                     }
                     return process.start();
                 })
@@ -342,8 +342,8 @@ public final class Supervisor {
         if (!matches && options.password().isPresent()) {
             throw ClusterException.failed(
                     "SM-PASSWORD",
-                    "--password is not root's password in " + plan.data()
-                            + "; leave it out, or set it with `stationmaster user passwd root`");
+                    "--password does not match the root password in " + plan.data()
+                            + "; omit it, or change the password with `stationmaster user passwd root`");
         }
         plan.secrets().save(plan.data());
         JsonFile.write(plan.data().credentialsFile(), plan.credentials(matches));
@@ -362,15 +362,15 @@ public final class Supervisor {
                     new BrokerProbe(plan.reachableHost(), plan.ports().of(PortKey.CLIENT, node), tls);
             for (String why = probe.login(user, password); !why.isEmpty(); why = probe.login(user, password)) {
                 if (stopping) {
-                    throw ClusterException.failed("SM-STOPPED", "stopped while it was starting");
+                    throw ClusterException.failed("SM-STOPPED", "stopped during startup");
                 }
                 if (System.nanoTime() > deadline) {
                     nodes.onFailed(
                             node,
                             ClusterException.failed(
                                     "SM-LOGIN",
-                                    "node " + node + " lets " + user + " not in after " + LOGIN_PATIENCE.toSeconds()
-                                            + " s: " + why));
+                                    "failed to log in to node " + node + " as " + user + " within "
+                                            + LOGIN_PATIENCE.toSeconds() + " s: " + why));
                     break;
                 }
                 pause();
@@ -386,7 +386,7 @@ public final class Supervisor {
             TimeUnit.MILLISECONDS.sleep(50);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw ClusterException.failed("SM-STOPPED", "interrupted while it was starting");
+            throw ClusterException.failed("SM-STOPPED", "interrupted during startup");
         }
     }
 
@@ -398,8 +398,8 @@ public final class Supervisor {
                 if (done == before) {
                     throw ClusterException.failed(
                             "SM-START-TIMEOUT",
-                            "the cluster is not ready, and nothing of it got ready for " + START_PATIENCE.toSeconds()
-                                    + " s (logs: " + options.data().logs() + ")");
+                            "cluster startup timed out: no progress for " + START_PATIENCE.toSeconds() + " s (logs: "
+                                    + options.data().logs() + ")");
                 }
                 before = done;
             }
@@ -407,7 +407,7 @@ public final class Supervisor {
             throw unwrapped(failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw ClusterException.failed("SM-STOPPED", "interrupted while it was starting");
+            throw ClusterException.failed("SM-STOPPED", "interrupted during startup");
         }
     }
 
@@ -441,7 +441,7 @@ public final class Supervisor {
         long deadline = System.nanoTime() + patience.toNanos();
         for (Child child : children) {
             if (!child.awaitExit(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
-                LOG.warn("{} did not end within {} s and is killed", child.name(), patience.toSeconds());
+                LOG.warn("{} did not stop within {} s; killing it", child.name(), patience.toSeconds());
                 child.kill();
                 child.awaitExit(Duration.ofSeconds(5));
             }
@@ -454,7 +454,7 @@ public final class Supervisor {
         } catch (ExecutionException failed) {
             throw unwrapped(failed);
         } catch (TimeoutException | InterruptedException late) {
-            throw new IllegalStateException("the supervisor's loop is stuck", late);
+            throw new IllegalStateException("the supervisor's event loop is not responding", late);
         }
     }
 
@@ -463,7 +463,7 @@ public final class Supervisor {
         String op = request.path("op").asString("");
         Cluster made = cluster;
         if (made == null) {
-            throw ClusterException.failed("SM-STARTING", "the cluster is being prepared; try again");
+            throw ClusterException.failed("SM-STARTING", "the cluster is still starting; retry in a moment");
         }
         return switch (op) {
             case "status" -> status(made);
@@ -491,7 +491,7 @@ public final class Supervisor {
             default ->
                 throw ClusterException.failed(
                         "SM-USAGE",
-                        "unknown op '" + op
+                        "unknown operation '" + op
                                 + "' (expected: status, restart, node-kill, node-stop, node-start, node-replace, node-replace-plan, root-password or stop)");
         };
     }
@@ -503,7 +503,7 @@ public final class Supervisor {
 
     private SupervisorStatus restart(Cluster made) {
         if (!restarting.compareAndSet(false, true)) {
-            throw ClusterException.failed("SM-RESTART", "a restart is under way already");
+            throw ClusterException.failed("SM-RESTART", "a restart is already in progress");
         }
         try {
             RollingRestart.requireWhole(status(made));
@@ -524,7 +524,7 @@ public final class Supervisor {
         if (!made.nodes().containsKey(number)) {
             throw ClusterException.failed(
                     "SM-NODE-UNKNOWN",
-                    "there is no node " + number + " (expected: 1.."
+                    "node " + number + " not found (expected: 1.."
                             + made.nodes().size() + ")");
         }
         return number;
@@ -577,7 +577,8 @@ public final class Supervisor {
 
     private Map<String, Object> replace(Cluster made, JsonNode request) {
         if (restarting.get()) {
-            throw ClusterException.failed("SM-RESTART", "a rolling restart is in progress; replace the node after it");
+            throw ClusterException.failed(
+                    "SM-RESTART", "a rolling restart is in progress; replace the node when it has finished");
         }
         made.replacement().replace(number(made, request));
         HealthProbe.awaitInSync(status(made).nodes(), () -> stopping);

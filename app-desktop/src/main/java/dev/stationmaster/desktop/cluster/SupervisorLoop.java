@@ -27,7 +27,7 @@ final class SupervisorLoop implements AutoCloseable {
         try {
             executor.execute(guarded(work));
         } catch (RejectedExecutionException ended) {
-            LOG.debug("work came after the end", ended);
+            LOG.debug("Task submitted after shutdown", ended);
         }
     }
 
@@ -35,7 +35,7 @@ final class SupervisorLoop implements AutoCloseable {
         try {
             executor.schedule(guarded(work), delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException ended) {
-            LOG.debug("work came after the end", ended);
+            LOG.debug("Task submitted after shutdown", ended);
         }
     }
 
@@ -71,7 +71,7 @@ final class SupervisorLoop implements AutoCloseable {
             try {
                 work.run();
             } catch (RuntimeException cause) {
-                LOG.error("the supervisor's loop goes on after an error", cause);
+                LOG.error("Unexpected error in the supervisor's event loop", cause);
             }
         };
     }

@@ -16,17 +16,17 @@ public record TlsChoice(String mode, String certificate, String key, String auth
 
     public TlsChoice {
         if (!List.of("", SOME, "on", "mutual", "off").contains(mode)) {
-            throw ClusterException.wrongUsage("--tls=" + mode + " (expected: on, mutual or off)");
+            throw ClusterException.wrongUsage("--tls must be on, mutual or off, got '" + mode + "'");
         }
         if (certificate.isEmpty() != key.isEmpty()) {
-            throw ClusterException.wrongUsage("only one of --tls-cert and --tls-key is given (expected: both or none)");
+            throw ClusterException.wrongUsage("--tls-cert and --tls-key must be used together");
         }
         if (mode.equals("off") && !certificate.isEmpty()) {
-            throw ClusterException.wrongUsage("--tls=off with --tls-cert (expected: on or mutual)");
+            throw ClusterException.wrongUsage("--tls-cert requires --tls=on or --tls=mutual");
         }
         if (List.of("on", "off").contains(mode) && !authorities.isEmpty()) {
             throw ClusterException.wrongUsage(
-                    "--tls=" + mode + " with --tls-ca, which is for the certificates of clients (expected: mutual)");
+                    "--tls-ca verifies client certificates and requires --tls=mutual, got --tls=" + mode);
         }
     }
 

@@ -187,17 +187,17 @@ public final class CodeText extends StackPane {
 
         @Override
         public int insertTextSegment(int index, int offset, String text, StyleAttributeMap attributes) {
-            throw new UnsupportedOperationException("the text is only read");
+            throw new UnsupportedOperationException("the text is read-only");
         }
 
         @Override
         public void insertLineBreak(int index, int offset) {
-            throw new UnsupportedOperationException("the text is only read");
+            throw new UnsupportedOperationException("the text is read-only");
         }
 
         @Override
         public void removeRange(TextPos start, TextPos end) {
-            throw new UnsupportedOperationException("the text is only read");
+            throw new UnsupportedOperationException("the text is read-only");
         }
 
         @Override

@@ -9,7 +9,8 @@ final class Ellipsis {
 
     private Ellipsis() {}
 
-    static String fit(String text, Font font, double room) {
+    static String fit(String original, Font font, double room) {
+        String text = VisibleText.line(original);
         if (width(text, font) <= room) {
             return text;
         }

@@ -200,6 +200,6 @@ public final class JourneyChart extends CanvasControl {
         graphics.setFill(colour);
         graphics.setTextAlign(alignment);
         graphics.setTextBaseline(VPos.CENTER);
-        graphics.fillText(text, x, y);
+        graphics.fillText(VisibleText.line(text), x, y);
     }
 }

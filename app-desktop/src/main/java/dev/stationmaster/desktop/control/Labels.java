@@ -15,14 +15,12 @@ public final class Labels {
     private Labels() {}
 
     public static Label text(String text, String... styles) {
-        Label label = new Label(text);
-        label.getStyleClass().addAll(styles);
-        return label;
+        return label(VisibleText.line(text), styles);
     }
 
     /// A label that breaks into lines.
     public static Label paragraph(String text, String... styles) {
-        Label label = text(text, styles);
+        Label label = label(VisibleText.lines(text), styles);
         label.setWrapText(true);
         label.setMinHeight(Region.USE_PREF_SIZE);
         return label;
@@ -42,7 +40,9 @@ public final class Labels {
     }
 
     public static Button button(String id, String text, Runnable action, String... styles) {
-        Button button = new Button(text);
+        Button button = new Button(VisibleText.line(text));
+        // An underscore in a name is not a mnemonic.
+        button.setMnemonicParsing(false);
         button.setId(id);
         button.getStyleClass().addAll(styles);
         button.setOnAction(event -> action.run());
@@ -83,8 +83,14 @@ public final class Labels {
 
             @Override
             public T fromString(String text) {
-                throw new UnsupportedOperationException("a choice is chosen, not typed");
+                throw new UnsupportedOperationException("the choice is not editable");
             }
         };
+    }
+
+    private static Label label(String text, String... styles) {
+        Label label = new Label(text);
+        label.getStyleClass().addAll(styles);
+        return label;
     }
 }

@@ -203,6 +203,6 @@ public final class LanesChart extends CanvasControl {
         graphics.setFill(colour);
         graphics.setTextAlign(TextAlignment.LEFT);
         graphics.setTextBaseline(VPos.CENTER);
-        graphics.fillText(text, x, y);
+        graphics.fillText(VisibleText.line(text), x, y);
     }
 }

@@ -67,7 +67,8 @@ public final class PageHead extends HBox {
         bar.setAutoNavigationEnabled(false);
         TreeItem<Crumb> last = BreadCrumbBar.buildTreeModel(crumbs.toArray(Crumb[]::new));
         bar.setCrumbFactory(item -> {
-            Button button = new Button(item.getValue().text());
+            Button button = new Button(VisibleText.line(item.getValue().text()));
+            button.setMnemonicParsing(false);
             button.getStyleClass().add("crumb");
             button.setFocusTraversable(!item.isLeaf());
             if (item.isLeaf()) {

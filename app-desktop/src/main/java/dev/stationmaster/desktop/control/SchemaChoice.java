@@ -1,11 +1,7 @@
 package dev.stationmaster.desktop.control;
 
-import static dev.stationmaster.desktop.i18n.Texts.t;
-
+import dev.stationmaster.engine.input.TextFiles;
 import dev.stationmaster.gateway.contract.PayloadFields;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// What somebody wants a payload to be read with, in place of the version that it was written with.
@@ -32,6 +28,9 @@ sealed interface SchemaChoice {
 
     /// @param message of a protobuf text, `""` for its first
     record OfFile(Path file, String message) implements SchemaChoice {
+        /// Leaves room for the largest schema that a cluster accepts, even in UTF-32.
+        private static final long FILE_BYTES_MAX = 1 << 20;
+
         static boolean isOne(Path file) {
             return file.toString().endsWith(".proto") || file.toString().endsWith(".avsc");
         }
@@ -43,17 +42,8 @@ sealed interface SchemaChoice {
 
         @Override
         public PayloadFields.Request request(String payload) {
-            try {
-                return new PayloadFields.Request(
-                        payload,
-                        null,
-                        null,
-                        name().endsWith(".proto") ? "protobuf" : "avro",
-                        Files.readString(file),
-                        message);
-            } catch (IOException e) {
-                throw new UncheckedIOException(t("payload.schema.no.file", file), e);
-            }
+            String kind = name().endsWith(".proto") ? "protobuf" : "avro";
+            return new PayloadFields.Request(payload, null, null, kind, TextFiles.read(file, FILE_BYTES_MAX), message);
         }
     }
 }

@@ -142,6 +142,9 @@ public final class Tables {
             setGraphic(null);
             if (!empty && row != null) {
                 draw.accept(this, row);
+                if (getText() != null) {
+                    setText(VisibleText.line(getText()));
+                }
             } else {
                 setTooltip(null);
             }

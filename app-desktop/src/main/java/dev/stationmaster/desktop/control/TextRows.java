@@ -86,27 +86,7 @@ final class TextRows implements CodeRows {
     @Override
     public String row(int index) {
         String row = text.substring(starts[index], ends[index]);
-        for (int i = 0; i < row.length(); i++) {
-            if (mark(row.charAt(i)) != row.charAt(i)) {
-                StringBuilder marked = new StringBuilder(row.length());
-                row.chars().forEach(sign -> marked.append(mark((char) sign)));
-                return marked.toString();
-            }
-        }
-        return row;
-    }
-
-    /// One sign for one, so that places stay what they are.
-    private static char mark(char sign) {
-        if (sign < 0x20 && sign != '\t') {
-            return (char) (0x2400 + sign);
-        }
-        boolean isTurning = (sign >= '\u202a' && sign <= '\u202e')
-                || (sign >= '\u2066' && sign <= '\u2069')
-                || sign == '\u200e'
-                || sign == '\u200f'
-                || sign == '\u061c';
-        return sign == 0x7f ? '\u2421' : isTurning ? '\u21c4' : sign;
+        return VisibleText.line(row);
     }
 
     /// Whether the row is a whole line.

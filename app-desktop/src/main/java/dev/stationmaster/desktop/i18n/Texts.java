@@ -22,7 +22,8 @@ public final class Texts {
         if (isPlain) {
             return pattern;
         }
-        MessageFormat format = FORMATS.computeIfAbsent(key, _ -> new MessageFormat(pattern, Locale.getDefault()));
+        // Not the user's locale: it may print 1000 as "1.000", which no field reads back.
+        MessageFormat format = FORMATS.computeIfAbsent(key, _ -> new MessageFormat(pattern, Locale.ROOT));
         synchronized (format) {
             return format.format(arguments);
         }

@@ -226,7 +226,7 @@ public final class ApiClient implements AutoCloseable {
         }
         String jwt = tree(response.body()).path("jwt").asString("");
         if (jwt.isEmpty()) {
-            throw LinkException.refused("SM-LOGIN", credentials.api() + " answered the login without a token");
+            throw LinkException.refused("SM-LOGIN", credentials.api() + " returned no token for the login");
         }
         token = jwt;
         return jwt;
@@ -234,7 +234,8 @@ public final class ApiClient implements AutoCloseable {
 
     private LinkException notAccepted(int status) {
         return LinkException.refused(
-                "SM-LOGIN", "%s does not accept user %s (%d)".formatted(credentials.api(), credentials.user(), status));
+                "SM-LOGIN",
+                "%s rejected the login of user %s (HTTP %d)".formatted(credentials.api(), credentials.user(), status));
     }
 
     private HttpRequest.Builder request(String method, String path, @Nullable Object body) {
@@ -258,16 +259,16 @@ public final class ApiClient implements AutoCloseable {
         try {
             return http.send(request.build(), answer);
         } catch (SSLHandshakeException failure) {
-            throw LinkException.unreachable(
-                    "no TLS with " + credentials.api()
-                            + ": --tls-ca must name its authority, its certificate that host, and where it asks for yours --tls-cert and --tls-key give it");
+            throw LinkException.unreachable("TLS handshake with " + credentials.api()
+                    + " failed; check that --tls-ca is its CA and that its certificate matches the host name."
+                    + " If it requires a client certificate, use --tls-cert and --tls-key");
         } catch (IOException failure) {
             String reason = failure.getMessage();
             throw LinkException.unreachable(
-                    credentials.api() + " does not answer" + (reason == null ? "" : ": " + reason));
+                    credentials.api() + " is not responding" + (reason == null ? "" : ": " + reason));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw LinkException.unreachable("the request to " + credentials.api() + " was cancelled");
+            throw LinkException.unreachable("the request to " + credentials.api() + " was canceled");
         }
     }
 
@@ -276,7 +277,7 @@ public final class ApiClient implements AutoCloseable {
             ErrorView error = Json.mapper().readValue(body, ErrorView.class);
             return LinkException.refused(error.code(), error.message());
         } catch (JacksonException unreadable) {
-            return LinkException.refused("SM-HTTP-" + status, "the gateway answered " + status);
+            return LinkException.refused("SM-HTTP-" + status, "the gateway returned HTTP " + status);
         }
     }
 
@@ -285,7 +286,7 @@ public final class ApiClient implements AutoCloseable {
             return Json.mapper().readValue(body, type);
         } catch (JacksonException unreadable) {
             throw LinkException.refused(
-                    "SM-ANSWER", "the gateway's answer is not understood: " + unreadable.getOriginalMessage());
+                    "SM-ANSWER", "invalid response from the gateway: " + unreadable.getOriginalMessage());
         }
     }
 
@@ -294,7 +295,7 @@ public final class ApiClient implements AutoCloseable {
             return Json.mapper().readTree(body);
         } catch (JacksonException unreadable) {
             throw LinkException.refused(
-                    "SM-ANSWER", "the gateway's answer is not understood: " + unreadable.getOriginalMessage());
+                    "SM-ANSWER", "invalid response from the gateway: " + unreadable.getOriginalMessage());
         }
     }
 }

@@ -23,7 +23,7 @@ public final class Browser {
                     .start();
             return page;
         } catch (IOException _) {
-            throw LinkException.refused("SM-NO-BROWSER", "no browser can be opened here; the dashboard is at " + page);
+            throw LinkException.refused("SM-NO-BROWSER", "failed to open a browser; the dashboard is at " + page);
         }
     }
 

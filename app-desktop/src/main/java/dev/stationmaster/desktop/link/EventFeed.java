@@ -61,7 +61,7 @@ final class EventFeed {
                 }
             } catch (ExecutionException | TimeoutException | IOException | LinkException ended) {
                 if (failures == 0) {
-                    LOG.info("{} tells no more events and is asked again: {}", api.address(), ended.toString());
+                    LOG.info("Event stream from {} closed; reconnecting: {}", api.address(), ended.toString());
                 }
             }
             Thread.sleep(PAUSE_MILLIS << Math.min(failures, DOUBLINGS_MAX));

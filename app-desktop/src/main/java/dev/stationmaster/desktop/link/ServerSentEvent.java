@@ -33,6 +33,6 @@ record ServerSentEvent(String id, String name, String data) {
                 }
             }
         }
-        throw new EOFException("the stream of events has ended");
+        throw new EOFException("the event stream was closed");
     }
 }

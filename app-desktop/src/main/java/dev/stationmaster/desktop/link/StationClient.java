@@ -61,7 +61,8 @@ public final class StationClient implements AutoCloseable {
                     user);
         } catch (IOException cause) {
             throw ClusterException.failed(
-                    "SM-BROKER", "no broker of " + view.clients() + " lets " + user + " in: " + cause.getMessage());
+                    "SM-BROKER",
+                    "failed to connect to any broker of " + view.clients() + " as " + user + ": " + cause.getMessage());
         }
     }
 
@@ -172,7 +173,7 @@ public final class StationClient implements AutoCloseable {
         if (reply == null) {
             throw ClusterException.failed(
                     "SM-BROKER",
-                    "the broker did not answer " + subject + " within " + Patience.CHANGE.toSeconds() + " s");
+                    "the broker did not respond to " + subject + " within " + Patience.CHANGE.toSeconds() + " s");
         }
         return new String(reply.getData(), StandardCharsets.UTF_8);
     }

@@ -121,7 +121,8 @@ public final class SupervisedCluster implements LocalCluster {
     private static Running running(DataDirectory data, String api, int nodes) {
         dev.stationmaster.desktop.cluster.Credentials kept = dev.stationmaster.desktop.cluster.Credentials.read(data)
                 .orElseThrow(() -> LinkException.refused(
-                        "SM-CREDENTIALS", "the cluster in " + data + " runs, but its credentials cannot be read"));
+                        "SM-CREDENTIALS",
+                        "the cluster in " + data + " is running, but its credentials cannot be read"));
         return new Running(
                 data.root(), nodes, new Credentials(URI.create(api), kept.rootUser(), kept.rootPassword(), kept.tls()));
     }

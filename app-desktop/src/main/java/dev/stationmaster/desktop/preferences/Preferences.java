@@ -1,9 +1,10 @@
 package dev.stationmaster.desktop.preferences;
 
+import dev.stationmaster.engine.input.TextFiles;
 import dev.stationmaster.metadata.FileReplacement;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 /// What the user chose, in one small file; a file that cannot be read or written costs comfort, never function.
 public final class Preferences {
     private static final Logger LOG = LoggerFactory.getLogger(Preferences.class);
+    private static final long FILE_BYTES_MAX = 16 << 20;
 
     private final Path file;
     private final Properties values = new Properties();
@@ -26,10 +28,10 @@ public final class Preferences {
     public static Preferences read(Path file) {
         Preferences preferences = new Preferences(file);
         if (Files.isReadable(file)) {
-            try (Reader reader = Files.newBufferedReader(file)) {
-                preferences.values.load(reader);
+            try {
+                preferences.values.load(new StringReader(TextFiles.readLenient(file, FILE_BYTES_MAX)));
             } catch (IOException | IllegalArgumentException unreadable) {
-                LOG.warn("preferences {} cannot be read and start empty: {}", file, unreadable.toString());
+                LOG.warn("Failed to read preferences from {}; using the defaults: {}", file, unreadable.getMessage());
             }
         }
         return preferences;
@@ -74,7 +76,7 @@ public final class Preferences {
             }
             FileReplacement.replace(next, file);
         } catch (IOException unwritable) {
-            LOG.warn("preferences {} cannot be written: {}", file, unwritable.toString());
+            LOG.warn("Failed to write preferences to {}: {}", file, unwritable.toString());
         }
     }
 }

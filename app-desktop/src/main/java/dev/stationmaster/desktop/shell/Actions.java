@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.link.Browser;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
@@ -153,11 +154,13 @@ public final class Actions {
         Menu commands = new Menu(t("action.copy"));
         for (Deed deed : deeds.stream().filter(this::isOpen).toList()) {
             MenuItem item = new MenuItem(deed.label(), new Icon(deed.action().glyph(), 12, "tone-muted"));
+            item.setMnemonicParsing(false);
             item.setDisable(!isPossible(deed));
             item.setOnAction(event -> run(deed));
             items.add(item);
             command(deed).ifPresent(command -> {
-                MenuItem copy = new MenuItem(shown(command));
+                MenuItem copy = new MenuItem(VisibleText.line(shown(command)));
+                copy.setMnemonicParsing(false);
                 copy.getStyleClass().add("mono");
                 copy.setOnAction(event -> copy(command));
                 commands.getItems().add(copy);

@@ -37,7 +37,7 @@ final class TaskDrawer {
 
         @Override
         protected Void call() {
-            throw new UnsupportedOperationException("a mirror shows a task and does not run it");
+            throw new UnsupportedOperationException("this task is for display only");
         }
 
         @Override

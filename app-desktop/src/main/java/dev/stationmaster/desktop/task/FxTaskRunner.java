@@ -74,7 +74,7 @@ public final class FxTaskRunner implements TaskRunner, AutoCloseable {
                             try {
                                 action.run();
                             } catch (RuntimeException failure) {
-                                LOG.error("a periodic action failed", failure);
+                                LOG.error("Periodic task failed", failure);
                             }
                         });
                     }

@@ -23,7 +23,8 @@ public final class Fonts {
         for (String file : FILES) {
             try (InputStream in = Fonts.class.getResourceAsStream("fonts/" + file)) {
                 if (in == null || Font.loadFont(in, 13) == null) {
-                    throw new IllegalStateException("the font " + file + " is missing from the program or broken");
+                    throw new IllegalStateException(
+                            "the font " + file + " is missing from the installation or damaged");
                 }
             } catch (IOException unreadable) {
                 throw new UncheckedIOException(unreadable);

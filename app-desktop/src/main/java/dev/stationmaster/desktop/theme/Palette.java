@@ -36,7 +36,8 @@ public final class Palette {
     public Color get(String token) {
         Color colour = colours.get(token);
         if (colour == null) {
-            throw new IllegalArgumentException("no colour token '" + token + "', expected one of " + colours.keySet());
+            throw new IllegalArgumentException(
+                    "unknown color token '" + token + "', expected one of " + colours.keySet());
         }
         return colour;
     }
@@ -64,7 +65,7 @@ public final class Palette {
     private static Palette read(String file) {
         try (InputStream in = Palette.class.getResourceAsStream(file)) {
             if (in == null) {
-                throw new IllegalStateException("the style sheet " + file + " is missing from the program");
+                throw new IllegalStateException("the style sheet " + file + " is missing from the installation");
             }
             Map<String, Color> colours = new HashMap<>();
             Matcher matcher = TOKEN.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));

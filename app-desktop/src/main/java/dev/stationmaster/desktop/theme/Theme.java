@@ -85,7 +85,7 @@ public final class Theme {
     private static String sheet(String file) {
         URL url = Theme.class.getResource(file);
         if (url == null) {
-            throw new IllegalStateException("the style sheet " + file + " is missing from the program");
+            throw new IllegalStateException("the style sheet " + file + " is missing from the installation");
         }
         return url.toExternalForm();
     }

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
@@ -57,6 +58,22 @@ class ActionCommandTest {
                 .isEqualTo("stationmaster station rm 'it'\\''s' --yes");
         assertThat(Action.LETTERS_DROP.command(List.of("13", "14"), List.of()))
                 .isEqualTo("stationmaster dls drop 13 14 --yes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-12.5", "--help", "--count=3", "--"})
+    void aPayloadThatLooksLikeAnOptionStaysThePayload(String payload) {
+        String line = Action.MESSAGE_SEND.command(List.of("fares", payload, "--template"), List.of("--user", "-ops"));
+        ParseResult produce = parse(line).subcommand();
+        assertThat(produce.matchedPositionals().stream().flatMap(operand -> operand.originalStringValues().stream()))
+                .containsExactly("fares", payload);
+        assertThat(line).contains("--template --user=-ops -- ");
+    }
+
+    @Test
+    void groupNamesKeepTheirCaseAndMayBeginWithADash() {
+        assertThat(Action.GROUP_RESET.command(List.of("-eu", "Audit", "--back=3", "--", "--start"), List.of()))
+                .isEqualTo("stationmaster group reset --back=3 --station=-eu -- Audit --start");
     }
 
     private static ParseResult parse(String line) {

@@ -147,7 +147,7 @@ class ClusterTlsTest {
     void aTokenIsKeptAndAShortOneStaysOnTheLoopback() {
         assertThat(token("127.0.0.1", Optional.of("memphis"))).isEqualTo("memphis");
         assertThat(token("127.0.0.1", Optional.empty())).isEqualTo("memphis");
-        assertThatThrownBy(() -> token("0.0.0.0", Optional.empty())).hasMessageContaining("16 or more");
+        assertThatThrownBy(() -> token("0.0.0.0", Optional.empty())).hasMessageContaining("at least 16");
         assertThat(token("0.0.0.0", Optional.of(""))).isEmpty();
     }
 

@@ -43,7 +43,7 @@ class InstallationTest {
         }
         assertThat(refuge).doesNotExist();
         Files.delete(ours);
-        assertThatThrownBy(() -> installation.hold(refuge)).hasMessageContaining("install it again");
+        assertThatThrownBy(() -> installation.hold(refuge)).hasMessageContaining("reinstall Stationmaster");
     }
 
     /// As a package does it: a new file under the old name.

@@ -28,7 +28,7 @@ class NodeMemoryTest {
 
     @Test
     void aGivenSizeIsKeptUntilAutoIsGiven() {
-        assertThat(List.of(choose("3G"), choose(""), choose("512MiB"), choose("auto"), choose("")))
+        assertThat(List.of(choose("3G"), choose(""), choose("0.5 GiB"), choose("auto"), choose("")))
                 .containsExactly(3072L, 3072L, 512L, 1024L, 1024L);
     }
 
@@ -38,10 +38,15 @@ class NodeMemoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"512, 512m or 2g", "1.5g, 512m or 2g", "-1g, 512m or 2g", "255m, 256m to 4096m", "5g, 256m to 4096m"})
+    @CsvSource({
+        "512, 256m and 4096m",
+        "'1,5g', ambiguous",
+        "-1g, 512m or 2g",
+        "255m, 256m and 4096m",
+        "5g, 256m and 4096m"
+    })
     void otherSizesAreWrongUsage(String size, String expected) {
-        assertThatThrownBy(() -> NodeMemory.parse(size, 4096))
-                .hasMessageContainingAll("--node-memory " + size, expected);
+        assertThatThrownBy(() -> NodeMemory.parse(size, 4096)).hasMessageContainingAll("--node-memory", size, expected);
     }
 
     @Test
@@ -54,7 +59,7 @@ class NodeMemoryTest {
     @Test
     void aNodeWhoseDataExceedsTheMachineFailsByName() {
         assertThatThrownBy(() -> start(new NodeMemory("node-1", 96, 128)))
-                .hasMessageContaining("node-1 ran out of memory while it started");
+                .hasMessageContaining("node-1 ran out of memory during startup");
     }
 
     private void start(NodeMemory memory) throws Exception {

@@ -64,7 +64,7 @@ class OptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', is empty", "'{\"version', is damaged", "[], is damaged"})
+    @CsvSource({"'', is empty", "'{\"version', is damaged at line 1", "[], is damaged"})
     void whatCannotBeMadeAnewIsNamedWhenItIsDamaged(String content, String said) throws IOException {
         ClusterOptions options = ClusterFixture.options(directory, Optional.of(1));
         options.data().create();
@@ -72,10 +72,10 @@ class OptionsTest {
         Files.writeString(options.data().secretsFile(), content);
         assertThatThrownBy(() -> ClusterIdentity.loadOrForm(options))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageStartingWith(options.data().clusterFile() + " " + said + ";");
+                .hasMessageStartingWith(options.data().clusterFile() + " " + said);
         assertThatThrownBy(() -> Secrets.loadOrMake(options))
                 .isInstanceOf(ClusterException.class)
-                .hasMessageStartingWith(options.data().secretsFile() + " " + said + ";");
+                .hasMessageStartingWith(options.data().secretsFile() + " " + said);
     }
 
     @Test

@@ -102,7 +102,7 @@ class PortsTest {
         ClusterPorts ports = ClusterPorts.fixed(1, PortBases.parse("client=64999"));
         assertThat(check.state(64_999)).isEqualTo(PortState.RESERVED);
         assertThatThrownBy(() -> check.require(ports, 1))
-                .hasMessageContaining("port 64999 (client port of node 1) is reserved by the system")
+                .hasMessageContaining("port 64999 (client port of node 1) is reserved by the operating system")
                 .hasMessageNotContaining("taken");
     }
 

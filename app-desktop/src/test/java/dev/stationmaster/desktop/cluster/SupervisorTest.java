@@ -124,7 +124,7 @@ class SupervisorTest {
         running.node("node-stop", 1);
         assertThat(running.status().nodes().getFirst().state()).isEqualTo("stopped");
         assertThatThrownBy(() -> running.node("node-kill", 2))
-                .hasMessageContaining("no node 2")
+                .hasMessageContaining("node 2 not found")
                 .hasMessageContaining("1..1");
     }
 
@@ -209,7 +209,7 @@ class SupervisorTest {
 
     @Test
     void anotherNodeCountNamesScaleAndAnotherPasswordIsRefused() {
-        assertThatThrownBy(() -> start(3)).hasMessageContaining("scale --nodes 3");
+        assertThatThrownBy(() -> start(3)).hasMessageContaining("has 1 node, not 3");
         ClusterOptions other = new ClusterOptions(
                 data(),
                 Optional.empty(),
@@ -330,7 +330,7 @@ class SupervisorTest {
         NodeDisks disks = formThreeNodes();
         Files.move(data().node(3), directory.resolve("lost"));
 
-        assertThat(start(3).problems()).containsExactly("node-3 did not start: its disk is lost");
+        assertThat(start(3).problems()).containsExactly("node-3 failed to start: its disk is lost");
         SupervisorClient running = running();
         await().atMost(Duration.ofSeconds(60)).until(() -> node(3).state(), "crashed"::equals);
         assertThat(node(3).restarts()).isZero();
@@ -354,7 +354,7 @@ class SupervisorTest {
         Files.createFile(
                 Files.createDirectories(data().node(2).resolve("streams/meta")).resolve("damaged"));
 
-        assertThat(start(3).problems()).containsExactly("node-2 did not start: its log is damaged");
+        assertThat(start(3).problems()).containsExactly("node-2 failed to start: its log is damaged");
 
         await().atMost(Duration.ofSeconds(60)).until(() -> node(2).state(), "healthy"::equals);
     }
@@ -375,7 +375,8 @@ class SupervisorTest {
             assertThat(recovery.logFile())
                     .content()
                     .contains(
-                            "Group meta: 1 of 3 replicas intact; continues from node 2 at log index 7", "may be lost");
+                            "Raft group meta: 1 of 3 replicas intact; continues from node 2 at log index 7",
+                            "may be lost");
         }
         assertThat(ClusterIdentity.load(data()).orElseThrow().diskIds()).doesNotContainAnyElementsOf(disks.ids());
     }

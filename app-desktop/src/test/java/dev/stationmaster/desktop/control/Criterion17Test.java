@@ -115,15 +115,15 @@ class Criterion17Test {
                 new Sample("avro", AVRO, "0e06416461", "80010641"))) {
             byte[] good = HexFormat.of().parseHex(sample.good);
             show(good, fields(sample.kind, sample.schema, good), null);
-            assertThat(label("payload-about")).isEqualTo("Read with person v1");
+            assertThat(label("payload-about")).isEqualTo("Decoded with person v1");
             assertThat(Camera.onFx(view::shown)).containsExactly("{", "  \"id\": 7,", "  \"name\": \"Ada\"", "}");
             assertThat(raw()).isEqualTo(new HexRows(good).row(0));
 
             byte[] broken = HexFormat.of().parseHex(sample.broken);
             show(broken, fields(sample.kind, sample.schema, broken), null);
             assertThat(label("payload-problem"))
-                    .startsWith("Does not fit at byte " + (broken.length - 2))
-                    .contains("name is cut off");
+                    .startsWith("Does not match the schema at byte " + (broken.length - 2))
+                    .contains("name is truncated");
             assertThat(Camera.onFx(view::shown)).containsExactly(new HexRows(broken).row(0));
         }
         byte[] many = HexFormat.of().parseHex("1a020807".repeat(1 << 17));
@@ -151,17 +151,17 @@ class Criterion17Test {
         byte[] payload = {8, 7};
         show(payload, fields("protobuf", PROTO, payload), schemas);
         choose(menu -> ((Menu) menu.getItems().get(1)).getItems().getFirst());
-        assertThat(label("payload-about")).isEqualTo("Read with person v2");
-        assertThat(Camera.onFx(view::shown)).contains("  \"id2\": 7");
+        assertThat(label("payload-about")).isEqualTo("Decoded with person v2");
+        assertThat(Camera.onFx(view::shown)).contains("  \"id2\": 7,");
         choose(menu -> menu.getItems().getFirst());
-        assertThat(Camera.onFx(view::shown)).contains("  \"id\": 7");
+        assertThat(Camera.onFx(view::shown)).contains("  \"id\": 7,");
 
         Path file = Files.writeString(folder.resolve("person.avsc"), AVRO);
         assertThat(Camera.onFx(() -> view.drop(List.of(folder.resolve("a.png").toFile()))))
                 .isFalse();
         assertThat(Camera.onFx(() -> view.drop(List.of(file.toFile())))).isTrue();
         show(new byte[] {8, 0}, null, schemas);
-        assertThat(label("payload-about")).isEqualTo("Read with person.avsc");
+        assertThat(label("payload-about")).isEqualTo("Decoded with person.avsc");
         assertThat(Camera.onFx(view::shown)).contains("  \"id\": 4,");
     }
 
@@ -224,7 +224,7 @@ class Criterion17Test {
     private void settled() throws Exception {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
-                .until(() -> !label("payload-note").equals("preparing…"));
+                .until(() -> !label("payload-note").equals("loading…"));
         for (int beat = 0; beat < 2; beat++) {
             int before = Camera.onFx(() -> pulses);
             Camera.onFx(() -> {

@@ -92,8 +92,9 @@ class PayloadViewTest {
     void whatIsPackedIsShownAndWhatIsStoredStaysInReach() throws Exception {
         byte[] stored = ReadingTest.gzip(ORDER.getBytes(StandardCharsets.UTF_8));
         assertThat(show(stored)).startsWith("{", "  \"id\": 1,");
-        assertThat(label("payload-about")).matches("gzip → JSON · .* stored, " + ORDER.length() + ".B inside");
-        assertThat(label("payload-note")).isEqualTo("guessed");
+        assertThat(label("payload-about"))
+                .matches("gzip → JSON · .* compressed, " + ORDER.length() + ".B uncompressed");
+        assertThat(label("payload-note")).isEqualTo("auto-detected");
         read(Payload.Form.STORED);
         assertThat(Camera.onFx(view::shown)).first().asString().startsWith("000000  1f 8b 08");
         read(Payload.Form.TEXT);

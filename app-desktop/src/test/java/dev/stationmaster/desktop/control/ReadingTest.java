@@ -139,12 +139,12 @@ class ReadingTest {
         assertThat(reading.json()).isEqualTo("{\"id\":88,\"price\":1.5,\"raw\":\"0x0a0b\",\"tags\":[\"a\",null]}");
         for (int cut = 1; cut < packed.length; cut++) {
             Reading part = Reading.of(Arrays.copyOf(packed, cut), false, Optional.of(Form.MESSAGEPACK));
-            assertThat(part.problem()).startsWith("Stops at byte " + cut);
+            assertThat(part.problem()).startsWith("Decoding failed at byte " + cut);
         }
         // A length that lies takes no memory.
         byte[] lie = HexFormat.of().parseHex("81a161c67fffffff00");
         assertThat(Reading.of(lie, false, Optional.of(Form.MESSAGEPACK)).problem())
-                .startsWith("Stops at byte 9");
+                .startsWith("Decoding failed at byte 9");
     }
 
     @Test
@@ -158,7 +158,7 @@ class ReadingTest {
         for (int cut = 1; cut < packed.length; cut++) {
             assertThat(Reading.of(Arrays.copyOf(packed, cut), false, Optional.of(Form.CBOR))
                             .problem())
-                    .startsWith("Stops at byte");
+                    .startsWith("Decoding failed at byte");
         }
     }
 
@@ -187,7 +187,7 @@ class ReadingTest {
         assertThat(broken.problem()).startsWith("Not valid JSON: line 2, column");
         byte[] noText = {'a', 'b', (byte) 0xc3, '(', 'c'};
         Reading asText = Reading.of(noText, false, Optional.of(Form.TEXT));
-        assertThat(asText.problem()).contains("byte 2");
+        assertThat(asText.problem()).contains("byte offset 2");
         assertThat(text(asText)).containsExactly("ab\ufffd(c");
     }
 
@@ -219,7 +219,7 @@ class ReadingTest {
             huge[at + 3] = 0x60;
         }
         assertThat(read(huge).picture()).isNull();
-        assertThat(read(huge).problem()).contains("pixels are more than");
+        assertThat(read(huge).problem()).contains("exceeds the display limit");
         assertThat(read(Arrays.copyOf(png(10, 10), 40)).problem()).isNotEmpty();
     }
 }

@@ -138,7 +138,7 @@ class OneClickTest {
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(
                                 robot.lookup("#first-problem").<Label>query().getText())
-                        .contains("The start was cancelled; nothing runs."));
+                        .contains("Startup was canceled. Nothing is running."));
         assertThat(processes(data)).isEmpty();
         assertThat(local.running(data)).isEmpty();
     }

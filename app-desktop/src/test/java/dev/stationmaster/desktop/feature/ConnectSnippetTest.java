@@ -26,7 +26,7 @@ class ConnectSnippetTest {
                 .filteredOn(snippet -> snippet.name().equals("curl"))
                 .singleElement()
                 .satisfies(snippet -> assertThat(snippet.code())
-                        .contains("curl -s https://127.0.0.1:4444/auth/authenticate")
-                        .contains("curl -s https://127.0.0.1:4444/stations/hello/produce/single"));
+                        .contains("curl -s 'https://127.0.0.1:4444/auth/authenticate'")
+                        .contains("curl -s 'https://127.0.0.1:4444/stations/hello/produce/single'"));
     }
 }

@@ -50,6 +50,6 @@ class TextsTest {
         assertThat(Texts.t("map.members", 0)).isEqualTo("0 members");
         assertThat(Texts.t("map.members", 1)).isEqualTo("1 member");
         assertThat(Texts.t("map.members", 3)).isEqualTo("3 members");
-        assertThat(Texts.t("station.shape", 1, 3)).isEqualTo("1 partition · 3 copies");
+        assertThat(Texts.t("station.shape", 1, 3)).isEqualTo("1 partition · 3 replicas");
     }
 }

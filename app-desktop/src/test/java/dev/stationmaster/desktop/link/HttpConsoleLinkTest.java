@@ -104,7 +104,7 @@ class HttpConsoleLinkTest {
     @Test
     void wrongPasswordIsSaidPlainly() {
         try (HttpConsoleLink wrong = link("guess")) {
-            assertThatThrownBy(wrong::stations).hasMessageContaining("does not accept user root");
+            assertThatThrownBy(wrong::stations).hasMessageContaining("rejected the login of user root");
         }
     }
 

@@ -70,7 +70,7 @@ public final class HardCases {
         visitor.press("act-start");
         visitor.until("a node", () -> Files.exists(local.defaultData().resolve("node-1/raft")));
         visitor.press("act-cancel");
-        visitor.read("was cancelled");
+        visitor.read("was canceled");
         visitor.press("nodes-3");
         visitor.shoot("cases/start-cancelled");
         visitor.press("act-start");
@@ -145,7 +145,7 @@ public final class HardCases {
         client("scene.cjs", "900", "3");
         visitor.go(Place.Messages.newest("orders"), "checkout");
         visitor.choose("messages-table", 3);
-        visitor.read("Standing still");
+        visitor.read("Paused");
         visitor.shoot("cases/chosen-while-following");
     }
 
@@ -183,7 +183,7 @@ public final class HardCases {
         visitor.shootBothTones("cases/member-slow");
         long killed = System.currentTimeMillis();
         member.destroyForcibly();
-        tell("a killed member", visitor.read("writer-1 \\(gone") - killed);
+        tell("a killed member", visitor.read("writer-1 \\(disconnected") - killed);
         visitor.shootBothTones("cases/member-killed");
     }
 
@@ -224,7 +224,7 @@ public final class HardCases {
         visitor.shoot("cases/node-starting");
         visitor.read("2 of 3");
         stop();
-        visitor.read("stopped from elsewhere");
+        visitor.read("stopped outside this console");
         visitor.shoot("cases/stopped-elsewhere");
     }
 

@@ -176,7 +176,7 @@ class ConsoleWindowTest extends WindowTest {
         seen(robot, ".port-taken");
         assertThat(robot.lookup(".port-taken").<Label>query().getText())
                 .contains("monitor 8222")
-                .contains("reserved by the system, no program holds it")
+                .contains("reserved by the operating system")
                 .doesNotContain("in use");
         assertThat(robot.lookup("#act-start").queryButton().isDisabled()).isTrue();
         assertThat(robot.lookup("#free-ports").query().isVisible()).isTrue();
@@ -192,7 +192,7 @@ class ConsoleWindowTest extends WindowTest {
             robot.lookup("#send-times").<TextField>query().setText("0");
         });
         assertThat(robot.lookup("#dialog-act").queryButton().isDisabled()).isTrue();
-        assertThat(robot.lookup("#send-problem").<Label>query().getText()).contains("from 1 to 100,000");
+        assertThat(robot.lookup("#send-problem").<Label>query().getText()).contains("between 1 and 100,000");
         robot.interact(() -> {
             robot.lookup("#send-times").<TextField>query().setText("3");
             robot.lookup("#send-rate").<TextField>query().setText("1000");
@@ -380,7 +380,7 @@ class ConsoleWindowTest extends WindowTest {
             robot.interact(rooms.shell()::tick);
             return strip.isVisible();
         });
-        assertThat(((Label) strip.lookup(".label")).getText()).contains("restart to use 0.2.0");
+        assertThat(((Label) strip.lookup(".label")).getText()).contains("Restart the cluster to use 0.2.0");
         robot.interact(() -> robot.lookup("#act-cluster-restart").queryButton().fire());
         seen(robot, "#dialog-act");
         robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
@@ -411,8 +411,8 @@ class ConsoleWindowTest extends WindowTest {
     void littleMemoryAndABadFolderAreToldBeforeTheStart(FxRobot robot) {
         cluster.machine = new MachineCheck(MachineCheck.Folder.NOT_WRITABLE, 0, 0, 512_000_000);
         go(robot, new Place.FirstRun());
-        seen(robot, "this folder cannot be written");
-        seen(robot, "only 512 MB of memory; under load this needs about 1 GB");
+        seen(robot, "this directory is not writable");
+        seen(robot, "only 512 MB of memory; about 1 GB is needed under load");
     }
 
     @Test

@@ -35,8 +35,9 @@ class DeadLettersWindowTest extends WindowTest {
         select(robot, 0, 1);
         Button resend = robot.lookup("#act-letters-resend").queryButton();
         assertThat(resend.isDisabled()).isTrue();
-        assertThat(resend.getAccessibleHelp()).isEqualTo("no group had it, so none to resend to");
-        assertThat(robot.lookup("no group had it, so none to resend to").tryQuery())
+        assertThat(resend.getAccessibleHelp()).isEqualTo("never delivered, so there is no group to resend to");
+        assertThat(robot.lookup("never delivered, so there is no group to resend to")
+                        .tryQuery())
                 .as("seen beside the buttons")
                 .isPresent();
         assertThat(robot.lookup("#act-letters-move").queryButton().isDisabled()).isFalse();
@@ -87,9 +88,9 @@ class DeadLettersWindowTest extends WindowTest {
                 .mapToLong(row -> row instanceof Row.CauseRow(var cause, var _) ? cause.count() : 0)
                 .sum();
         String number = String.valueOf(inRows);
-        assertThat(text(robot, "#screen-dead-letters .card-title")).endsWith(" " + number + " letters");
+        assertThat(text(robot, "#screen-dead-letters .card-title")).endsWith(" " + number + " dead letters");
         assertThat(text(robot, "#nav-dead-letters .count-bad")).isEqualTo(number);
-        assertThat(text(robot, "#status-dead .tone-text-bad")).isEqualTo("dead " + number);
+        assertThat(text(robot, "#status-dead .tone-text-bad")).isEqualTo("dead letters " + number);
         return number;
     }
 

@@ -11,8 +11,11 @@ import dev.stationmaster.desktop.shell.Session;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
+import dev.stationmaster.desktop.traffic.SampleTraffic;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.contract.SchemaRequest;
+import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.StationsView;
 import java.io.IOException;
 import java.net.URI;
@@ -33,10 +36,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextInputControl;
 
 /// Photographs the main views of a running cluster, light and dark: `--api URL --user U --password P --out DIR`, and
 /// with `--kill N` also the cluster without node N, which stays killed. `--mend STATION` really mends the dead letters
-/// of that station as suggested and sends them again.
+/// of that station as suggested and sends them again. `--set manual` takes only the manual's pictures, of a cluster
+/// under `stationmaster sample`.
 ///
 /// Draws without a display when JavaFX is told so (`-Dglass.platform=Headless -Dprism.order=sw`). The station with
 /// the most groups is the one that is shown.
@@ -48,6 +53,18 @@ public final class ConsoleShots {
     /// Longer than the scene's messages take from the first delivery to the last.
     private static final long LIFE_MILLIS = 10_000;
 
+    private static final String ORDER_SCHEMA = """
+            {
+              "type": "object",
+              "properties": {
+                "id": {"type": "integer"},
+                "amount": {"type": "number"},
+                "region": {"type": "string"}
+              },
+              "required": ["id", "amount"%s]
+            }
+            """;
+
     private final Path folder;
     private final FxTaskRunner runner = new FxTaskRunner();
 
@@ -57,7 +74,7 @@ public final class ConsoleShots {
 
     public static void main(String[] words) throws Exception {
         Map<String, String> given = options(words);
-        Path folder = Path.of(given.getOrDefault("--out", "screens"));
+        Path folder = Path.of(given.getOrDefault("--out", "target/screenshots/console"));
         Files.createDirectories(folder);
         Credentials credentials = new Credentials(
                 URI.create(given.getOrDefault("--api", "http://127.0.0.1:9000")),
@@ -67,7 +84,11 @@ public final class ConsoleShots {
         int code = 1;
         try (HttpConsoleLink link = new HttpConsoleLink(credentials)) {
             ConsoleShots shots = new ConsoleShots(folder);
-            shots.take(link);
+            if ("manual".equals(given.get("--set"))) {
+                shots.takeManual(link);
+            } else {
+                shots.take(link);
+            }
             String mend = given.get("--mend");
             if (mend != null) {
                 shots.takeMending(link, mend);
@@ -104,6 +125,32 @@ public final class ConsoleShots {
             photograph(List.of(link), Map.of("journey", recorded(link, station)));
         }
         photograph(List.of(), Map.of("first-run", new Place.FirstRun()));
+    }
+
+    private void takeManual(ConsoleLink link) throws InterruptedException, TimeoutException, IOException {
+        String station = SampleTraffic.STATION;
+        link.putSchema(new SchemaRequest("order", "json", ORDER_SCHEMA.formatted(""), null, null, false));
+        link.putSchema(new SchemaRequest("order", "json", ORDER_SCHEMA.formatted(", \"region\""), null, null, false));
+        link.setSchema(station, new StationSchema("order", false));
+        // Deliveries are recorded from the first request on.
+        link.order(station, "billing");
+        Window window = open(List.of(link));
+        window.act(4, () -> window.theme.toneProperty().set(Tone.LIGHT));
+        window.go(new Place.Cluster());
+        window.press("steps-hide");
+        window.save("cluster");
+        window.go(new Place.Station(station));
+        window.save("station");
+        window.go(new Place.Group(station, "billing"));
+        window.save("group");
+        window.go(new Place.DeadLetters(""));
+        window.save("dead-letters");
+        window.go(new Place.Schemas("order"));
+        window.type("schema-message", "{\n  \"id\": 4711,\n  \"amount\": 19.95\n}");
+        window.save("schemas");
+        window.go(new Place.Order(station, "billing"));
+        window.save("ordering");
+        window.camera.close();
     }
 
     /// All groups, and the busiest of the station.
@@ -222,8 +269,16 @@ public final class ConsoleShots {
         void shoot(String name) throws InterruptedException, TimeoutException, IOException {
             for (Tone tone : Tone.values()) {
                 act(4, () -> theme.toneProperty().set(tone));
-                camera.shoot(folder.resolve(name + "-" + tone.name().toLowerCase(Locale.ROOT) + ".png"));
+                save(name + "-" + tone.name().toLowerCase(Locale.ROOT));
             }
+        }
+
+        void save(String name) throws InterruptedException, TimeoutException, IOException {
+            camera.shoot(folder.resolve(name + ".png"));
+        }
+
+        void type(String field, String text) throws InterruptedException, TimeoutException {
+            act(BEATS_TO_LOAD, () -> ((TextInputControl) camera.scene().lookup("#" + field)).setText(text));
         }
 
         private void act(int beats, Runnable action) throws InterruptedException, TimeoutException {

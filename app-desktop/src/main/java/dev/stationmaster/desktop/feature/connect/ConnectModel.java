@@ -6,15 +6,10 @@ import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.contract.ConnectView;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -50,6 +45,7 @@ public final class ConnectModel extends LiveModel<ConnectView> {
     public static List<Snippet> snippets(ConnectView view, String password) {
         Map<String, Object> values = new HashMap<>(Map.of(
                 "host", view.host(),
+                "urlhost", isBareIpv6(view.host()) ? "[" + view.host() + "]" : view.host(),
                 "port", view.clientPort(),
                 "websocket", view.websocketPort(),
                 "rest", view.restUrl(),
@@ -59,14 +55,9 @@ public final class ConnectModel extends LiveModel<ConnectView> {
                 "password", password));
         TlsFiles tls = view.tls();
         if (tls != null) {
-            // Windows takes these too, and no language takes them for an escape.
-            values.put(
-                    "ca",
-                    tls.trusted().isEmpty()
-                            ? "YOUR-AUTHORITY.pem"
-                            : tls.trusted().replace('\\', '/'));
-            values.put("cert", tls.certificate().replace('\\', '/'));
-            values.put("key", tls.key().replace('\\', '/'));
+            values.put("ca", tls.trusted().isEmpty() ? "YOUR-CA.pem" : tls.trusted());
+            values.put("cert", tls.certificate());
+            values.put("key", tls.key());
         }
         return Stream.of(
                         new Snippet("Node.js", "npm install memphis-dev", "node.cjs", true),
@@ -78,23 +69,15 @@ public final class ConnectModel extends LiveModel<ConnectView> {
                         new Snippet("WebSocket", "npm install nats.ws", "websocket.txt", false),
                         new Snippet("NATS", "", "nats.txt", false),
                         new Snippet("Prometheus", "", "prometheus.yml", true))
-                .map(sketch ->
-                        new Snippet(sketch.name(), sketch.install(), filled(sketch.code(), values), sketch.isTried()))
+                .map(sketch -> new Snippet(
+                        sketch.name(),
+                        sketch.install(),
+                        SnippetTemplate.fill(sketch.code(), values, tls != null),
+                        sketch.isTried()))
                 .toList();
     }
 
-    /// What stands between « and » is for clusters with TLS.
-    private static String filled(String resource, Map<String, Object> values) {
-        String code;
-        try (InputStream in = ConnectModel.class.getResourceAsStream(resource)) {
-            code = new String(Objects.requireNonNull(in, resource).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        code = code.replaceAll("«([^»]*)»", values.containsKey("ca") ? "$1" : "");
-        for (Map.Entry<String, Object> value : values.entrySet()) {
-            code = code.replace("${" + value.getKey() + "}", value.getValue().toString());
-        }
-        return code;
+    private static boolean isBareIpv6(String host) {
+        return host.contains(":") && !host.startsWith("[");
     }
 }

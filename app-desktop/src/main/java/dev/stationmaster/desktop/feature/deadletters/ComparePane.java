@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.control.Difference;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.StatePane;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.feature.deadletters.CompareModel.Compared;
 import dev.stationmaster.desktop.feature.deadletters.CompareModel.Line;
 import dev.stationmaster.desktop.feature.deadletters.CompareModel.Side;
@@ -185,8 +186,8 @@ public final class ComparePane extends VBox {
                     .add("compare-"
                             + line.side().name().toLowerCase(Locale.ROOT).replace('_', '-'));
             sign.setText(line.side() == Side.BOTH ? "" : line.side() == Side.GOOD ? "+" : "-");
-            field.setText(line.field() + ": ");
-            value.setText(line.value());
+            field.setText(VisibleText.line(line.field()) + ": ");
+            value.setText(VisibleText.line(line.value()));
             value.getStyleClass().add("value-" + line.type());
             note.setText(line.note());
             setGraphic(row);

@@ -2,16 +2,20 @@ package dev.stationmaster.desktop.feature.groups;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.engine.input.Instants;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.StationHistoryView;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,7 +48,7 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
 
     /// A place that the user thinks of.
     ///
-    /// @param number as the target needs it: a sequence, messages back, or minutes ago; -1 for what is no number
+    /// @param number as the target needs it: a sequence, messages back, or epoch milliseconds; -1 when invalid
     /// @param partition 0 for all
     /// @param others groups of the station that go there too
     public record Wish(Target target, long number, int partition, List<String> others) {}
@@ -102,6 +106,27 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
         return preview.getReadOnlyProperty();
     }
 
+    /// Converts typed text to the number of a [Wish]. A relative time is resolved now, so that the reset does what
+    /// its preview showed.
+    long parse(Target target, String text) {
+        return switch (target) {
+            case START, NEWEST -> 0;
+            case SEQUENCE, BACK -> TypedNumbers.whole(text).orElse(-1);
+            case TIME -> parseTime(text);
+        };
+    }
+
+    private long parseTime(String text) {
+        try {
+            return Math.max(
+                    0,
+                    Instants.parse(text, ZoneId.systemDefault(), clock().instant())
+                            .toEpochMilli());
+        } catch (InvalidInputException _) {
+            return -1;
+        }
+    }
+
     /// Asks which other groups read the station.
     void others(Consumer<List<String>> told, Consumer<Throwable> failed) {
         ConsoleLink cluster = link.get();
@@ -120,7 +145,8 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
         preview.set(new Preview.None());
         wish.get().ifPresent(asked -> {
             if (asked.number() < 0) {
-                preview.set(new Preview.Refused(new Problem("", t("reset.no.number"), false)));
+                String hint = t(asked.target() == Target.TIME ? "reset.no.time" : "reset.no.number");
+                preview.set(new Preview.Refused(new Problem("", hint, false)));
                 return;
             }
             ConsoleLink cluster = link.get();
@@ -141,8 +167,7 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
         String to = asked.target().name().toLowerCase(java.util.Locale.ROOT);
         Long at = switch (asked.target()) {
             case START, NEWEST -> null;
-            case SEQUENCE, BACK -> asked.number();
-            case TIME -> clock().millis() - asked.number() * 60_000;
+            case SEQUENCE, BACK, TIME -> asked.number();
         };
         Integer only = asked.partition() == 0 ? null : asked.partition();
         List<GroupReset.Name> names = Stream.concat(Stream.of(group), asked.others().stream())

@@ -220,7 +220,7 @@ public final class GroupScreen implements Screen {
                         bar,
                         Tables.text(t("group.last"), 84, row -> Figures.count(row.lastSequence()), "figure"),
                         Tables.text(t("group.hand"), 64, row -> Figures.count(row.inHand()), "figure"),
-                        Tables.text(t("group.new"), 64, row -> Figures.count(row.undelivered()), "figure"),
+                        Tables.text(t("group.new"), 84, row -> Figures.count(row.undelivered()), "figure"),
                         redelivered,
                         in));
         members.getColumns()

@@ -37,7 +37,9 @@ public final class GroupsModel extends LiveModel<GroupsView> {
         String[] fragments = filter.get().strip().toLowerCase(Locale.ROOT).split("\\s+");
         return view.groups().stream()
                 .filter(row -> List.of(fragments).stream()
-                        .allMatch(fragment -> (row.group() + " " + row.station()).contains(fragment)))
+                        .allMatch(fragment -> (row.group() + " " + row.station())
+                                .toLowerCase(Locale.ROOT)
+                                .contains(fragment)))
                 .toList();
     }
 

@@ -11,10 +11,12 @@ import dev.stationmaster.desktop.feature.groups.GroupModel.Preview;
 import dev.stationmaster.desktop.feature.groups.GroupModel.Target;
 import dev.stationmaster.desktop.feature.groups.GroupModel.Wish;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupReset.Partition;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +71,6 @@ final class ResetPane {
             targets.getButtons().add(button);
         }
         number.setId("reset-number");
-        number.setPrefWidth(90);
         number.setAccessibleText(t("reset.number"));
         others.setId("reset-others");
         others.setMnemonicParsing(false);
@@ -110,7 +111,7 @@ final class ResetPane {
         card.setId("reset-pane");
         card.setMinWidth(340);
         card.setPrefWidth(356);
-        life.follow(targets.getToggleGroup().selectedToggleProperty(), chosen -> changed());
+        life.follow(targets.getToggleGroup().selectedToggleProperty(), chosen -> onTargetChanged());
         life.follow(number.textProperty(), typed -> changed());
         life.follow(partition.valueProperty(), chosen -> changed());
         life.follow(model.previewProperty(), this::show);
@@ -164,16 +165,23 @@ final class ResetPane {
     }
 
     private Optional<Wish> wish() {
-        boolean isNumber = number.getText().strip().matches("\\d{1,15}");
-        Target target = target();
-        boolean needsNumber = target != Target.START && target != Target.NEWEST;
-        long typed = isNumber ? Long.parseLong(number.getText().strip()) : -1;
-        return Optional.of(new Wish(target, needsNumber ? typed : 0, chosenPartition(), chosenOthers()));
+        return Optional.of(
+                new Wish(target(), model.parse(target(), number.getText()), chosenPartition(), chosenOthers()));
     }
 
     private int chosenPartition() {
         Integer chosen = partition.getValue();
         return chosen == null ? 0 : chosen;
+    }
+
+    /// Replaces the text when the field switches between a number and a time.
+    private void onTargetChanged() {
+        boolean isTime = target() == Target.TIME;
+        number.setPrefWidth(isTime ? 160 : 90);
+        if (isTime == TypedNumbers.whole(number.getText()).isPresent()) {
+            number.setText(isTime ? t("reset.time.sample") : USUAL_NUMBER);
+        }
+        changed();
     }
 
     private void changed() {
@@ -216,17 +224,21 @@ final class ResetPane {
                 would.again() > 0
                         ? t("reset.act.again", Figures.count(would.again()))
                         : t("reset.act.skip", Figures.count(would.skipped())));
-        command.setText(desk.actions().command(deed).orElse(""));
+        command.setText(
+                preview instanceof Preview.Refused
+                        ? ""
+                        : desk.actions().command(deed).orElse(""));
     }
 
     /// The wish in the words of the command line.
     private List<String> words() {
         List<String> words = new ArrayList<>(List.of(model.station(), model.group()));
-        words.addAll(chosenOthers());
         words.add(targetWord());
         if (chosenPartition() != 0) {
             words.add("--partition=" + chosenPartition());
         }
+        words.add("--");
+        words.addAll(chosenOthers());
         return words;
     }
 
@@ -236,7 +248,7 @@ final class ResetPane {
                 .map(wish -> switch (wish.target()) {
                     case START, NEWEST -> "--" + word(wish.target());
                     case SEQUENCE, BACK -> "--" + word(wish.target()) + "=" + wish.number();
-                    case TIME -> "--time=" + wish.number() + "m";
+                    case TIME -> "--time=" + Instant.ofEpochMilli(wish.number());
                 })
                 .orElse("--newest");
     }

@@ -5,10 +5,13 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Actions;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
+import dev.stationmaster.engine.input.Durations;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.NoticeKind;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView.Target;
@@ -172,9 +175,7 @@ final class TargetForm {
         lagSeconds.setDisable(!isLag);
         boolean isWhole = !name.getText().isBlank()
                 && (former.isPresent() || !address.getText().isBlank());
-        String wrong = wrongNumber(lagMessages, "notify.lag.messages")
-                + wrongNumber(lagSeconds, "notify.lag.seconds")
-                + headerProblem();
+        String wrong = wrongLag().isEmpty() ? headerProblem() : wrongLag();
         problem.setText(wrong.isEmpty() && chosen.isEmpty() ? t("notify.kinds.none") : wrong);
         boolean isFine = isWhole && wrong.isEmpty() && !chosen.isEmpty();
         act.setDisable(!isFine);
@@ -198,9 +199,29 @@ final class TargetForm {
         return removeHeaders.isSelected() ? Map.of() : null;
     }
 
-    private static String wrongNumber(TextField field, String key) {
-        boolean isFine = field.isDisable() || field.getText().strip().matches("0*[1-9]\\d{0,14}");
-        return isFine ? "" : t("create.number", t(key), field.getText());
+    private String wrongLag() {
+        if (lagMessages.isDisable()) {
+            return "";
+        }
+        if (messages() < 1) {
+            return t("notify.lag.messages.wrong", lagMessages.getText());
+        }
+        return seconds() < 1 ? t("notify.lag.seconds.wrong", lagSeconds.getText()) : "";
+    }
+
+    /// 0 when the text is invalid.
+    private long messages() {
+        return TypedNumbers.whole(lagMessages.getText()).orElse(0);
+    }
+
+    /// 0 when the text is invalid.
+    private long seconds() {
+        try {
+            return TypedNumbers.whole(lagSeconds.getText())
+                    .orElseGet(() -> Durations.parse(lagSeconds.getText()).toSeconds());
+        } catch (InvalidInputException _) {
+            return 0;
+        }
     }
 
     private Deed saving() {
@@ -222,8 +243,8 @@ final class TargetForm {
                 address.getText().isBlank() ? null : address.getText().strip(),
                 form.getValue(),
                 isAll ? null : chosen,
-                number(lagMessages, USUAL_MESSAGES),
-                number(lagSeconds, USUAL_SECONDS),
+                number(lagMessages, messages(), USUAL_MESSAGES),
+                number(lagSeconds, seconds(), USUAL_SECONDS),
                 dashboard.getText().strip().equals(former.map(Target::dashboard).orElse(""))
                         ? null
                         : dashboard.getText().strip(),
@@ -231,9 +252,9 @@ final class TargetForm {
     }
 
     /// What is usual goes without saying.
-    private @Nullable Long number(TextField field, String usual) {
+    private @Nullable Long number(TextField field, long value, String usual) {
         String text = field.getText().strip();
-        return field.isDisable() || (former.isEmpty() && text.equals(usual)) ? null : (Long) Long.parseLong(text);
+        return field.isDisable() || (former.isEmpty() && text.equals(usual)) ? null : (Long) value;
     }
 
     private void save() {

@@ -148,8 +148,8 @@ public final class SchemasScreen implements Screen {
                 .getColumns()
                 .setAll(List.of(
                         Tables.text(t("schemas.column.field"), 130, SchemaChange.Difference::field, "mono"),
-                        Tables.column(t("schemas.column.verdict"), 130, SchemasScreen::effect),
-                        Tables.text(t("schemas.column.change"), 300, SchemaChange.Difference::text)));
+                        Tables.column(t("schemas.column.verdict"), 180, SchemasScreen::effect),
+                        Tables.text(t("schemas.column.change"), 250, SchemaChange.Difference::text)));
         differences.setPlaceholder(Labels.text(t("schemas.same"), "faint"));
     }
 

@@ -1,7 +1,11 @@
 package dev.stationmaster.desktop.feature.station;
 
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.i18n.TypedNumbers;
+import dev.stationmaster.engine.input.Instants;
+import dev.stationmaster.engine.input.InvalidInputException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 
@@ -11,8 +15,6 @@ enum From {
     OLDEST("oldest"),
     SEQUENCE("seq:"),
     TIME("time:");
-
-    private static final int TIME_OF_DAY_LENGTH = 12;
 
     private final String word;
 
@@ -26,17 +28,19 @@ enum From {
                 return from;
             }
         }
-        throw new IllegalArgumentException("nothing can be read from " + asked);
+        throw new IllegalArgumentException("Invalid start position: " + asked);
     }
 
     /// How the cluster is asked for what was typed; a time of day is today's.
     ///
-    /// @throws NumberFormatException where a sequence is no number
-    /// @throws java.time.format.DateTimeParseException where a time is none
+    /// @throws InvalidInputException when the text is not a sequence or a time
     String asked(String typed) {
         return switch (this) {
             case NEWEST, OLDEST -> word;
-            case SEQUENCE -> word + Long.parseLong(typed.replaceAll("\\s", ""));
+            case SEQUENCE ->
+                word
+                        + TypedNumbers.whole(typed)
+                                .orElseThrow(() -> new InvalidInputException(t("messages.wrong.SEQUENCE")));
             case TIME -> word + millis(typed);
         };
     }
@@ -56,11 +60,7 @@ enum From {
     }
 
     private static long millis(String typed) {
-        String text =
-                typed.length() <= TIME_OF_DAY_LENGTH ? LocalDate.now(ZoneId.systemDefault()) + "T" + typed : typed;
-        return LocalDateTime.parse(text.replace(' ', 'T'))
-                .atZone(ZoneId.systemDefault())
-                .toInstant()
-                .toEpochMilli();
+        return Math.max(
+                0, Instants.parse(typed, ZoneId.systemDefault(), Instant.now()).toEpochMilli());
     }
 }

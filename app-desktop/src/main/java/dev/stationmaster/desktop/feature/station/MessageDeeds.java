@@ -182,7 +182,9 @@ final class MessageDeeds {
         long bytes = messages.stream().mapToLong(Message::size).sum();
         if (messages.isEmpty() || bytes > COPIED_BYTES_MAX) {
             if (bytes > COPIED_BYTES_MAX) {
-                desk.notices().failed(new IllegalArgumentException(t("messages.copy.large", Figures.bytes(bytes))));
+                desk.notices()
+                        .failed(new IllegalArgumentException(
+                                t("messages.copy.large", Figures.bytes(bytes), Figures.bytes(COPIED_BYTES_MAX))));
             }
             return;
         }

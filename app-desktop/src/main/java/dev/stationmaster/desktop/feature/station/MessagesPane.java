@@ -19,6 +19,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.LinkedSchemas;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Delivery;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
@@ -27,7 +28,6 @@ import dev.stationmaster.gateway.contract.StationView;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -309,8 +309,8 @@ final class MessagesPane {
         String start;
         try {
             start = from.getValue().asked(value.getText().strip());
-        } catch (NumberFormatException | DateTimeParseException wrong) {
-            desk.notices().failed(new IllegalArgumentException(t("messages.wrong." + from.getValue()), wrong));
+        } catch (InvalidInputException wrong) {
+            desk.notices().failed(wrong);
             return;
         }
         if (search.isWrong()) {

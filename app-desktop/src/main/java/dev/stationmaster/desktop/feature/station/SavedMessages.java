@@ -44,8 +44,7 @@ final class SavedMessages {
         try {
             return Arrays.asList(Json.mapper().readValue(preferences.get(keptKey, "[]"), String[].class));
         } catch (JacksonException damaged) {
-            LOG.warn(
-                    "{} of the preferences is no list of texts and counts as empty: {}", keptKey, damaged.getMessage());
+            LOG.warn("Ignoring preference {}, which is not a JSON array of strings: {}", keptKey, damaged.getMessage());
             return List.of();
         }
     }

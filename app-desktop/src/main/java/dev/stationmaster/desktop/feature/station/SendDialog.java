@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Payload;
+import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
@@ -101,12 +102,7 @@ final class SendDialog {
     }
 
     private Sending sending() {
-        return new Sending(
-                body.getText(),
-                headers,
-                template.isSelected(),
-                Integer.parseInt(times.getText().strip()),
-                Integer.parseInt(perSecond.getText().strip()));
+        return new Sending(body.getText(), headers, template.isSelected(), (int) count(times), (int) count(perSecond));
     }
 
     /// A wrong number has to be set right first; text that is no JSON may be sent.
@@ -126,9 +122,14 @@ final class SendDialog {
         problem.setText(wrong);
     }
 
+    /// 0 when the text is not a whole number.
+    private static long count(TextField field) {
+        return TypedNumbers.whole(field.getText()).orElse(0);
+    }
+
     private static String wrong(TextField field, String key, int most) {
         String text = field.getText().strip();
-        boolean isFine = text.matches("0*[1-9]\\d{0,8}") && Integer.parseInt(text) <= most;
+        boolean isFine = count(field) >= 1 && count(field) <= most;
         return isFine ? "" : t("station.send.number", t(key), text, most);
     }
 

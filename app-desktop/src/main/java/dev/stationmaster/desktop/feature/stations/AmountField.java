@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.stations;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.engine.input.InvalidInputException;
 import java.util.List;
 import java.util.Locale;
 import javafx.beans.Observable;
@@ -10,7 +11,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 
-/// A whole number and its unit.
+/// A duration, size or count, with a choice of units.
 final class AmountField {
     private final String name;
     private final TextField number = new TextField();
@@ -26,6 +27,7 @@ final class AmountField {
         unit.setId(id + "-unit");
         unit.setAccessibleText(t("unit.of", name));
         unit.setConverter(Labels.choices(each -> t("unit." + each.name().toLowerCase(Locale.ROOT))));
+        unit.disableProperty().bind(number.textProperty().map(TypedAmount::hasUnit));
     }
 
     HBox node() {
@@ -34,10 +36,7 @@ final class AmountField {
 
     /// Shows an amount in the largest unit that leaves a whole number.
     void show(long amount, List<Unit> units) {
-        Unit best = units.reversed().stream()
-                .filter(each -> amount % each.size == 0)
-                .findFirst()
-                .orElse(units.getFirst());
+        Unit best = largestWhole(amount, units);
         unit.getItems().setAll(units);
         unit.setValue(best);
         unit.setVisible(units.size() > 1);
@@ -46,23 +45,27 @@ final class AmountField {
 
     /// Milliseconds, messages or bytes.
     ///
-    /// @throws NumberFormatException with what is wrong, for the user
+    /// @throws InvalidInputException with what is wrong, for the user
     long amount() {
-        try {
-            return Math.multiplyExact(Long.parseLong(number.getText().strip()), unit.getValue().size);
-        } catch (NumberFormatException | ArithmeticException wrong) {
-            NumberFormatException said = new NumberFormatException(t("create.number", name, number.getText()));
-            said.initCause(wrong);
-            throw said;
-        }
+        return TypedAmount.parse(
+                name, number.getText().strip(), unit.getValue(), unit.getItems().getFirst());
     }
 
     /// As the command line takes it: `7d`.
     String words() {
-        return number.getText().strip() + unit.getValue().word;
+        long amount = amount();
+        Unit best = largestWhole(amount, unit.getItems());
+        return amount / best.size + best.word;
     }
 
     List<Observable> observed() {
         return List.of(number.textProperty(), unit.valueProperty());
+    }
+
+    private static Unit largestWhole(long amount, List<Unit> units) {
+        return units.reversed().stream()
+                .filter(each -> amount % each.size == 0)
+                .findFirst()
+                .orElse(units.getFirst());
     }
 }

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Duration;
@@ -117,7 +118,7 @@ final class ChangeStation {
         return all.toArray(Observable[]::new);
     }
 
-    /// @throws NumberFormatException with what is wrong, for the user
+    /// @throws InvalidInputException with what is wrong, for the user
     private StationChange wanted() {
         String type = keeping.type();
         long value = type.equals(ACKED) ? now.retentionValue() : keeping.value();
@@ -125,7 +126,7 @@ final class ChangeStation {
         long window = keeping.windowMillis();
         if (type.equals(KeepingFields.BY_AGE)
                 && window > Duration.ofSeconds(value).toMillis()) {
-            throw new NumberFormatException(t("change.window.long"));
+            throw new InvalidInputException(t("change.window.long"));
         }
         String copiedTo = dlsStation.getText().strip().toLowerCase(Locale.ROOT);
         List<String> wantedTags = Arrays.stream(
@@ -157,7 +158,7 @@ final class ChangeStation {
         StationChange change;
         try {
             change = wanted();
-        } catch (NumberFormatException wrong) {
+        } catch (InvalidInputException wrong) {
             problem.setText(wrong.getMessage());
             return;
         }
@@ -208,7 +209,7 @@ final class ChangeStation {
             if (last == null || !last.change().equals(wanted())) {
                 return "";
             }
-        } catch (NumberFormatException _) {
+        } catch (InvalidInputException _) {
             return "";
         }
         StationChange.Removal removal = last.removal();
@@ -221,7 +222,7 @@ final class ChangeStation {
         StationChange change;
         try {
             change = wanted();
-        } catch (NumberFormatException _) {
+        } catch (InvalidInputException _) {
             return "";
         }
         List<String> words = new ArrayList<>(List.of(now.name()));

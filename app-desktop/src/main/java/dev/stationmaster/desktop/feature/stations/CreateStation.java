@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.StationRequest;
 import java.util.List;
 import java.util.function.Consumer;
@@ -98,7 +99,7 @@ final class CreateStation {
                     poison.isSelected(),
                     true,
                     "");
-        } catch (NumberFormatException wrong) {
+        } catch (InvalidInputException wrong) {
             problem.setText(wrong.getMessage());
             return;
         }

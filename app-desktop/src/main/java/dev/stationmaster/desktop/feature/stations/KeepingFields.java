@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.stations;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.engine.input.InvalidInputException;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.Observable;
@@ -64,12 +65,12 @@ final class KeepingFields {
 
     /// Seconds, messages or bytes.
     ///
-    /// @throws NumberFormatException with what is wrong, for the user
+    /// @throws InvalidInputException with what is wrong, for the user
     long value() {
         return type().equals(BY_AGE) ? kept.amount() / MILLIS : kept.amount();
     }
 
-    /// @throws NumberFormatException with what is wrong, for the user
+    /// @throws InvalidInputException with what is wrong, for the user
     long windowMillis() {
         return window.amount();
     }

@@ -2,10 +2,15 @@ package dev.stationmaster.desktop.feature.stations;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.TypedNumbers;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.engine.input.Sizes;
 import dev.stationmaster.gateway.contract.StationsView.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,12 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /// What a person types to find stations: fragments of names and tags, and comparisons such as `lag>1000`. Immutable.
 ///
-/// Words: `lag dead copies partitions messages bytes in out groups`, each with `>`, `<`, `>=`, `<=` or `=` and a
+/// Words: `lag dead replicas partitions messages size in out groups`, each with `>`, `<`, `>=`, `<=` or `=` and a
 /// number. All that is typed must hold, but for what can not be read. A comparison with an unknown figure does not
 /// hold.
 public final class StationFilter implements Predicate<Row> {
     private static final List<String> FIGURES =
-            List.of("lag", "dead", "copies", "partitions", "messages", "bytes", "in", "out", "groups");
+            List.of("lag", "dead", "replicas", "partitions", "messages", "size", "in", "out", "groups");
+    private static final Map<String, String> ALIASES = Map.of("copies", "replicas", "bytes", "size");
+    /// A term ends at a space, except within a size (`size>1.2 GB`) or a grouped number (`lag>12 401`).
+    private static final Pattern TERM =
+            Pattern.compile("(?:size|bytes)[<>=]+\\S+ [kmgtp]?i?b(?!\\S)|\\S*[<>=]\\d{1,3}(?: \\d{3})+(?!\\S)|\\S+");
     private static final Pattern COMPARISON = Pattern.compile("([^<>=]*)([<>]=?|=)(.*)");
     private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
 
@@ -26,19 +35,46 @@ public final class StationFilter implements Predicate<Row> {
     private String problem = "";
 
     private StationFilter(String typed) {
-        String joined = typed.strip().toLowerCase(Locale.ROOT).replaceAll("\\s*([<>=]+)\\s*", "$1");
-        for (String word : joined.split("\\s+")) {
-            Matcher comparison = COMPARISON.matcher(word);
-            if (!comparison.matches()) {
-                words.add(row -> isNamed(row, word));
-            } else if (!FIGURES.contains(comparison.group(1))) {
-                problem = t("stations.filter.figure", word, String.join(", ", FIGURES));
-            } else if (!NUMBER.matcher(comparison.group(3)).matches()) {
-                problem = t("stations.filter.number", word, comparison.group(1));
-            } else {
-                words.add(compared(comparison.group(1), comparison.group(2), Double.parseDouble(comparison.group(3))));
+        String joined =
+                typed.toLowerCase(Locale.ROOT).replaceAll("[\\s\\p{Zs}]+", " ").replaceAll(" ?([<>=]+) ?", "$1");
+        TERM.matcher(joined).results().forEach(term -> add(term.group()));
+    }
+
+    private void add(String term) {
+        Matcher comparison = COMPARISON.matcher(term);
+        if (!comparison.matches()) {
+            words.add(row -> isNamed(row, term));
+            return;
+        }
+        String figure = ALIASES.getOrDefault(comparison.group(1), comparison.group(1));
+        if (!FIGURES.contains(figure)) {
+            problem = t("stations.filter.figure", term, String.join(", ", FIGURES));
+            return;
+        }
+        OptionalDouble bound = bound(figure, comparison.group(3));
+        if (bound.isPresent()) {
+            words.add(compared(figure, comparison.group(2), bound.getAsDouble()));
+        } else {
+            problem = t("stations.filter.number", term, comparison.group(1));
+        }
+    }
+
+    private static OptionalDouble bound(String figure, String text) {
+        if (figure.equals("size")) {
+            try {
+                return OptionalDouble.of((double) Sizes.parse(text));
+            } catch (InvalidInputException _) {
+                return OptionalDouble.empty();
             }
         }
+        if (NUMBER.matcher(text).matches()) {
+            return OptionalDouble.of(Double.parseDouble(text));
+        }
+        // Rates have fractions, so their comma may be a decimal comma.
+        boolean isAmbiguous = text.contains(",") && (figure.equals("in") || figure.equals("out"));
+        return isAmbiguous
+                ? OptionalDouble.empty()
+                : TypedNumbers.whole(text).stream().asDoubleStream().findFirst();
     }
 
     public static StationFilter of(String typed) {
@@ -82,14 +118,14 @@ public final class StationFilter implements Predicate<Row> {
         return switch (name) {
             case "lag" -> row.maxLag();
             case "dead" -> row.deadLetters();
-            case "copies" -> row.replicas();
+            case "replicas" -> row.replicas();
             case "partitions" -> row.partitions();
             case "messages" -> row.messages();
-            case "bytes" -> row.bytes();
+            case "size" -> row.bytes();
             case "in" -> row.inPerSecond();
             case "out" -> row.outPerSecond();
             case "groups" -> row.groups();
-            default -> throw new IllegalArgumentException("no figure '" + name + "' of a station");
+            default -> throw new IllegalArgumentException("Unknown station field '" + name + "'");
         };
     }
 }

@@ -6,4 +6,4 @@ scrape_configs:
       cert_file: "${cert}"
       key_file: "${key}"
 »    static_configs:
-      - targets: ["${host}:${exporter}"]
+      - targets: ["${urlhost}:${exporter}"]

@@ -2,7 +2,7 @@ import asyncio«
 import ssl»
 from memphis import Memphis«
 
-# With a password the SDK copies its options, which fails for those of TLS.
+# With a password, the SDK deep-copies its options, which fails for an SSLContext.
 ssl.SSLContext.__deepcopy__ = lambda self, _: self»
 
 

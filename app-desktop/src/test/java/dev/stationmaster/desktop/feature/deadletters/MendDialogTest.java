@@ -54,11 +54,11 @@ class MendDialogTest extends WindowTest {
     void lettersAreSentOnlyWithEditsThatWorkOnAllSamples(FxRobot robot) {
         open(robot, PayloadEdit.parse("region=number(region)"));
         Labeled obstacle = robot.lookup("#mend-obstacle").queryLabeled();
-        await().atMost(Duration.ofSeconds(60)).until(() -> obstacle.getText().contains("cannot be fixed so"));
+        await().atMost(Duration.ofSeconds(60)).until(() -> obstacle.getText().contains("cannot be applied"));
         assertThat(robot.lookup("#dialog-act").query().isDisabled()).isTrue();
 
         write(robot, "#mend-edit-0", "amount=number(");
-        assertThat(obstacle.getText()).isEqualTo("Edit 1 cannot be read.");
+        assertThat(obstacle.getText()).isEqualTo("Edit 1 is invalid.");
         assertThat(robot.lookup("#dialog-act").query().isDisabled()).isTrue();
 
         write(robot, "#mend-edit-0", "amount=number(amount)");

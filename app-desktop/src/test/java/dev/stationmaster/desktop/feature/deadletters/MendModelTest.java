@@ -55,10 +55,11 @@ class MendModelTest {
         assertThat(model.stateProperty().get().tried())
                 .extracting(Tried::reason)
                 .containsOnly("region is \"eu\", which cannot be converted to number");
-        assertThat(obstacle(model)).startsWith("orders/2 · " + Figures.count(12_403) + " cannot be fixed so.");
+        assertThat(obstacle(model))
+                .startsWith("The edits cannot be applied to orders/2 · " + Figures.count(12_403) + ".");
         model.write(1, "region=text(region)");
         assertThat(obstacle(model)).isEmpty();
-        assertThat(model.stateProperty().get().notes()).containsExactly("", "changes nothing in these letters");
+        assertThat(model.stateProperty().get().notes()).containsExactly("", "has no effect on these dead letters");
     }
 
     @Test
@@ -68,14 +69,14 @@ class MendModelTest {
         model.add("amount=");
         assertThat(model.stateProperty().get().notes().getFirst()).isEmpty();
         assertThat(model.stateProperty().get().notes().getLast()).startsWith("character 8: expected a JSON value");
-        assertThat(obstacle(model)).isEqualTo("Edit 2 cannot be read.");
+        assertThat(obstacle(model)).isEqualTo("Edit 2 is invalid.");
         assertThat(model.edits()).isEmpty();
         assertThat(link.calls).hasSize(calls);
     }
 
     @Test
     void editsThatChangeNoLetterAreNotSent() {
-        assertThat(obstacle(model("-nothing"))).isEqualTo("The edits change none of these letters.");
+        assertThat(obstacle(model("-nothing"))).isEqualTo("The edits do not change any of these dead letters.");
     }
 
     @Test
@@ -85,7 +86,7 @@ class MendModelTest {
         assertThat(model.stateProperty().get().notes()).containsExactly("", "");
         model.move(0, 1);
         assertThat(model.lines()).containsExactly("price=number(price)", "amount->price");
-        assertThat(model.stateProperty().get().notes()).containsExactly("changes nothing in these letters", "");
+        assertThat(model.stateProperty().get().notes()).containsExactly("has no effect on these dead letters", "");
     }
 
     @Test
@@ -95,7 +96,7 @@ class MendModelTest {
         model.write(0, "-region");
         model.write(0, "-currency");
         assertThat(runner.waiting()).isEqualTo(1);
-        assertThat(obstacle(model)).isEqualTo("Trying the edits…");
+        assertThat(obstacle(model)).isEqualTo("Previewing edits…");
         runner.release();
         assertThat(obstacle(model)).isEmpty();
         assertThat(model.stateProperty().get().tried().getFirst().changes()).containsExactly("- currency: \"EUR\"");

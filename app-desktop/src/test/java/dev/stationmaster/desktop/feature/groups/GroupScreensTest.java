@@ -3,9 +3,11 @@ package dev.stationmaster.desktop.feature.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.WindowTest;
 import dev.stationmaster.gateway.contract.GroupsView;
+import java.time.Instant;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.MenuButton;
@@ -76,6 +78,19 @@ class GroupScreensTest extends WindowTest {
         Button act = robot.lookup("#act-group-reset").queryButton();
         await().until(act::isDisabled);
         assertThat(link.calls).noneMatch(call -> call.contains("-1"));
+    }
+
+    @Test
+    void aResetAcceptsAPrintedTime(FxRobot robot) {
+        long millis = Instant.parse("2025-11-03T08:15:30.250Z").toEpochMilli();
+        go(robot, new Place.Group("orders", "billing"));
+        filled(robot, "#group-partitions");
+        robot.clickOn("#act-reset-open");
+        seen(robot, "#reset-pane");
+        robot.clickOn("#reset-time");
+        robot.interact(
+                () -> robot.lookup("#reset-number").queryTextInputControl().setText(Figures.dayMillis(millis)));
+        await().until(() -> link.calls.contains("preview time " + millis));
     }
 
     @Test

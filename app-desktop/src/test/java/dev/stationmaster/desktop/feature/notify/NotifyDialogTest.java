@@ -37,7 +37,7 @@ class NotifyDialogTest extends WindowTest {
     void thePaletteOpensItAtAnyPlace(FxRobot robot) {
         go(robot, new Place.Stations());
         robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
-        robot.write("notify me").type(KeyCode.ENTER);
+        robot.write("set up notif").type(KeyCode.ENTER);
         seen(robot, "#notify-add");
     }
 
@@ -55,7 +55,7 @@ class NotifyDialogTest extends WindowTest {
             robot.lookup("#notify-lag-messages").queryTextInputControl().setText("many");
         });
         assertThat(robot.lookup("#notify-problem").queryAs(Label.class).getText())
-                .contains("takes a whole number, not “many”");
+                .contains("positive whole number, not “many”");
         assertThat(robot.lookup("#dialog-act").queryButton().isDisabled()).isTrue();
         robot.interact(
                 () -> robot.lookup("#notify-kind-lag").queryAs(CheckBox.class).setSelected(false));

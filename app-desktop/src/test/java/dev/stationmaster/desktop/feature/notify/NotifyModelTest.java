@@ -30,11 +30,11 @@ class NotifyModelTest {
     void saysOfEachHowItIs() {
         assertThat(model.how(target("incident desk")).tone()).isEqualTo("bad");
         assertThat(model.how(target("incident desk")).text())
-                .startsWith("Does not work: it answered 503 · Last worked at ")
-                .endsWith(" · 3 notices wait");
-        assertThat(model.how(target("on call"))).isEqualTo(new NotifyModel.How("muted", "Not tried yet"));
+                .startsWith("Delivery failed: it answered 503 · Last delivered at ")
+                .endsWith(" · 3 notifications queued");
+        assertThat(model.how(target("on call"))).isEqualTo(new NotifyModel.How("muted", "Nothing sent yet"));
         assertThat(model.how(target("team chat")).tone()).isEqualTo("ok");
-        assertThat(NotifyModel.kinds(target("incident desk"))).isEqualTo("dead letters, messages refused by a schema");
+        assertThat(NotifyModel.kinds(target("incident desk"))).isEqualTo("dead letters, messages rejected by a schema");
     }
 
     @Test
@@ -43,12 +43,13 @@ class NotifyModelTest {
         runner.hold();
         model.tryNow("on call");
         model.tryNow("on call");
-        assertThat(model.how(target("on call")).text()).isEqualTo("Trying…");
+        assertThat(model.how(target("on call")).text()).isEqualTo("Testing…");
         runner.release();
-        assertThat(model.how(target("on call"))).isEqualTo(new NotifyModel.How("ok", "Answered 200 after 84 ms: ok"));
+        assertThat(model.how(target("on call")))
+                .isEqualTo(new NotifyModel.How("ok", "Delivered in 84 ms (HTTP 200): ok"));
         assertThat(link.calls.stream().filter("try on call"::equals)).hasSize(1);
         model.begin();
-        assertThat(model.how(target("on call")).text()).isEqualTo("Not tried yet");
+        assertThat(model.how(target("on call")).text()).isEqualTo("Nothing sent yet");
     }
 
     @Test

@@ -22,13 +22,13 @@ class Criterion39Test {
     /// By whether the new one reads old messages, and the old one new messages.
     private static final Map<String, String> WORDS = Map.of(
             "true true",
-            "fits all",
+            "fully compatible",
             "false true",
-            "cannot read old messages",
+            "not backward compatible",
             "true false",
-            "old readers cannot read it",
+            "not forward compatible",
             "false false",
-            "breaks readers and writers");
+            "incompatible");
 
     @Test
     void eachKnownPairHasItsVerdict() {

@@ -48,7 +48,7 @@ class SchemasScreenTest extends WindowTest {
         robot.interact(() ->
                 robot.lookup("#schema-message").queryAs(TextInputControl.class).setText("{\"id\": 1}"));
         await().until(() -> robot.lookup("region is missing").tryQuery().isPresent());
-        assertThat(robot.lookup("takes it").queryAllAs(Label.class)).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(robot.lookup("valid").queryAllAs(Label.class)).hasSizeGreaterThanOrEqualTo(2);
     }
 
     @Test
@@ -62,7 +62,7 @@ class SchemasScreenTest extends WindowTest {
         robot.interact(() -> text.setText("bad"));
         await().until(() -> verdict.getText().equals("Line 3: amount has no type"));
         robot.interact(() -> text.setText("{}"));
-        await().until(() -> verdict.getText().equals("It is a schema."));
+        await().until(() -> verdict.getText().equals("The schema is valid."));
         robot.clickOn("#dialog-act");
         await().until(() -> link.calls.contains("schema wagon json"));
     }

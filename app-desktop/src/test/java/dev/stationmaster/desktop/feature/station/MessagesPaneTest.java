@@ -104,7 +104,7 @@ class MessagesPaneTest {
         assertThat(wrong.isVisible()).isFalse();
         Node why = table.getScene().lookup("#inspect-why");
         assertThat(why.lookupAll(".label").stream().map(one -> ((Label) one).getText()))
-                .contains("text contains \"head\"", "amount > 100", "not there");
+                .contains("text contains \"head\"", "amount > 100", "missing");
 
         assertThat(link.searched).isEmpty();
         Camera.onFx(() -> {
@@ -136,7 +136,7 @@ class MessagesPaneTest {
                 table.getScene().getRoot().layout();
                 return true;
             });
-            assertThat(follow.getText()).isEqualTo(Figures.count(20_000) + " a second, showing 1 in 100");
+            assertThat(follow.getText()).isEqualTo(Figures.count(20_000) + "/s, showing 1 in 100");
             assertThat(busy.handedOver()).isEqualTo(200);
             assertThat(changes.getAndSet(0)).isEqualTo(1);
             assertThat(table.getItems()).hasSize(200 + 200 * second);
@@ -149,7 +149,7 @@ class MessagesPaneTest {
             burst.refresh();
             return true;
         });
-        assertThat(follow.getText()).isEqualTo("Standing still, +" + Figures.count(1_204) + " waiting");
+        assertThat(follow.getText()).isEqualTo("Paused, " + Figures.count(1_204) + " new");
         press(table, KeyCode.SPACE);
         assertThat(burst.follows()).isTrue();
     }
@@ -159,8 +159,8 @@ class MessagesPaneTest {
     void theOrderIsExplained() throws Exception {
         TableView<?> table = Camera.onFx(this::open);
         Label order = (Label) table.getScene().lookup("#messages-order");
-        assertThat(order.getText()).isEqualTo("by stored time");
-        assertThat(order.getTooltip().getText()).contains("Between partitions no order is promised");
+        assertThat(order.getText()).isEqualTo("sorted by time stored");
+        assertThat(order.getTooltip().getText()).contains("within a partition only");
     }
 
     private static void press(Node target, KeyCode code) throws Exception {
@@ -202,7 +202,7 @@ class MessagesPaneTest {
         assertThat(dialog.lookupAll(".dialog-text").stream().map(one -> ((Label) one).getText()))
                 .singleElement()
                 .asString()
-                .startsWith("2 messages go for good: 1/2, 1/1. Groups that");
+                .startsWith("This permanently deletes 2 messages: 1/2, 1/1. Groups that");
         assertThat(link.calls).noneMatch(call -> call.startsWith("delete"));
         Camera.onFx(() -> {
             act.fire();
@@ -275,7 +275,7 @@ class MessagesPaneTest {
         assertThat(Camera.onFx(() -> desk.dialogs().node().lookupAll(".label").stream()
                         .map(one -> ((Label) one).getText())
                         .toList()))
-                .contains("From partition 1 · 2 to partition 1 · 1");
+                .contains("Compare partition 1 · 2 with partition 1 · 1");
         Camera.onFx(() -> {
             ((ButtonBase) table.getScene().lookup("#inspect-headers")).fire();
             table.getScene().getRoot().applyCss();

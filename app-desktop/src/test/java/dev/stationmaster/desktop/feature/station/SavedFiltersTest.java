@@ -85,7 +85,7 @@ class SavedFiltersTest {
 
         choose(2);
         assertThat(searched).containsExactly("amount > 100");
-        assertThat(menu()).containsExactly("Forget this filter", "region = \"eu\\west\"", "amount > 100");
+        assertThat(menu()).containsExactly("Delete this saved filter", "region = \"eu\\west\"", "amount > 100");
         choose(0);
         assertThat(menu()).containsExactly("Save this filter", "region = \"eu\\west\"");
     }

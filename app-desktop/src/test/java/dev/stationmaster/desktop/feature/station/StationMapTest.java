@@ -41,17 +41,17 @@ class StationMapTest {
                 0,
                 java.util.List.of("r3-1"));
         RailwayPlan plan = StationMap.plan(unknown, PreviewLink.NOW);
-        assertThat(plan.noGroups()).isEqualTo("not known now");
+        assertThat(plan.noGroups()).isEqualTo("unknown");
         assertThat(plan.platforms().getFirst().lastSequence()).isNull();
         assertThat(StationMap.inbound(unknown)).isNull();
         assertThat(StationMap.outbound(unknown)).isNull();
-        assertThat(StationMap.summary(unknown)).contains("– messages a second");
+        assertThat(StationMap.summary(unknown)).contains("– messages per second");
     }
 
     @Test
     void aGroupThatNobodyReadsForIsWarnedOf() {
         assertThat(plan.groups()).extracting(RailwayPlan.Group::warned).containsExactly(false, false, true);
-        assertThat(plan.groups().get(2).line()).contains("nobody reads");
+        assertThat(plan.groups().get(2).line()).contains("no members");
     }
 
     @Test
@@ -88,7 +88,7 @@ class StationMapTest {
         RailwayPlan.Platform platform =
                 StationMap.plan(wounded, PreviewLink.NOW).platforms().getFirst();
         assertThat(platform.sound()).isFalse();
-        assertThat(platform.copies()).isEqualTo("2 of 3 copies");
+        assertThat(platform.copies()).isEqualTo("2 of 3 replicas");
     }
 
     @Test
@@ -96,7 +96,7 @@ class StationMapTest {
         assertThat(StationMap.summary(view))
                 .contains(
                         "orders",
-                        "643 messages a second",
+                        "643 messages per second",
                         "3 partitions",
                         "group billing has a lag of 42 with 3 members");
     }

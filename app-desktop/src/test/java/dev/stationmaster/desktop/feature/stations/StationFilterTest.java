@@ -17,6 +17,10 @@ class StationFilterTest {
         "'', 'orders payments emails audit clicks inventory stream:EVENTS hello'",
         "'ORD', 'orders'",
         "'lag>1000', 'orders'",
+        "'lag > 1 000', 'orders'",
+        "'lag>1\u00a0000 ord', 'orders'",
+        "'replicas<3', 'clicks hello'",
+        "'size<900 TB ord', 'orders'",
         "'dead>0', 'orders payments'",
         "'copies<3', 'clicks hello'",
         "'dead>0 pay', 'payments'",
@@ -33,10 +37,12 @@ class StationFilterTest {
     @ParameterizedTest
     @CsvSource({
         "'lag>1000 dead>0 copies<3 eu orders', ''",
-        "'lag>x', '“lag>x” takes a number, as lag>1000'",
-        "'orders lag>', '“lag>” takes a number, as lag>1000'",
-        "'size>3', '“size>3” compares what a station does not have; it has lag, dead, copies, partitions, messages,"
-                + " bytes, in, out, groups'",
+        "'lag>x', 'Invalid number in “lag>x”. Example: lag>1000'",
+        "'orders lag>', 'Invalid number in “lag>”. Example: lag>1000'",
+        "'lag>2,5', 'Invalid number in “lag>2,5”. Example: lag>1000'",
+        "'in>2,500', 'Invalid number in “in>2,500”. Example: in>1000'",
+        "'age>3', 'Unknown field in “age>3”. Expected one of: lag, dead, replicas, partitions, messages,"
+                + " size, in, out, groups'",
     })
     void whatCanNotBeReadIsSaid(String typed, String problem) {
         assertThat(StationFilter.of(typed).problem()).isEqualTo(problem);

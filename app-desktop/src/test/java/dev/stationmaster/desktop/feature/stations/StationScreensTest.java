@@ -71,7 +71,7 @@ class StationScreensTest extends WindowTest {
         TextField kept = robot.lookup("#change-retention-value").query();
         robot.interact(() -> kept.setText("2"));
         fire(robot, "#dialog-act");
-        await().until(() -> text(robot, "#change-removal").contains("12\u00a0401 messages"));
+        await().until(() -> text(robot, "#change-removal").contains("12\u00a0401 in total"));
         assertThat(text(robot, "#change-command")).endsWith(" --retention=age=2d --yes");
         assertThat(link.calls).contains("try orders").doesNotContain("change orders");
 
@@ -94,7 +94,7 @@ class StationScreensTest extends WindowTest {
         robot.interact(
                 () -> robot.lookup("#change-retention-value").<TextField>query().setText("many"));
         fire(robot, "#dialog-act");
-        assertThat(text(robot, "#change-problem")).isEqualTo("Retention takes a whole number, not “many”");
+        assertThat(text(robot, "#change-problem")).startsWith("Retention: ").contains("many");
         assertThat(link.changes).isEmpty();
     }
 
@@ -128,7 +128,7 @@ class StationScreensTest extends WindowTest {
         TableView<Row> table = filled(robot, "#stations-table");
         int all = table.getItems().size();
         robot.clickOn("#stations-filter").write("lag>x");
-        assertThat(text(robot, "#stations-filter-problem")).contains("takes a number");
+        assertThat(text(robot, "#stations-filter-problem")).contains("Invalid number");
         assertThat(table.getItems()).hasSize(all);
     }
 

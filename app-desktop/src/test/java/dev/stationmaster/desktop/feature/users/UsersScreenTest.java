@@ -37,7 +37,7 @@ class UsersScreenTest extends WindowTest {
         filled(robot, "#applications-table");
         type(robot, "#users-station", "orders");
         assertThat(robot.lookup("#users-verdict").queryLabeled().getText())
-                .isEqualTo("billing may read orders, but not write to it.");
+                .isEqualTo("billing can read orders, but cannot write to it.");
 
         press(robot, "#act-user-add");
         type(robot, "#user-name", "shop");
