@@ -4,20 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.testing.ApiBaseline;
+import dev.stationmaster.testing.GeneratedPage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Compares the names, types and labels of the exporter's metrics with their baseline. It needs a real node, because
-/// many names are derived from the node's monitoring endpoints.
+/// Compares the names, types and labels of the exporter's metrics with their baseline and `docs/metrics.md`. It needs
+/// a real node, because many names are derived from the node's monitoring endpoints.
 @NeedsPosix
 @UsesSharedClusters
 class MetricsBaselineTest {
@@ -45,8 +49,20 @@ class MetricsBaselineTest {
                                 .as("the consumer group is exported")
                                 .isTrue();
                         ApiBaseline.named("metrics").assertKeptBy(describe(page));
+                        assertDocumented(page);
                     });
         }
+    }
+
+    private static void assertDocumented(String page) throws IOException {
+        List<String> baseline = Files.readAllLines(Path.of("src/test/baselines/metrics.txt"));
+        assertThat(baseline)
+                .as("recorded metrics; record new ones with STATIONMASTER_RECORD_API=true")
+                .containsAll(describe(page).stream()
+                        .filter(line -> line.startsWith("memphis_")
+                                && !MetricsPage.MIRRORED.matcher(line).matches())
+                        .toList());
+        GeneratedPage.assertCurrent("metrics.md", new MetricsPage(baseline, page).text());
     }
 
     private static String get(HttpClient http, String url) throws IOException, InterruptedException {

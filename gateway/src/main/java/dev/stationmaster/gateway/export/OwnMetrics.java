@@ -60,10 +60,13 @@ public final class OwnMetrics {
         Tags tags = Tags.of("path", kind.path, "method", kind.method, "code", Integer.toString(kind.status));
         return new Series(
                 Timer.builder("memphis_rest_request")
-                        .description("REST requests")
+                        .description("Duration of REST API requests")
                         .tags(tags)
                         .register(registry),
-                registry.counter("memphis_rest_requests", tags));
+                Counter.builder("memphis_rest_requests")
+                        .description("REST API requests")
+                        .tags(tags)
+                        .register(registry));
     }
 
     String text() {
