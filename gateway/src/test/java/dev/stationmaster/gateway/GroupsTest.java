@@ -87,7 +87,7 @@ class GroupsTest {
         assertThat(ask("GET", "stations/stream:events", "").statusCode()).isEqualTo(404);
     }
 
-    /// Criterion 8 of the console: what nobody has read counts whole.
+    /// What nobody has read counts whole.
     @Test
     void aPartitionThatWasNeverReadCountsWhole() {
         Awaitility.await().untilAsserted(() -> {
@@ -119,7 +119,6 @@ class GroupsTest {
                         }));
     }
 
-    /// Criterion 23 of the console.
     @Test
     void aResetDoesWhatItsPreviewSaysAndIsTakenBackOnce() {
         GroupReset.Done preview = reset("newest", ",\"dryRun\":true");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Criterion 10 of the console: each seeded defect is found as what it is, and a clean record has none.
+/// Each seeded defect is found as what it is, and a clean record has none.
 class OrderJudgeTest {
     private static final int PARTITIONS = 3;
     private static final int KEYS = 500;
@@ -175,7 +175,6 @@ class OrderJudgeTest {
         assertThat(judge.findings()).extracting(OrderFinding::sequence).containsExactly(91L);
     }
 
-    /// Criterion 11 of the console.
     @Test
     void theGuaranteeRestsOnWhatWasSeen() {
         assertThat(Guarantee.of(0, 0, 1, Set.of())).isEqualTo(Guarantee.UNKNOWN);

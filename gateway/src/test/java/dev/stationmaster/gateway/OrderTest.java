@@ -164,7 +164,7 @@ class OrderTest {
         });
     }
 
-    /// Criterion 11 of the console: nothing seen is not strict, whatever the settings are.
+    /// Nothing seen is not strict, whatever the settings are.
     @Test
     void withoutDeliveriesNothingIsClaimed() {
         ask("POST", "groups/orders/billing", "{\"strict\":true}");

@@ -15,7 +15,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /// What the console copies for the command line, taken apart by the real command line.
-/// Criterion 34 of the console.
 class ActionCommandTest {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
 

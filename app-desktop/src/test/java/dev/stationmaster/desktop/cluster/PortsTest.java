@@ -93,7 +93,7 @@ class PortsTest {
         }
     }
 
-    /// Criterion 19 of the console, whose words `ConsoleWindowTest` has.
+    /// `ConsoleWindowTest` checks the wording.
     @Test
     void aPortThatTheSystemKeepsIsNotCalledTaken() {
         PortCheck check = new PortCheck("127.0.0.1", (address, port) -> {

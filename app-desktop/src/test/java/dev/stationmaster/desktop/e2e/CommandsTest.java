@@ -126,7 +126,7 @@ class CommandsTest {
                 .containsPattern("Tags: +eu$");
     }
 
-    /// Criterion 35 of the console: who copies the command of a button gets what the button does. Left to other tests
+    /// Who copies the command of a button gets what the button does. Left to other tests
     /// are stopping the cluster and sample traffic, which goes on; two actions only open a window.
     @Test
     void aCopiedCommandDoesWhatItsButtonDoes() throws Exception {
@@ -143,7 +143,7 @@ class CommandsTest {
         }
     }
 
-    /// Criterion 4 of the console: browse, search, tail, inspect and export move no cursor, count as no delivery and
+    /// Browse, search, tail, inspect and export move no cursor, count as no delivery and
     /// take
     /// no message, also where a message goes once its groups have settled it.
     @Test

@@ -109,7 +109,7 @@ class OneClickTest {
         aClientIsAwaited(robot);
     }
 
-    /// Criterion 20 of the console; `CommandsTest` runs the other snippets.
+    /// `CommandsTest` runs the other snippets.
     private void aClientIsAwaited(FxRobot robot) throws Exception {
         robot.clickOn("#nav-connect");
         seen(robot, "#connect-arrival", 60);
@@ -124,7 +124,6 @@ class OneClickTest {
                                 .anyMatch(text -> text.contains(" me joined "))));
     }
 
-    /// Criterion 2 of the console.
     @Test
     void aCancelledStartLeavesNoProcessAndSaysSo(FxRobot robot) {
         Path data = folder.resolve("cancelled");

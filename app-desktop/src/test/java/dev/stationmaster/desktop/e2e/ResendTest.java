@@ -77,11 +77,10 @@ class ResendTest {
             assertThat(job.done() + job.skipped()).isEqualTo(LETTERS);
             Map<String, Integer> once = ids.stream().collect(Collectors.toMap(String::valueOf, _ -> 1));
             assertThat(new TreeMap<>(arrived)).isEqualTo(new TreeMap<>(once));
-            assertThat(groups).as("criterion 13").containsExactly("$memphis_dls_" + STATION + ".billing");
+            assertThat(groups).as("subjects of the resend").containsExactly("$memphis_dls_" + STATION + ".billing");
         }
     }
 
-    /// Criterion 14.
     @Test
     void eachLetterIsStoredOnceThoughTheGatewayIsKilledInTheMiddle() throws Exception {
         RunningCluster cluster = SharedClusters.singleNode();

@@ -98,7 +98,6 @@ class ThreeNodeTest {
         }
     }
 
-    /// Criterion 12 of the console.
     @Test
     @Order(5)
     void aCheckLosesNothingWhileTheLeaderIsKilled() {

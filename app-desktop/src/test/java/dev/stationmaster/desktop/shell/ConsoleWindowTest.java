@@ -168,7 +168,6 @@ class ConsoleWindowTest extends WindowTest {
                         == 3);
     }
 
-    /// Criterion 19 of the console.
     @Test
     void aPortThatTheSystemKeepsIsNotCalledInUse(FxRobot robot) {
         cluster.portReserved = true;

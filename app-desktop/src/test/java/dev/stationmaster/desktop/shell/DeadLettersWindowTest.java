@@ -28,7 +28,6 @@ class DeadLettersWindowTest extends WindowTest {
         open(stage);
     }
 
-    /// Criterion 16 of the console.
     @Test
     void whatNobodyCanTakeIsNotSentAndSaysWhy(FxRobot robot) {
         look(robot);
@@ -43,7 +42,6 @@ class DeadLettersWindowTest extends WindowTest {
         assertThat(robot.lookup("#act-letters-move").queryButton().isDisabled()).isFalse();
     }
 
-    /// Criterion 22 of the console.
     @Test
     void threeDroppedLettersComeBackByTheKey(FxRobot robot) {
         look(robot);

@@ -94,7 +94,6 @@ class EveryScreenTest extends WindowTest {
                 .containsExactlyInAnyOrder(LineChart.class, LanesChart.class, JourneyChart.class, RailwayMap.class);
     }
 
-    /// Criterion 29 of the console.
     private void whatCanBeUsedOrSeenHasAName(Place place) {
         all(rooms.shell()).filter(Node::isVisible).forEach(node -> {
             boolean isFrame = node instanceof ScrollBar || node instanceof ScrollPane || node instanceof SplitPane;
@@ -108,7 +107,7 @@ class EveryScreenTest extends WindowTest {
         });
     }
 
-    /// Criterion 29 of the console: what is said of a chart stands in its table, or can be counted there.
+    /// What is said of a chart stands in its table, or can be counted there.
     private void eachChartSaysTheFiguresOfItsTable(Place place) {
         charts().forEach(chart -> {
             chartKinds.add(chart.getClass());
@@ -172,7 +171,7 @@ class EveryScreenTest extends WindowTest {
                 || node.queryAccessibleAttribute(AccessibleAttribute.LABELED_BY) != null;
     }
 
-    /// Criterion 3 of the console, for what shows groups and their order: each state says so, with its one action.
+    /// For what shows groups and their order: each state says so, with its one action.
     @Test
     void eachStateOfTheGroupsScreensIsTold(FxRobot robot) {
         for (Place place : List.of(
@@ -256,7 +255,6 @@ class EveryScreenTest extends WindowTest {
                                         + "|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 
-    /// Criterion 28 of the console.
     private void tabReachesEachButtonAndGoesRound(Place place) {
         Set<Node> reached = reached();
         all(rooms.shell())

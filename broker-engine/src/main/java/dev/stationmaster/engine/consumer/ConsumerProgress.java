@@ -2,7 +2,8 @@ package dev.stationmaster.engine.consumer;
 
 import java.util.List;
 
-/// What a consumer's leader did since its last record, merged (engine.md §7). Applying it twice, or after a later one,
+/// What a consumer's leader did since its last record, merged (docs/architecture.md#consumers). Applying it twice, or
+/// after a later one,
 /// changes nothing.
 ///
 /// @param deliveredStreamSequence highest stream sequence delivered

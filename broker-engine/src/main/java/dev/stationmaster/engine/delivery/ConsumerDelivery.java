@@ -274,7 +274,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return new Message(message.subject(), reply, HeaderBlock.appendLines(message.headers(), size), new byte[0]);
     }
 
-    /// Whether this delivery may only be sent once its record is applied: it is the last one allowed (engine.md §7).
+    /// Whether this delivery may only be sent once its record is applied: it is the last one allowed
+    /// (docs/architecture.md#consumers).
     final boolean needsRecordFirst(long sequence) {
         return recorder.isReplicated()
                 && config.maxDeliver() > 0

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Sends a consumer's progress to the replicas: soon when something was settled, later when only deliveries moved, at
-/// once when somebody waits for it, and merged while earlier records are under way (engine.md §7). A consumer that
+/// once when somebody waits for it, and merged while earlier records are under way (docs/architecture.md#consumers). A
+/// consumer that
 /// lives on the leader only records nothing. Confined to the group loop.
 ///
 /// Records are numbered, because their outcomes come in any order: one that is refused (the leader hands over, too

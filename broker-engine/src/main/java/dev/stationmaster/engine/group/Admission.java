@@ -8,7 +8,8 @@ import dev.stationmaster.engine.replication.Payloads;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 
-/// What a leader lets into the log while its group is short of disk space or heap (engine.md §6): acknowledgements,
+/// What a leader lets into the log while its group is short of disk space or heap (docs/architecture.md#storage):
+/// acknowledgements,
 /// deletes
 /// and purges go on. A command that would store a message is replaced by one of two bytes that apply refuses on every
 /// replica alike, so that the batch keeps its number and its outcomes their places. To the group it is another batch

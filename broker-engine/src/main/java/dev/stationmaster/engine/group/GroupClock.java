@@ -5,7 +5,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Group time as the leader stamps it (engine.md §3): never falls, follows the monotonic clock while this node leads
+/// Group time as the leader stamps it (docs/architecture.md#entries-and-group-time): never falls, follows the monotonic
+/// clock while this node leads
 /// and is drawn towards the wall clock by at most one per cent. A wall clock more than 60 s off is not followed.
 /// Thread-safe.
 final class GroupClock {

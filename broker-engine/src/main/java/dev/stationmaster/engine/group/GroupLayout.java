@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// Which Raft groups a cluster has and who is in them (engine.md §2): one meta group on all nodes, one group of one for
+/// Which Raft groups a cluster has and who is in them (docs/architecture.md#raft-groups): one meta group on all nodes,
+/// one group of one for
 /// each node, with three nodes or more one group of three for each node and its two successors, with five nodes one of
 /// all. Immutable.
 public final class GroupLayout {

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The one thread of a Raft group on this node (engine.md §5): applies entries, runs the leader's side, captures
+/// The one thread of a Raft group on this node (docs/architecture.md#threads): applies entries, runs the leader's side,
+/// captures
 /// checkpoints. Ratis's threads only hand over; what they hand over is bounded by [LoopQueue].
 ///
 /// States: opening (restored, nothing handed over yet) → running ⇄ leading → stopped. A broken machine, an unknown

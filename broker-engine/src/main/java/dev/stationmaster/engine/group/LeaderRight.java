@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// The right of a leader to serve reads and deliveries (engine.md §7): an empty linearizable read that was started less
+/// The right of a leader to serve reads and deliveries (docs/architecture.md#consumers): an empty linearizable read
+/// that was started less
 /// than 50 ms ago has succeeded. Asked for only when needed. A read that takes longer gives no lease, but still
 /// serves the callers that were waiting when it started (Raft's ReadIndex). Confined to the group loop.
 final class LeaderRight {

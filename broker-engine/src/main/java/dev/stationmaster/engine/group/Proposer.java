@@ -17,7 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// Group commit (engine.md §3): takes what has gathered from all origins into one entry, at once when nothing is under
+/// Group commit (docs/architecture.md#entries-and-group-time): takes what has gathered from all origins into one entry,
+/// at once when nothing is under
 /// way, more while a flush is. Its one thread keeps the order of submission. Thread-safe.
 ///
 /// A batch's origin is answered by the loop after apply, or here when the entry was not taken.

@@ -6,7 +6,8 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a group remembers of its origins (engine.md §4): each one's session, the last batch applied and the outcomes of
+/// What a group remembers of its origins (docs/architecture.md#origins): each one's session, the last batch applied and
+/// the outcomes of
 /// those not acknowledged yet. Part of the replicated state; confined to the group loop.
 ///
 /// A batch is applied only when its number is the next of its session. The same one again gets the remembered

@@ -1,4 +1,5 @@
-/// Numbered batches at both ends (engine.md §4): a node sends what it has for a group until it is answered, and the
+/// Numbered batches at both ends (docs/architecture.md#origins): a node sends what it has for a group until it is
+/// answered, and the
 /// group
 /// takes each batch once. Knows no streams: a command is bytes here.
 @NullMarked

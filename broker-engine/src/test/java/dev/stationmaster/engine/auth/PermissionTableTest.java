@@ -31,11 +31,11 @@ class PermissionTableTest {
                 OWN_REQUEST.matcher(Files.readString(file)).results().forEach(found -> requests.add(found.group(1)));
             }
         }
-        String table = Files.readString(Path.of("docs/permissions.md"));
+        String table = Files.readString(Path.of("../docs/nats-permissions.md"));
         assertThat(requests)
                 .contains("$memphis_pm_acks", "$SM.API.CLUSTER")
                 .filteredOn(request -> !table.contains("\n| `" + request))
-                .as("requests without a row in docs/permissions.md")
+                .as("requests without a row in docs/nats-permissions.md")
                 .isEmpty();
     }
 }

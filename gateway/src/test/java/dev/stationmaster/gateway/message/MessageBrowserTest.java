@@ -174,7 +174,7 @@ class MessageBrowserTest {
         }
     }
 
-    /// Criterion 7 of the console: newest first and oldest first hold across partitions.
+    /// Newest first and oldest first hold across partitions.
     @Test
     void mergesPartitionsByTimeInBothDirectionsAndPassesOverHoles() throws InterruptedException {
         StationsReply.Station orders = station("orders", 3);

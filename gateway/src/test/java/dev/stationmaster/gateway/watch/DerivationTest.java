@@ -107,7 +107,7 @@ class DerivationTest {
         assertThat(station(elsewhere, before).outPerSecond()).isNull();
     }
 
-    /// Criterion 9 of the console: caught up in lag over what is settled beyond what arrives, by the slowest
+    /// Caught up in lag over what is settled beyond what arrives, by the slowest
     /// partition.
     @ParameterizedTest(name = "{0}")
     @CsvSource({

@@ -89,7 +89,6 @@ class DeadLettersModelTest {
                 .contains("resend [13, 14, 15] to null edited []", "resend [13, 14, 15] to archive edited [-trace]");
     }
 
-    /// Criterion 22, without the key.
     @Test
     void droppedLettersComeBackByUndoWithTheSameIds() {
         choose(row -> row instanceof Row.LetterRow(var letter, var _) && letter.id() <= 3);

@@ -24,7 +24,7 @@ class SchemasScreenTest extends WindowTest {
         open(stage);
     }
 
-    /// Criterion 39, as far as it is the screen's: the verdicts themselves are tested where they are made.
+    /// The verdicts themselves are tested where they are made.
     @Test
     void aVersionSaysWhatItChangesForReadersAndWritersAndIsActivated(FxRobot robot) {
         go(robot, new Place.Schemas("order"));

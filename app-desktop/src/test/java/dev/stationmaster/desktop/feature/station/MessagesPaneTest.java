@@ -116,7 +116,7 @@ class MessagesPaneTest {
         assertThat(progress.getText()).isEqualTo("all 2 searched, 2 found");
     }
 
-    /// Criterion 26 of the console: 100,000 messages in five seconds. The window stays free for keys because it is
+    /// 100,000 messages in five seconds. The window stays free for keys because it is
     /// given
     /// few rows, all at once, and lays out those that are seen.
     @Test
@@ -154,7 +154,7 @@ class MessagesPaneTest {
         assertThat(burst.follows()).isTrue();
     }
 
-    /// Criterion 7 of the console: the order is said, and what is not promised.
+    /// The order is said, and what is not promised.
     @Test
     void theOrderIsExplained() throws Exception {
         TableView<?> table = Camera.onFx(this::open);

@@ -110,7 +110,7 @@ class StationMapTest {
         });
     }
 
-    /// Criterion 29 of the console: what is written on the map stands in the table.
+    /// What is written on the map stands in the table.
     @Test
     void eachFigureOfTheMapIsInTheTable() {
         String table = StationTable.lines(view, PreviewLink.NOW).toString();

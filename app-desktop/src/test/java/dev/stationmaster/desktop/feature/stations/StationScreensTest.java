@@ -98,7 +98,6 @@ class StationScreensTest extends WindowTest {
         assertThat(link.changes).isEmpty();
     }
 
-    /// Criterion 21 of the console.
     @Test
     void aStationIsPurgedOnlyOnceItsNameIsTyped(FxRobot robot) {
         go(robot, new Place.Stations());

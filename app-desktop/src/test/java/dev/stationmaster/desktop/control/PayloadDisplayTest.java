@@ -46,10 +46,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxToolkit;
 
-/// Acceptance criterion 17 of the console: whatever a message holds, its value is shown or an error with its place, its
+/// Whatever a message holds, its value is shown or an error with its place, its
 /// bytes can always be seen, and only what is visible is laid out.
 @IntegrationTest
-class Criterion17Test {
+class PayloadDisplayTest {
     /// Far more than the window shows, and far less than the large payloads have.
     private static final int LAID_OUT_CHARACTERS_MAX = 100_000;
 
@@ -214,7 +214,7 @@ class Criterion17Test {
             case Text text -> text.getText().length();
             case Parent parent ->
                 parent.getChildrenUnmodifiable().stream()
-                        .mapToInt(Criterion17Test::characters)
+                        .mapToInt(PayloadDisplayTest::characters)
                         .sum();
             default -> 0;
         };

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Acceptance criterion 39 of the console: of each known pair of versions it says the right thing.
-class Criterion39Test {
+/// Of each known pair of versions it says the right thing.
+class VersionVerdictsTest {
     private static final Path CORPUS =
             Path.of("../broker-engine/src/test/resources/dev/stationmaster/engine/schema/corpus");
 
