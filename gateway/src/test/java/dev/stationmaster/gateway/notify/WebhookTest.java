@@ -10,6 +10,7 @@ import dev.stationmaster.gateway.contract.NoticeKind;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -108,8 +109,10 @@ class WebhookTest {
                 "http://[fd00:ec2::254]/",
                 "http://[fd00:0ec2:0:0:0:0:0:0254]:80/"
             })
-    void nothingIsSentToWhereCloudsTellSecrets(String address) throws InterruptedException {
-        assertThat(send(address).text()).contains("cloud metadata addresses are blocked");
+    void cloudMetadataAddressesAreBlocked(String address) {
+        // Calls only the check, so that no request leaves the machine even if it is broken.
+        assertThatThrownBy(() -> Webhook.checkPlace(URI.create(address).getHost()))
+                .hasMessageContaining("cloud metadata addresses are blocked");
     }
 
     @Test
