@@ -150,8 +150,8 @@ class RestConsumeTest {
                 "{\"consumer_name\":\"c\",\"batch_size\":\"5\"}|Invalid request body",
                 "{}|Consumer name is required",
                 "{\"consumer_name\":\"c\",\"ack\":\"later\"}|ack must be auto or manual, but is later",
-                "{\"consumer_name\":\"c\",\"batch_size\":5001}|Batch size can not be greater than 5000 or less than 1",
-                "{\"consumer_name\":\"c\",\"batch_size\":-1}|Batch size can not be greater than 5000 or less than 1",
+                "{\"consumer_name\":\"c\",\"batch_size\":5001}|Batch size can not be greater than 5000 or less than 1: got 5001",
+                "{\"consumer_name\":\"c\",\"batch_size\":-1}|Batch size can not be greater than 5000 or less than 1: got -1",
                 "{\"consumer_name\":\"-c\"}|Consumer name can not start or end with non alphanumeric character",
             })
     void refusesBadRequestsByName(String body, String error) {

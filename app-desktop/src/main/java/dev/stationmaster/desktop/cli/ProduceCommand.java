@@ -201,7 +201,10 @@ final class ProduceCommand implements Callable<Integer> {
             last = oldest.ack().get();
             stored++;
         } catch (ExecutionException cause) {
-            Throwable reason = cause.getCause() == null ? cause : cause.getCause();
+            Throwable reason = cause;
+            while (reason.getCause() != null) {
+                reason = reason.getCause();
+            }
             throw ClusterException.failed(
                     "SM-PRODUCE", "Failed to store a message in station " + station + ": " + reason.getMessage());
         }

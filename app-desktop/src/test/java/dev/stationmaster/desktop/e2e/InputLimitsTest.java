@@ -48,10 +48,10 @@ class InputLimitsTest {
                 Files.write(directory.resolve("large"), new byte[9_000_001]).toString();
         return Stream.of(
                 refused("message", 8_388_608, 9_000_001, cli("produce " + STATION + " --file", large)),
-                refused("headers", 65_536, 70_017, cli("produce " + STATION + " m --header", "h=" + x(70_000))),
+                refused("headers", "64k", "70\\d{3}", cli("produce " + STATION + " m --header", "h=" + x(70_000))),
                 refused("station name", 128, 131, cli("station create", x(131))),
                 refused("group name", 128, 132, cli("consume " + STATION + " --wait 1 --group", x(132))),
-                refused("tag", 20, 23, cli("station edit " + STATION + " --add-tag", x(23))),
+                refused("tag", 20, x(23), cli("station edit " + STATION + " --add-tag", x(23))),
                 refused("partitions", 10_000, 10_007, cli("station create too-wide --partitions 10007")),
                 refused(
                         "retention",
@@ -60,7 +60,7 @@ class InputLimitsTest {
                         cli("station create too-old --retention age=3153600007")),
                 refused(
                         "idempotency window",
-                        86_400_000,
+                        "24 hours",
                         86_400_007,
                         cli("station create too-long --retention age=9d --idempotency-window 86400007ms")),
                 refused(
@@ -76,10 +76,10 @@ class InputLimitsTest {
         String large = Files.writeString(directory.resolve("large.json"), "{\"title\":\"" + x(250_007 - 12) + "\"}")
                 .toString();
         return Stream.of(
-                refused("user name", 60, 63, cli("user add", x(63))),
+                refused("user name", 60, x(63), cli("user add", x(63))),
                 refused("password", 256, 259, cli("user add limited --new-password", x(259))),
                 refused("role patterns", 200, 203, cli("user add limited --read", list(203, ",", i -> "s" + i))),
-                refused("role pattern", 120, 123, cli("user add limited --read", x(123))),
+                refused("role pattern", 120, x(123), cli("user add limited --read", x(123))),
                 refused("schema name", 128, 133, cli("schema add", x(133), small)),
                 refused("schema text", 250_000, 250_007, cli("schema add too-large", large)));
     }
@@ -92,7 +92,7 @@ class InputLimitsTest {
                 refused("search text", 256, 259, cli("dls ls --text", x(259))),
                 refused("edits", 50, 53, cli(resend + " " + list(53, " ", i -> "--set a=" + i))),
                 refused("edit", 4_000, 4_007, cli(resend + " --set", "a=\"" + x(4_003) + "\"")),
-                refused("retention", 720, 744, cli("dls keep 31d")),
+                refused("retention", "30d", "31d", cli("dls keep 31d")),
                 refused(
                         "IDs",
                         10_000,
@@ -132,7 +132,8 @@ class InputLimitsTest {
                         () -> request("CONSUMER.CREATE." + STATION + "$1." + x(259), consumer)));
     }
 
-    private static DynamicTest refused(String what, long limit, long value, Callable<String> error) {
+    /// `limit` and `value` are numbers, or patterns for how the message writes them.
+    private static DynamicTest refused(String what, Object limit, Object value, Callable<String> error) {
         return dynamicTest(
                 what,
                 () -> assertThat(error.call().replaceAll("(?<=\\d),(?=\\d{3})", ""))

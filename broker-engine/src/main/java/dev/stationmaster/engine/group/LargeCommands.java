@@ -58,7 +58,7 @@ final class LargeCommands {
     /// Headers travel whole in the first part. Apply refuses those from 64 KiB on with the same error.
     private static @Nullable JetStreamError headersRefusal(byte[] headers) {
         return headers.length > LargeMessage.WHOLE_BYTES_MAX
-                ? JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K
+                ? JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K.about("got " + headers.length + " bytes")
                 : null;
     }
 

@@ -76,7 +76,9 @@ public final class ConsumerRules {
     static void checkName(String name) {
         refuseIf(
                 name.length() > NAME_MAX,
-                JetStreamErrors.CONSUMER_NAME_IS_TOO_LONG_MAXIMUM_ALLOWED_IS.with("max", NAME_MAX));
+                JetStreamErrors.CONSUMER_NAME_IS_TOO_LONG_MAXIMUM_ALLOWED_IS
+                        .with("max", NAME_MAX)
+                        .about("got " + name.length()));
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
             refuseIf(c == '/' || c == '\\', JetStreamErrors.CONSUMER_NAME_CAN_NOT_CONTAIN_PATH_SEPARATORS);

@@ -75,7 +75,9 @@ final class StreamRules {
     }
 
     static void checkName(String name) {
-        refuseIf(name.length() > NAME_MAX, "stream name is too long, maximum allowed is " + NAME_MAX);
+        refuseIf(
+                name.length() > NAME_MAX,
+                "stream name is too long, maximum allowed is " + NAME_MAX + ": got " + name.length());
         boolean valid = !name.isEmpty();
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);

@@ -19,7 +19,7 @@ public final class StationNames {
             return kind + " name can not be empty";
         }
         if (name.length() > LENGTH_MAX) {
-            return kind + " should be under 128 characters";
+            return kind + " should be under 128 characters: the name has " + name.length();
         }
         if (!ALLOWED.matcher(name).matches()) {
             return "Only alphanumeric and the '_', '-', '.' characters are allowed in " + kind;

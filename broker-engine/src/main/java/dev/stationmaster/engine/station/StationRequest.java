@@ -117,7 +117,7 @@ public record StationRequest(String name, String username, StationRef.Settings s
             return "storage type can be one of the following file/memory";
         }
         if (settings.idempotencyWindowMillis() > WINDOW_MAX_MILLIS) {
-            return "idempotency window can not exceed 24 hours";
+            return "idempotency window can not exceed 24 hours: got " + settings.idempotencyWindowMillis() + " ms";
         }
         if (settings.tieredStorage()) {
             return "tiered storage is not supported: tiered_storage_enabled must be false";

@@ -424,7 +424,9 @@ public final class StreamState {
         if (config.maxMessageSize() >= 0 && (long) headers.length + payload.length > config.maxMessageSize()) {
             return JetStreamErrors.MESSAGE_SIZE_EXCEEDS_MAXIMUM_ALLOWED;
         }
-        return headers.length > HEADERS_MAX ? JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K : null;
+        return headers.length > HEADERS_MAX
+                ? JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K.about("got " + headers.length + " bytes")
+                : null;
     }
 
     private boolean isWanted(String subject) {

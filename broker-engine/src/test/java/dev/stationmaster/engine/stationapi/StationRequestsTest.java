@@ -75,7 +75,7 @@ class StationRequestsTest {
                 "\"name\":\"a\",\"retention_type\":\"x\",\"retention_value\":5 | retention type can be one of the"
                         + " following message_age_sec/messages/bytes/ack_based",
                 "\"name\":\"a\",\"storage_type\":\"x\" | storage type can be one of the following file/memory",
-                "\"name\":\"a\",\"idempotency_window_in_ms\":86400001 | idempotency window can not exceed 24 hours",
+                "\"name\":\"a\",\"idempotency_window_in_ms\":86400001 | idempotency window can not exceed 24 hours: got 86400001 ms",
                 "\"name\":\"a\",\"retention_type\":\"message_age_sec\",\"retention_value\":60 | idempotency window"
                         + " cannot be greater than the station retention",
                 "\"name\":\"a\",\"replicas\":3 | station can not be created, probably since replicas count is larger"

@@ -53,7 +53,7 @@ final class ConsumeRoutes {
         }
         long batchSize = orIfZero(body.number("batch_size"), BATCH_DEFAULT);
         if (batchSize < 1 || batchSize > BATCH_MAX) {
-            return Answers.error(400, "Batch size can not be greater than 5000 or less than 1");
+            return Answers.error(400, "Batch size can not be greater than 5000 or less than 1: got " + batchSize);
         }
         long wait = Math.clamp(
                 orIfZero(body.number("batch_max_wait_time_ms"), WAIT_MILLIS_DEFAULT),

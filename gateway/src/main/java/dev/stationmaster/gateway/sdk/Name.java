@@ -30,7 +30,7 @@ public record Name(String external, String internal) {
             throw new InvalidNameException(kind + " name can not be empty");
         }
         if (name.length() > LENGTH_MAX) {
-            throw new InvalidNameException(kind + " should be under 128 characters");
+            throw new InvalidNameException(kind + " should be under 128 characters: the name has " + name.length());
         }
         if (!ALLOWED.matcher(name).matches()) {
             throw new InvalidNameException("Only alphanumeric and the '_', '-', '.' characters are allowed in " + kind);

@@ -73,6 +73,7 @@ class PartitionChoiceTest {
         Name name = Name.ofStation("Or.Ders");
         assertThat(name.external()).isEqualTo("or.ders");
         assertThat(name.subject(2)).isEqualTo("or#ders$2.final");
-        assertThatThrownBy(() -> Name.ofStation("a".repeat(129))).hasMessage("Station should be under 128 characters");
+        assertThatThrownBy(() -> Name.ofStation("a".repeat(129)))
+                .hasMessage("Station should be under 128 characters: the name has 129");
     }
 }
