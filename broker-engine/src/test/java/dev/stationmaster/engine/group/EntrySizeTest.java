@@ -94,7 +94,8 @@ class EntrySizeTest {
     void copyWithOversizedHeadersIsRefusedForThem() {
         PartitionCommand copy =
                 new PartitionCommand.AppendCopy(1, new OriginCopy("o", 1, 0, 1), "s", new byte[800_000], new byte[1]);
-        Outcome refused = new Outcome.Refused(JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K);
+        Outcome refused = new Outcome.Refused(
+                JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K.about("got 800000 bytes"));
 
         assertThat(byLeader(copy)).containsExactly(refused);
         assertThat(byOrigin(copy)).containsExactly(refused);
