@@ -10,7 +10,7 @@ export const en = {
   navigation: 'Main navigation',
   account: user => `Logged in as ${user}`,
   signOut: 'Log out',
-  rest: 'For message search, order analysis, failure drills and settings, open the desktop console on the cluster host:',
+  rest: 'For message search, ordering analysis, failover tests and settings, open the desktop console on the cluster host:',
   lost: at => `The gateway is not responding. Showing data from ${at}.`,
   lostNow: 'The gateway is not responding. Retrying…',
   unknownPage: 'Page not found.',
@@ -131,7 +131,7 @@ export const en = {
     switch (found.kind) {
       case 'PAUSED': return since === '' ? 'paused' : `paused until ${minute(found.millis)}`;
       case 'NO_MEMBER': return since === '' ? 'no members' : `no members for ${since}`;
-      case 'NO_PULL': return since === '' ? 'members are not fetching' : `no fetch requests for ${since}`;
+      case 'NO_PULL': return since === '' ? 'members are not pulling' : `no pulls for ${since}`;
       case 'ALL_IN_HAND': return `limit of ${number} unacknowledged messages reached${by ? `, most held by ${by}` : ''}`;
       case 'SLOW_ACKS': return `slow acks: ${by ? `${by} takes ` : ''}${span(found.millis)}, ${number} unacknowledged`;
       case 'HOT_PARTITION': return `hot partition: partition ${found.partition} has a lag of ${number}`;
@@ -167,9 +167,9 @@ export const en = {
     binary: size => `${size} of binary data`,
     expected: types => `must be ${types.join(' or ')}`,
     missing: 'is missing',
-    added: 'not present in valid messages',
+    added: 'not present in successful messages',
     fixAsk: (fields, number) => `Fix ${list(fields)} and resend ${some(number, 'message', 'messages')}?`,
-    fixText: 'Valid messages in this station use a different type for this field. Each dead letter is kept until it has been resent.',
+    fixText: 'Successful messages in this station use a different type for this field. Each dead letter is kept until it has been resent.',
     fixAct: number => `Fix and resend ${count(number)}`,
     again: number => `Resend ${count(number)}`,
     unchanged: 'Resend unchanged',

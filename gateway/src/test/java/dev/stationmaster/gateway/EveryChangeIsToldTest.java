@@ -139,12 +139,12 @@ class EveryChangeIsToldTest {
                 "POST /api/console/notifications",
                 "/api/console/notifications",
                 "{\"name\":\"new\",\"address\":\"" + UNREACHABLE + "/secret\"}",
-                "Saved notification target new");
+                "Saved webhook new");
         example(
                 "DELETE /api/console/notifications/{name}",
                 "/api/console/notifications/chat",
                 "",
-                "Deleted notification target chat");
+                "Deleted webhook chat");
         example(
                 "POST /api/console/notifications/{name}/test",
                 "/api/console/notifications/chat/test",

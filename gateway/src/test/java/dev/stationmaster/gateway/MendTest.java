@@ -196,8 +196,8 @@ class MendTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{}|ids must have between 1 and 5 entries, but has 0",
-                "{\"ids\":[1,2,3,4,5,6]}|ids must have between 1 and 5 entries, but has 6",
+                "{}|Field 'ids' must have between 1 and 5 entries, but has 0",
+                "{\"ids\":[1,2,3,4,5,6]}|Field 'ids' must have between 1 and 5 entries, but has 6",
                 "{\"ids\":[1],\"edits\":[\"-a\",\"b\"]}|edits[1] is not a valid edit: character 2: expected = and a value, or -> and a new name"
             })
     void refusesWhatCannotBeTried(String body, String message) {

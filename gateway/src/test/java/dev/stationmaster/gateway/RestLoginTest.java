@@ -280,7 +280,9 @@ class RestLoginTest {
         assertThat(post(url, "{}", "Content-Type", JSON).statusCode()).isEqualTo(401);
         HttpResponse<String> garbage = post(url, "garbage", "Content-Type", JSON);
         assertThat(garbage.statusCode()).isEqualTo(400);
-        assertThat(garbage.body()).contains("jwt_refresh_token is a string").doesNotContain("password");
+        assertThat(garbage.body())
+                .contains("jwt_refresh_token must be a string")
+                .doesNotContain("password");
     }
 
     @Test

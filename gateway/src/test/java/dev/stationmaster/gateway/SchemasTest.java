@@ -240,13 +240,13 @@ class SchemasTest {
         });
         refuses(
                 400,
-                "either payload or station, not both",
+                "either 'payload' or 'station', not both",
                 "POST",
                 "schemas/order/try",
                 new SchemaTrial.Request(1, payload, "shop", null));
         refuses(
                 400,
-                "messages must be between 1 and 1000, found 1001",
+                "Field 'messages' must be between 1 and 1000, found 1001",
                 "POST",
                 "schemas/order/try",
                 new SchemaTrial.Request(1, null, "shop", 1001));
@@ -343,7 +343,7 @@ class SchemasTest {
                         new PayloadFields.Request(payload, null, null, "protobuf", proto, "B")))
                 .isEqualTo(new PayloadFields("", 0, List.of("B", "A"), "{\"b\":6}", "", null));
         refuses(406, "Line 1", "POST", path, Map.of("kind", "protobuf", "text", "message {"));
-        refuses(400, "schema and version, or kind and text", "POST", path, Map.of("payload", payload));
+        refuses(400, "'schema' and 'version', or 'kind' and 'text'", "POST", path, Map.of("payload", payload));
     }
 
     private JsonNode old(int status, String method, String path, String body) {

@@ -84,7 +84,7 @@ class StationSettingsTest {
                 "POST|console/stations/kept/messages|{\"text\":\"x\",\"headers\":{\"a\":\"x\\r\\nInjected: 1\"}}"
                         + "|Header a must not contain a line break",
                 "POST|console/stations/kept/messages|{\"text\":\"x\",\"headers\":{\"a\":null}}"
-                        + "|Header a has no value (expected: a text of one line)",
+                        + "|Header a has no value (expected: a single line of text)",
             })
     void isRefusedInWordsOfTheCaller(String method, String path, String body, String message) {
         HttpResponse<String> answer = ask(method, path, body);

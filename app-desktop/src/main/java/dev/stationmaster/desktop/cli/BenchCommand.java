@@ -40,7 +40,7 @@ final class BenchCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "publish|consume|both|streams",
-            description = "Workload: publish, consume, both at once, or create streams one at a time.")
+            description = "Workload: publish, consume, both (concurrently) or streams (stream creation).")
     private Mode mode = Mode.BOTH;
 
     @Option(names = "--messages", paramLabel = "N", description = "Number of messages (default: ${DEFAULT-VALUE}).")

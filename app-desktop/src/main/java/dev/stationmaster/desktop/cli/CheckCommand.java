@@ -105,7 +105,7 @@ final class CheckCommand implements Callable<Integer> {
             case LATE_REDELIVERY -> "redelivered after a later message";
             case SETTLED_OUT_OF_ORDER -> "acknowledged out of order";
             case KEY_IN_TWO_PARTITIONS -> "same key in two partitions";
-            case KEY_HELD_TWICE -> "same key at two members at once";
+            case KEY_HELD_TWICE -> "same key held by two members";
             case GAP_EXPLAINED -> "gaps from deleted or filtered messages";
             case GAP_UNEXPLAINED -> "unexplained gaps";
         };

@@ -129,7 +129,7 @@ final class DeadLetterCommand extends CommandGroup {
     @Command(
             name = "resend",
             mixinStandardHelpOptions = true,
-            description = "Resend dead letters to the consumer groups that failed them, or to a station.")
+            description = "Resend dead letters to the consumer groups that failed to process them, or to a station.")
     int resend(
             @Mixin Remote remote,
             @Parameters(
@@ -176,7 +176,7 @@ final class DeadLetterCommand extends CommandGroup {
             name = "fix",
             mixinStandardHelpOptions = true,
             description = {
-                "Compare dead letters with a good message and suggest edits, or preview edits with --set."
+                "Compare dead letters with a successful message and suggest edits, or preview edits with --set."
                         + " To apply them, use 'dls resend --set'.",
                 "Edits: amount=12.5 (set), amount=number(amount) (convert), -trace (remove), old->new "
                         + "(rename), /regex/replacement/ (replace text)."
@@ -218,12 +218,12 @@ final class DeadLetterCommand extends CommandGroup {
         LetterComparison.Good good = compared.good();
         out.println("Dead letter " + compared.id()
                 + (good == null
-                        ? ": its station has no good message to compare with"
+                        ? ": its station has no successful message to compare with"
                         : ", compared with message " + good.partition() + "/" + good.sequence() + ":"));
         compared.fields().stream()
                 .filter(field -> field.mark() != LetterComparison.Mark.FINE)
                 .forEach(field -> out.println("  " + label(field.mark()) + ": " + field.path() + " = " + field.value()
-                        + (field.good() == null ? "" : " (good message: " + field.good() + ")")));
+                        + (field.good() == null ? "" : " (successful message: " + field.good() + ")")));
         compared.edits().forEach(edit -> out.println("  suggested fix: --set " + ShellCommand.quote(edit)));
         compared.offers().forEach(edit -> out.println("  possible fix: --set " + ShellCommand.quote(edit)));
     }
@@ -275,7 +275,7 @@ final class DeadLetterCommand extends CommandGroup {
     @Command(
             name = "drop",
             mixinStandardHelpOptions = true,
-            description = "Drop dead letters. 'dls undo' restores them within one hour.")
+            description = "Drop dead letters. 'dls undo' can restore them for up to one hour.")
     int drop(
             @Mixin Remote remote,
             @Parameters(

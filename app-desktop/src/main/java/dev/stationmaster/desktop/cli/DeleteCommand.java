@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         mixinStandardHelpOptions = true,
-        description = "Permanently delete individual messages. The remaining messages keep their sequences.")
+        description = "Permanently delete individual messages. The remaining messages keep their sequence numbers.")
 final class DeleteCommand implements Callable<Integer> {
     private static final int NAMED_MAX = 10;
 

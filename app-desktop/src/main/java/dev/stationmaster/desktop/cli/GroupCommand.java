@@ -53,7 +53,7 @@ final class GroupCommand extends CommandGroup {
         @Option(names = "--newest", description = "Skip all stored messages.")
         private boolean newest;
 
-        @Option(names = "--sequence", paramLabel = "N", description = "Continue at this sequence.")
+        @Option(names = "--sequence", paramLabel = "N", description = "Reset to this sequence number.")
         private @Nullable Long sequence;
 
         @Option(names = "--back", paramLabel = "N", description = "Go back this many messages.")
@@ -62,7 +62,7 @@ final class GroupCommand extends CommandGroup {
         @Option(
                 names = "--time",
                 paramLabel = "TIME",
-                description = "Continue at a time such as 15m, 2026-12-24 or 2026-12-24T18:00:00Z.")
+                description = "Reset to a time such as 15m, 2026-12-24 or 2026-12-24T18:00:00Z.")
         private @Nullable String time;
 
         GroupReset of(String station, List<String> groups, @Nullable Integer partition, boolean dryRun) {
@@ -87,7 +87,7 @@ final class GroupCommand extends CommandGroup {
     @Command(
             name = "ls",
             mixinStandardHelpOptions = true,
-            description = "List consumer groups, those with problems first.")
+            description = "List consumer groups, starting with those that have problems.")
     int list(
             @Mixin Remote remote,
             @Option(names = "--station", paramLabel = "NAME", description = "List only the groups of this station.")
@@ -124,7 +124,7 @@ final class GroupCommand extends CommandGroup {
     @Command(
             name = "reset",
             mixinStandardHelpOptions = true,
-            description = "Move consumer groups to another position. 'group undo' reverts this within one hour.")
+            description = "Move consumer groups to another position. 'group undo' can revert this for up to one hour.")
     int reset(
             @Mixin Remote remote,
             @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Consumer group name.") List<String> groups,
@@ -209,7 +209,7 @@ final class GroupCommand extends CommandGroup {
                 remote,
                 which,
                 new GroupChange(null, null, strict),
-                (strict ? "Enabled" : "Disabled") + " strict order for " + which.describe() + ".");
+                (strict ? "Enabled" : "Disabled") + " strict ordering for " + which.describe() + ".");
     }
 
     private static int change(Remote remote, Which which, GroupChange change, String done) {

@@ -38,7 +38,7 @@ final class ProduceInput {
     @Option(
             names = HEADER,
             paramLabel = "KEY=VALUE",
-            description = "Add a header to each message. Repeatable, also with the same key.")
+            description = "Add a header to each message. Repeatable, even with the same key.")
     private @Nullable Map<String, String> lastHeaderValues;
 
     void validate(@Nullable String message) {

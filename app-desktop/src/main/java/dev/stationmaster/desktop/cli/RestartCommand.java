@@ -21,7 +21,7 @@ final class RestartCommand implements Callable<Integer> {
     public Integer call() {
         SupervisorClient supervisor = LocalSupervisor.require(common.data());
         if (!common.json()) {
-            Output.stdout().println("Restarting one node at a time. The restart continues if you press Ctrl-C.");
+            Output.stdout().println("Restarting one node at a time. The restart continues even if you press Ctrl-C.");
         }
         String release = supervisor.restart().release().running();
         common.report(

@@ -72,7 +72,7 @@ final class SchemaCommand extends CommandGroup {
     @Command(
             name = "history",
             mixinStandardHelpOptions = true,
-            description = "Show which schema versions a station has used, and from which message.")
+            description = "Show which schema versions a station has used, and the first message of each.")
     int history(
             @Mixin Remote remote, @Parameters(paramLabel = "STATION", description = "Station name.") String station) {
         try (ApiClient api = remote.connect()) {
@@ -116,7 +116,7 @@ final class SchemaCommand extends CommandGroup {
                             names = "--kind",
                             paramLabel = "KIND",
                             description =
-                                    "Schema language: protobuf, json, graphql or avro (default: from the file extension).")
+                                    "Schema format: protobuf, json, graphql or avro (default: from the file extension).")
                     @Nullable
                     String kind,
             @Option(names = "--message", paramLabel = "NAME", description = "Protobuf message type of the payloads.")
@@ -194,8 +194,9 @@ final class SchemaCommand extends CommandGroup {
     @Command(
             name = "activate",
             mixinStandardHelpOptions = true,
-            description = "Activate a schema version, also for connected clients. 'schema undo' reverts this within"
-                    + " one hour.")
+            description =
+                    "Activate a schema version, including for connected clients. 'schema undo' can revert this for up to"
+                            + " one hour.")
     int activate(
             @Mixin Remote remote,
             @Parameters(paramLabel = "NAME", description = "Schema name.") String name,

@@ -62,7 +62,7 @@ final class StationCommand extends CommandGroup {
                             names = "--idempotency-window",
                             paramLabel = "DURATION",
                             description =
-                                    "How long duplicate message IDs are detected, from 500ms to 24h (default: 2m).")
+                                    "Time window for detecting duplicate message IDs, from 500ms to 24h (default: 2m).")
                     @Nullable
                     String window,
             @Option(

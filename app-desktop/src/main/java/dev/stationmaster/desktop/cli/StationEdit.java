@@ -19,7 +19,7 @@ final class StationEdit {
     @Option(
             names = "--idempotency-window",
             paramLabel = "DURATION",
-            description = "How long duplicate message IDs are detected, from 500ms to 24h.")
+            description = "Time window for detecting duplicate message IDs, from 500ms to 24h.")
     private @Nullable String window;
 
     @Option(
@@ -32,7 +32,7 @@ final class StationEdit {
     @Option(
             names = "--dls-station",
             paramLabel = "NAME",
-            description = "Also publish dead letters to this station, or '' to stop.")
+            description = "Also publish dead letters to this station. Use '' to disable.")
     private @Nullable String dlsStation;
 
     @Option(names = "--add-tag", paramLabel = "TAG", description = "Add a tag. Repeatable.")

@@ -107,7 +107,7 @@ final class UpCommand implements Callable<Integer> {
             fallbackValue = TlsChoice.SOME,
             paramLabel = "on|mutual|off",
             description = "Enable TLS on all client ports, with certificates generated in DIR/tls; saved for later "
-                    + "starts. mutual also requires client certificates.")
+                    + "starts. Mutual TLS also requires client certificates.")
     private String tls = "";
 
     @Option(

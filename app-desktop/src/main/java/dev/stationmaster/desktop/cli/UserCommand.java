@@ -138,7 +138,7 @@ final class UserCommand extends CommandGroup {
                             names = "--kind",
                             paramLabel = "application|management",
                             description =
-                                    "application for a program that produces or consumes, management for a person (default: "
+                                    "User type: application (for producers and consumers) or management (for people) (default: "
                                             + "application).")
                     @Nullable
                     UserKind kind,

@@ -108,6 +108,6 @@ final class BrokerProbe {
                 throw new IOException(line.substring(4).strip());
             }
         }
-        throw new IOException("no response within " + LINES_MAX + " lines");
+        throw new IOException("no response found in the first " + LINES_MAX + " lines");
     }
 }

@@ -67,7 +67,7 @@ record AuthorizationSection(
                     .filter(Setting::isPresent)
                     .forEach(setting -> setting.error("cannot be combined with 'operator'"));
         } else if (list.isPresent() && !result.hasCredentials()) {
-            list.error("is empty, so anyone could connect; add a user or remove the key");
+            list.error("is empty, so anyone could connect; add a user or remove this setting");
         } else if (!accounts.isEmpty() && !result.hasCredentials()) {
             accountMap.warn("defines no users, so anyone can connect");
         }

@@ -218,7 +218,7 @@ final class ConfigParser {
         } catch (InvalidInputException | InvalidPathException e) {
             throw in.error("include failed: " + e.getMessage());
         }
-        requireAtMost(in, "characters including all included files", characters + text.length(), BYTES_MAX);
+        requireAtMost(in, "characters (counting included files)", characters + text.length(), BYTES_MAX);
         descend(in);
         List<Entry> entries = file(text, file);
         depth--;

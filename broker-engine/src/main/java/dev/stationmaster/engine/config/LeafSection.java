@@ -66,7 +66,7 @@ final class LeafSection {
             users.add(user(entry, account(account)));
         }
         if (users.isEmpty() && list.isPresent()) {
-            list.error("is empty; add a user or remove the key");
+            list.error("is empty; add a user or remove this setting");
         } else if (users.isEmpty() && account.isPresent()) {
             if (clients.hasCredentials()) {
                 account.error("requires 'user' and 'password'; otherwise any leaf node could join without logging in");

@@ -33,7 +33,7 @@ final class PostponedLetters {
         if (!reported) {
             reported = true;
             LOG.warn(
-                    "[group {}] The dead-letter write queue is full; new dead letters stay with their consumers until PostgreSQL catches up",
+                    "[group {}] The dead-letter write queue is full; new dead letters are kept in the consumer state until PostgreSQL catches up",
                     context.group());
         }
         letters.put(letter.sequence(), letter);

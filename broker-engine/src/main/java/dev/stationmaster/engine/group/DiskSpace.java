@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Whether the volume of a node's data has room for more messages. The last part of it is kept for acknowledgements,
+/// Whether the volume containing a node's data has room for more messages. The last part of it is kept for
+/// acknowledgements,
 /// deletes, purges and checkpoints: a log that cannot be written stops its replica. Looked at by one thread, asked by
 /// any. A volume that does not tell its space counts as having room.
 final class DiskSpace {
@@ -54,8 +55,8 @@ final class DiskSpace {
         if (now != full) {
             LOG.warn(
                     now
-                            ? "{} bytes are free on the volume of {}, below the reserve of {}; this node rejects new messages"
-                            : "{} bytes are free on the volume of {}, above the reserve of {}; this node accepts messages again",
+                            ? "{} bytes are free on the volume containing {}, below the reserve of {}; this node rejects new messages"
+                            : "{} bytes are free on the volume containing {}, above the reserve of {}; this node accepts messages again",
                     free,
                     directory,
                     keptBytes);
@@ -63,7 +64,9 @@ final class DiskSpace {
         full = now;
         spareBytes = keptBytes == 0 ? Long.MAX_VALUE : free - keptBytes / 2;
         if (keptBytes == 0 && !silent) {
-            LOG.warn("Cannot determine the free space on the volume of {}; the disk reserve is disabled", directory);
+            LOG.warn(
+                    "Cannot determine the free space on the volume containing {}; the disk reserve is disabled",
+                    directory);
         }
         silent = keptBytes == 0;
     }

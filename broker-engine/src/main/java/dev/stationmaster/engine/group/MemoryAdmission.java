@@ -176,7 +176,7 @@ public final class MemoryAdmission {
     private String describe(int node, MemoryStatus status) {
         return String.format(
                 Locale.ROOT,
-                "streams on node %d use %,d MiB of memory (limit %,d MiB), so %s are refused;"
+                "streams on node %d use %,d MiB of memory (limit %,d MiB), so %s are rejected;"
                         + " purge or delete streams, or raise %s",
                 node,
                 status.usedBytes() >> 20,

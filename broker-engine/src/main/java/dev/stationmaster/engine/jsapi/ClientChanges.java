@@ -44,7 +44,7 @@ public record ClientChanges(Consumer<AuditEntry> log, InstantSource clock) {
         if (!wish.isEmpty()) {
             String station = stream == null ? "" : PartitionNames.external(stream.station());
             String action = subject.call().response().replace('_', '-');
-            tell(from, station, action, subject.stream(), "Requested to " + wish + " stream " + subject.stream());
+            tell(from, station, action, subject.stream(), "Sent a request to " + wish + " stream " + subject.stream());
         }
     }
 

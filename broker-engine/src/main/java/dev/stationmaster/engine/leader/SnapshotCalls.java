@@ -43,7 +43,7 @@ final class SnapshotCalls {
         }
         if (underWay.size() >= AT_ONCE_MAX) {
             throw new ApiRefusal(JetStreamErrors.SNAPSHOT_FAILED.with(
-                    "err", underWay.size() + " snapshots are already in progress, which is the limit"));
+                    "err", underWay.size() + " snapshots are already in progress (the maximum)"));
         }
         int asked = body.count("chunk_size", 0);
         int chunk = asked <= 0 ? CHUNK_BYTES : Math.clamp(asked, CHUNK_BYTES_MIN, CHUNK_BYTES_MAX);

@@ -30,7 +30,7 @@ final class AcceptedLeaf extends LeafSession {
     void onConnected() {
         if (number == 0) {
             put(LeafFrames.error("maximum connections exceeded"));
-            end("the limit of " + Leafs.MOST + " leaf node connections is reached");
+            end("the limit of " + Leafs.MOST + " leaf node connections has been reached");
             return;
         }
         put(leafs.words().info(number, listen.host(), port, nonce, ""));

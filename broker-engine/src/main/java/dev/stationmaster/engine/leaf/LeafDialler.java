@@ -47,7 +47,7 @@ final class LeafDialler {
         int number = leafs.takeNumber();
         if (number == 0) {
             LOG.warn(
-                    "Failed to connect to leaf node remote {}: the limit of {} leaf node connections is reached",
+                    "Failed to connect to leaf node remote {}: the limit of {} leaf node connections has been reached",
                     remote.addresses(),
                     Leafs.MOST);
             again();

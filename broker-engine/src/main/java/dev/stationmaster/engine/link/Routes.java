@@ -121,7 +121,7 @@ final class Routes implements Membership {
     private Links links() {
         Links open = links;
         if (open == null) {
-            throw new IllegalStateException("Cluster connections are not started yet");
+            throw new IllegalStateException("Cluster connections have not been started yet");
         }
         return open;
     }

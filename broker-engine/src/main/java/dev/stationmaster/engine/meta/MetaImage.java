@@ -42,7 +42,7 @@ final class MetaImage {
     /// @return the index of the last applied command
     static long read(DataInput in, MetaState state) throws IOException {
         long usersRevision = 0;
-        if (Fields.readVersion(in, VERSION, "the image of the meta group") > BASE_VERSION) {
+        if (Fields.readVersion(in, VERSION, "the meta group's checkpoint") > BASE_VERSION) {
             state.raiseFeatureLevel(in.readInt());
             usersRevision = in.readLong();
             state.parts().read(in);

@@ -220,7 +220,7 @@ public final class NameChanges implements MetaClient {
                 UNAVAILABLE.code(),
                 UNAVAILABLE.errorCode(),
                 "station " + owner.name()
-                        + " was updated, but a partition has no leader; it will be updated once it has one");
+                        + " was updated, but a partition has no leader; the change will be applied to that partition once a leader is elected");
     }
 
     @Override

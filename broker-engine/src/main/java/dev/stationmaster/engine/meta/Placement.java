@@ -28,7 +28,7 @@ public record Placement(int nodes, List<GroupId> groups) {
                 : new JetStreamError(
                         400,
                         10005,
-                        replicas + " replicas are not possible on " + nodes + " nodes; use "
+                        replicas + " replicas are not supported on " + nodes + " nodes; use "
                                 + (nodes == 2 ? "1" : nodes == 5 ? "1, 3 or 5" : "1 or 3"));
     }
 

@@ -88,8 +88,8 @@ public final class SchemaCopier {
         } else if (changes.get().putSchema(now).join() instanceof MetaClient.Result.Failed<SchemaRef>(var error)) {
             problems.report(
                     SUBJECT + name,
-                    "Version " + now.number() + " of schema " + name + " has not reached the nodes; will retry: "
-                            + error.description());
+                    "Version " + now.number() + " of schema " + name
+                            + " has not been replicated to the nodes; will retry: " + error.description());
             if (!error.equals(ChangeSteps.UNAVAILABLE)) {
                 retryAt.put(name, looks + RETRY_LOOKS);
             }

@@ -107,7 +107,8 @@ public final class UserCopier {
                 return false;
             }
         }
-        reportOmitted(plan.omitted(), "each exceeds the limit of %,d bytes; shorten their roles");
+        reportOmitted(
+                plan.omitted(), "each user record exceeds the limit of %,d bytes; remove patterns from their roles");
         return true;
     }
 
@@ -120,7 +121,7 @@ public final class UserCopier {
         reportOmitted(
                 plan.omitted(),
                 "at feature level " + FeatureLevel.BASE
-                        + " all users together are limited to %,d bytes; upgrade and start all nodes, or shorten roles");
+                        + " the user list is limited to %,d bytes; upgrade and start all nodes, or remove patterns from roles");
         return true;
     }
 

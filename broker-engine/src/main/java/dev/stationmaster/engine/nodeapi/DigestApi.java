@@ -39,8 +39,8 @@ record DigestApi(Directory directory, GroupHost groups) {
         }
         List<Integer> members = groups.members(stream.group());
         if (!members.contains(node)) {
-            return CompletableFuture.completedFuture(
-                    error("node " + node + " has no replica of stream " + name + "; its nodes are " + members));
+            return CompletableFuture.completedFuture(error(
+                    "node " + node + " has no replica of stream " + name + "; its replicas are on nodes " + members));
         }
         CompletableFuture<JsonNode> result = new CompletableFuture<>();
         step(stream, node, ReplicaDigest.START, result);

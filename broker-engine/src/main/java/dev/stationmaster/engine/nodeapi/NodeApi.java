@@ -247,7 +247,9 @@ public final class NodeApi {
             return JSON.valueToTree(StationPages.page(directory, asked));
         } catch (JacksonException e) {
             return JSON.createObjectNode()
-                    .put("error", "the request must be a JSON object with the optional fields name, after and limit");
+                    .put(
+                            "error",
+                            "the request must be a JSON object with the optional fields 'name', 'after' and 'limit'");
         }
     }
 
@@ -279,7 +281,7 @@ public final class NodeApi {
                     .collect(Collectors.toMap(StreamRef::id, stream -> Math.max(1, stream.partition())));
             return JSON.valueToTree(new ProducersReply(publishers.of(partitions), List.of()));
         } catch (JacksonException e) {
-            return JSON.createObjectNode().put("error", "the request must be a JSON object with the field station");
+            return JSON.createObjectNode().put("error", "the request must be a JSON object with the field 'station'");
         }
     }
 }

@@ -594,7 +594,7 @@ public final class DataMachine implements GroupMachine, Partitions {
 
     @Override
     public void restore(DataInput in) throws IOException {
-        int version = Fields.readVersion(in, ERASURES_IMAGE_VERSION, "the image of a data group");
+        int version = Fields.readVersion(in, ERASURES_IMAGE_VERSION, "a data group's checkpoint");
         outbox.restore(in);
         uploads.restore(in);
         int count = in.readInt();

@@ -112,7 +112,7 @@ public final class Partition implements PartitionView {
     }
 
     static Partition restore(DataInput image, Path directory, int segmentBytesMax) throws IOException {
-        Fields.requireVersion(image, VERSION, "a partition's image");
+        Fields.requireVersion(image, VERSION, "a partition's checkpoint");
         long streamId = image.readLong();
         long createdNanos = image.readLong();
         String halted = Fields.readText(image);

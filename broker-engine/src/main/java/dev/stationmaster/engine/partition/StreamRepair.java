@@ -97,7 +97,7 @@ final class StreamRepair implements RecordDamage.Repairer {
 
     void onDamagedIds(IdRepair.Run run) {
         if (damagedIds.add(run)) {
-            LOG.error("[stream {}] Checksum mismatch in message ids: {}", name(), run);
+            LOG.error("[stream {}] Checksum mismatch in message IDs: {}", name(), run);
             wake();
         }
     }
@@ -205,7 +205,7 @@ final class StreamRepair implements RecordDamage.Repairer {
                 damagedIds.remove(run);
                 retryNanos = FIRST_RETRY_NANOS;
                 group.health().addRepairedRecords(1);
-                LOG.warn("[stream {}] Repaired message ids: {}", name(), run);
+                LOG.warn("[stream {}] Repaired message IDs: {}", name(), run);
                 onChange.accept(StreamRepair.this);
             }
         }
@@ -227,7 +227,7 @@ final class StreamRepair implements RecordDamage.Repairer {
             }
             if (rewritten.indexIsWrong()) {
                 onChange.accept(StreamRepair.this);
-                group.reopen("the index of stream " + name() + " is rebuilt after a repair");
+                group.reopen("the index of stream " + name() + " is being rebuilt after a repair");
             } else if (replies.size() == peers.size() || batch.stream().noneMatch(damage::isPending)) {
                 for (int i = 0; i < batch.size(); i++) {
                     decide(i);

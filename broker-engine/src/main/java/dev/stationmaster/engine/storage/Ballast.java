@@ -96,7 +96,7 @@ public final class Ballast implements AutoCloseable {
                 released = Files.deleteIfExists(file);
             }
             if (released) {
-                LOG.warn("The volume of {} has {} bytes left; released the ballast file", directory, free);
+                LOG.warn("The volume containing {} has {} bytes left; released the ballast file", directory, free);
             }
         } catch (IOException e) {
             LOG.warn("Cannot release the ballast file {}: {}", file, e.toString());

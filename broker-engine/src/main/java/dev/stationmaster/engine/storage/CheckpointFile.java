@@ -62,7 +62,7 @@ public final class CheckpointFile {
         int checksum = bytes.getInt();
         if (length != bytes.remaining()) {
             throw new IOException(
-                    file + " is damaged: it holds " + bytes.remaining() + " bytes of image, not " + length);
+                    file + " is damaged: it contains " + bytes.remaining() + " bytes of data, expected " + length);
         }
         byte[] image = new byte[length];
         bytes.get(image);
@@ -73,7 +73,7 @@ public final class CheckpointFile {
             throw new UnsupportedFormatException("the checkpoint " + file, version, VERSION);
         }
         if (version < 1) {
-            throw new IOException(file + " is damaged: it has version " + version);
+            throw new IOException(file + " is damaged: invalid format version " + version);
         }
         return Optional.of(new Content(term, index, image));
     }

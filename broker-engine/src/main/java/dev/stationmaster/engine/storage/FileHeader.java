@@ -53,8 +53,8 @@ final class FileHeader {
         }
         if (fields.getLong(8) != streamId || fields.getLong(16) != number) {
             throw new StorageException(
-                    "the file is number " + fields.getLong(16) + " of stream " + fields.getLong(8) + ", not number "
-                            + number + " of stream " + streamId,
+                    "the header identifies file " + fields.getLong(16) + " of stream " + fields.getLong(8)
+                            + ", expected file " + number + " of stream " + streamId,
                     path,
                     8,
                     null);

@@ -49,7 +49,7 @@ public final class IdLog {
     }
 
     public static IdLog restore(DataInput image, Path directory, long streamId) throws IOException {
-        Fields.requireVersion(image, VERSION, "a list of id files");
+        Fields.requireVersion(image, VERSION, "a list of message ID files");
         IdLog log = new IdLog(directory, streamId);
         log.nextNumber = Fields.readCount(image);
         Set<Path> named = new HashSet<>();
@@ -147,7 +147,8 @@ public final class IdLog {
     public void dropFile(long number) {
         IdFile file = files.removeFirst();
         if (file.number() != number) {
-            throw new IllegalStateException("id file " + number + " must not be deleted before " + file.number());
+            throw new IllegalStateException(
+                    "message ID file " + number + " must not be deleted before " + file.number());
         }
         stale.onDropped(() -> delete(file.file()), file.bornAfterImage());
     }
@@ -167,7 +168,7 @@ public final class IdLog {
     private static Entry decode(byte[] bytes, int start, AppendFile file, long offset) {
         ByteBuffer fields = ByteBuffer.wrap(bytes, start, ENTRY).slice();
         if (fields.getInt(ENTRY - 4) != FileHeader.crc(bytes, start, ENTRY - 4)) {
-            throw new StorageException("the entry of a message id is damaged", file.path(), offset, null);
+            throw new StorageException("a message ID entry is damaged", file.path(), offset, null);
         }
         return new Entry(fields.getLong(), fields.getLong(), fields.getLong(), fields.getLong());
     }
@@ -178,7 +179,7 @@ public final class IdLog {
                 return file.file();
             }
         }
-        throw new IllegalStateException("there is no id file " + number + " in " + directory);
+        throw new IllegalStateException("there is no message ID file " + number + " in " + directory);
     }
 
     private static void delete(AppendFile file) {

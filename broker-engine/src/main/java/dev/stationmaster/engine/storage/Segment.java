@@ -273,7 +273,7 @@ final class Segment {
             index = new PagedIndex(file, footer);
         } else {
             if (sealed) {
-                LOG.error("The summary of {} is damaged; rebuilding its index from the records", file.path());
+                LOG.error("The summary of segment {} is damaged; rebuilding its index from the records", file.path());
             }
             scan();
         }

@@ -108,7 +108,7 @@ public final class StreamScrub {
             return 0;
         }
         if (open.tryRewrite(log.damage())) {
-            LOG.warn("Rewrote the damaged summary of {}", segment.file().path());
+            LOG.warn("Rewrote the damaged summary of segment {}", segment.file().path());
             findings.onRepaired();
         } else {
             findings.onPostponed(segment.file().path());

@@ -64,7 +64,10 @@ final class SummaryScrub {
         }
         if (first != 0) {
             throw new StorageException(
-                    "the summary is damaged, and so is the record of sequence " + first, file.path(), offset, null);
+                    "both the segment summary and the record of sequence " + first + " are damaged",
+                    file.path(),
+                    offset,
+                    null);
         }
         AppendFile summary = new AppendFile(file.path(), segment.recordsEnd());
         try {
@@ -74,7 +77,7 @@ final class SummaryScrub {
             summary.close();
         }
         if (summary.length() != file.length()) {
-            throw new StorageException("the rebuilt summary has a different length", file.path(), offset, null);
+            throw new StorageException("the rebuilt segment summary has a different length", file.path(), offset, null);
         }
         new FlushTarget(file.path()).flush();
         file.release();

@@ -42,7 +42,9 @@ final class OriginMarks {
         }
         if (copy.previous() != mark) {
             return new AppendResult.Refused(JetStreamErrors.GENERIC_10077.with(
-                    "err", "the copy of " + copy.sequence() + " follows " + copy.previous() + ", not " + mark));
+                    "err",
+                    "out-of-order source message: sequence " + copy.sequence() + " follows " + copy.previous()
+                            + ", but the last one stored is " + mark));
         }
         AppendResult result = append.get();
         if (result instanceof AppendResult.Refused(JetStreamError error)) {

@@ -60,8 +60,8 @@ public final class SubjectTransform {
         }
         boolean rest = tokens[tokens.length - 1].equals(REST);
         if (rest != sourceTokens[sourceTokens.length - 1].equals(REST)) {
-            throw new IllegalArgumentException(
-                    "invalid mapping destination: '>' must end both " + from + " and " + destination + " or neither");
+            throw new IllegalArgumentException("invalid mapping destination: either both " + from + " and "
+                    + destination + " must end with '>', or neither");
         }
         return new SubjectTransform(from, destination, List.copyOf(parts));
     }

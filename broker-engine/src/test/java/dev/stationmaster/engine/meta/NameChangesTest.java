@@ -221,7 +221,7 @@ class NameChangesTest {
         assertThat(keep(once, keeping("messages", 10, null)).join())
                 .isInstanceOfSatisfying(
                         MetaClient.Result.Failed.class,
-                        failed -> assertThat(failed.error().description()).contains("will be updated once it has one"));
+                        failed -> assertThat(failed.error().description()).contains("once a leader is elected"));
         groupSays = Outcome.Done.EMPTY;
         assertThat(once.updateStation("s", StationRef.Change.ofSchema("order")).join())
                 .isInstanceOf(MetaClient.Result.Done.class);

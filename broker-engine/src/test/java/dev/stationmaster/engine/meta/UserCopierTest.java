@@ -114,7 +114,7 @@ class UserCopierTest {
         copier.look();
 
         assertRevoked();
-        assertThat(world.problems.all()).singleElement().asString().contains("leaver", "shorten");
+        assertThat(world.problems.all()).singleElement().asString().contains("leaver", "remove patterns");
     }
 
     private UserCopier newLeader() {

@@ -48,7 +48,7 @@ class MemoryAdmissionTest {
 
             assertThat(publishUntilRefused(cluster, i -> new Append(MANY, subject(i), NONE, NONE)))
                     .isEqualTo("insufficient resources: streams on node 1 use 1 MiB of memory (limit 1 MiB), so new"
-                            + " subjects are refused; purge or delete streams, or raise the broker's heap (-Xmx)");
+                            + " subjects are rejected; purge or delete streams, or raise the broker's heap (-Xmx)");
             assertThat(propose(cluster, new Append(MANY, "m.large", NONE, new byte[1 << 20])))
                     .isInstanceOf(Outcome.Refused.class);
             OriginCopy copy = new OriginCopy("elsewhere", 1, 0, 1);
@@ -59,7 +59,7 @@ class MemoryAdmissionTest {
             assertThat(propose(cluster, new Append(FEW, "f.new", NONE, NONE))).isInstanceOf(Outcome.Stored.class);
 
             assertThat(publishUntilRefused(cluster, i -> new Append(MANY, subject(0), id(i), NONE)))
-                    .contains("so messages are refused");
+                    .contains("so messages are rejected");
             assertThat(cluster.nodes.get(1).tryRefuseForMemory(group)).isNotNull();
             assertThat(cluster.nodes.get(1).memory().refusals()).isPositive();
 

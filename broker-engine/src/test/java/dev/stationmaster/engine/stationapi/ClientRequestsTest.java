@@ -437,7 +437,7 @@ class ClientRequestsTest {
                         "Saved schema s",
                         "Attached schema s to station orders.x",
                         "Detached the schema from station orders.x",
-                        "Requested to purge stream orders#x$1",
+                        "Sent a request to purge stream orders#x$1",
                         "Deleted station orders.x");
     }
 

@@ -299,7 +299,7 @@ class SegmentLogTest {
         log.close();
         assertThatThrownBy(() -> SegmentLog.restore(input(image), directory, 6))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("of stream 5, not number 1 of stream 6");
+                .hasMessageContaining("of stream 5, expected file 1 of stream 6");
     }
 
     private long imageNumber;

@@ -46,7 +46,7 @@ class SubjectTransformTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "foo | bar.> | '>' must end both",
+                "foo | bar.> | must end with '>', or neither",
                 "foo.* | bar.$2 | out of range",
                 "foo | bar.{{wildcard(1)}} | out of range",
                 "foo.* | bar.{{wildcard()}} | invalid argument",

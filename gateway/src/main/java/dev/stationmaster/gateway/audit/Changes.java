@@ -84,12 +84,10 @@ public final class Changes {
                     "POST /api/console/stations/{name}/schema",
                     Change.ofStation("station-schema", "Set the schema of station {name} to '{schema}'", "name")),
             entry("POST /api/console/undo/{id}", Change.of("undo", "Undid change {id}", "id")),
-            entry(
-                    "POST /api/console/notifications",
-                    Change.of("notification-set", "Saved notification target {name}", "name")),
+            entry("POST /api/console/notifications", Change.of("notification-set", "Saved webhook {name}", "name")),
             entry(
                     "DELETE /api/console/notifications/{name}",
-                    Change.of("notification-remove", "Deleted notification target {name}", "name")),
+                    Change.of("notification-remove", "Deleted webhook {name}", "name")),
             entry(
                     "POST /api/console/notifications/{name}/test",
                     Change.of("notification-test", "Sent a test notification to {name}", "name")),

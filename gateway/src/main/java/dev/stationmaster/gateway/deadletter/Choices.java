@@ -39,10 +39,11 @@ final class Choices {
     static DeadLetterChoice named(LetterSelection selection) {
         int ids = selection.ids() == null ? 0 : selection.ids().size();
         if (ids == 0 && text(selection.station()).isEmpty()) {
-            throw Refusal.invalid("Specify ids or station to select dead letters");
+            throw Refusal.invalid("Specify 'ids' or 'station' to select dead letters");
         }
         if (ids > IDS_MAX) {
-            throw Refusal.invalid(String.format(Locale.ROOT, "ids has %,d entries; the limit is %,d", ids, IDS_MAX));
+            throw Refusal.invalid(
+                    String.format(Locale.ROOT, "Field 'ids' has %,d entries; the limit is %,d", ids, IDS_MAX));
         }
         return of(selection);
     }

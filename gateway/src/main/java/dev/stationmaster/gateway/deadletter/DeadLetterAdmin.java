@@ -272,7 +272,7 @@ public final class DeadLetterAdmin implements TakesBack {
     public void keep(DeadLettersView.Keeping keeping) {
         Long hours = keeping.hours();
         if (hours == null || hours < 1 || hours > KEPT_HOURS_MAX) {
-            throw Refusal.invalid("hours must be between 1 and " + KEPT_HOURS_MAX + ", but is " + hours);
+            throw Refusal.invalid("Field 'hours' must be between 1 and " + KEPT_HOURS_MAX + ", but is " + hours);
         }
         metadata.settings().put(RowRetention.DEAD_LETTER_HOURS, hours.toString());
     }

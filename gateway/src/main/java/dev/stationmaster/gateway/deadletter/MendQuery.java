@@ -55,8 +55,8 @@ public final class MendQuery {
     public MendPreview preview(MendPreview.Request request) {
         List<Long> ids = request.ids() == null ? List.of() : request.ids();
         if (ids.isEmpty() || ids.size() > MendPreview.SAMPLES_MAX) {
-            throw Refusal.invalid(
-                    "ids must have between 1 and " + MendPreview.SAMPLES_MAX + " entries, but has " + ids.size());
+            throw Refusal.invalid("Field 'ids' must have between 1 and " + MendPreview.SAMPLES_MAX
+                    + " entries, but has " + ids.size());
         }
         List<PayloadEdit> edits = edits(request.edits());
         return new MendPreview(ids.stream().map(id -> sample(id, edits)).toList());
@@ -68,7 +68,8 @@ public final class MendQuery {
     public static List<PayloadEdit> edits(@Nullable List<String> lines) {
         List<String> given = lines == null ? List.of() : lines;
         if (given.size() > MendPreview.EDITS_MAX) {
-            throw Refusal.invalid("edits has " + given.size() + " entries; the limit is " + MendPreview.EDITS_MAX);
+            throw Refusal.invalid(
+                    "Field 'edits' has " + given.size() + " entries; the limit is " + MendPreview.EDITS_MAX);
         }
         List<PayloadEdit> edits = new ArrayList<>();
         for (String line : given) {

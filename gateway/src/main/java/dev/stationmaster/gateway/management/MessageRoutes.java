@@ -63,12 +63,12 @@ public final class MessageRoutes {
     private Response delete(Request request) throws InterruptedException {
         List<MessagePlace> messages = Bodies.read(request, DeleteMessages.class).messages();
         if (messages == null || messages.isEmpty() || messages.size() > DeleteMessages.AT_ONCE) {
-            throw Refusal.invalid("messages has " + (messages == null ? 0 : messages.size())
+            throw Refusal.invalid("Field 'messages' has " + (messages == null ? 0 : messages.size())
                     + " entries (expected: 1 to " + DeleteMessages.AT_ONCE + ")");
         }
         for (MessagePlace message : messages) {
             if (message == null || message.sequence() < 1) {
-                throw Refusal.invalid("messages contains the invalid entry " + message
+                throw Refusal.invalid("Field 'messages' contains the invalid entry " + message
                         + " (expected: partition and sequence of at least 1)");
             }
         }

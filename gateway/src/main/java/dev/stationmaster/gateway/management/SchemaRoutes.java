@@ -102,7 +102,7 @@ public final class SchemaRoutes {
     private Response activate(Request request) {
         Integer version = Bodies.read(request, SchemaActivation.class).version();
         if (version == null) {
-            throw Refusal.invalid("version is required");
+            throw Refusal.invalid("Field 'version' is required");
         }
         return json(admin.activate(request.pathValue("name"), version, user(request)));
     }

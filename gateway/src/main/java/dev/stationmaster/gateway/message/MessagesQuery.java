@@ -251,7 +251,7 @@ public final class MessagesQuery {
         given.forEach((key, value) -> {
             Outgoing.checkHeaderName(key);
             if (value == null) {
-                throw Refusal.invalid("Header " + key + " has no value (expected: a text of one line)");
+                throw Refusal.invalid("Header " + key + " has no value (expected: a single line of text)");
             }
             headers.add(Map.entry(key, value));
         });

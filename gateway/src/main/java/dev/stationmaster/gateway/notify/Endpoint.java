@@ -61,7 +61,7 @@ record Endpoint(URI url, Map<String, String> headers) {
                     + " characters, which exceeds the limit of " + VALUE_LENGTH_MAX);
         }
         if (!HEADER_VALUE.matcher(value).matches()) {
-            throw Refusal.invalid("Header " + name + " must have a value of printable ASCII characters");
+            throw Refusal.invalid("Header " + name + " must contain only printable ASCII characters");
         }
     }
 

@@ -48,7 +48,7 @@ record Target(
                 .filter(text -> !text.isBlank())
                 .map(text -> http("address", text))
                 .or(() -> former.map(target -> target.endpoint().url()))
-                .orElseThrow(() -> Refusal.invalid("address is required for the new webhook " + name));
+                .orElseThrow(() -> Refusal.invalid("Field 'address' is required for the new webhook " + name));
         Map<String, String> headers = Optional.ofNullable(request.headers())
                 .or(() -> former.map(target -> target.endpoint().headersFor(address)))
                 .orElse(Map.of());
@@ -113,7 +113,8 @@ record Target(
         }
         URI url = http("dashboard", text);
         if (url.getRawUserInfo() != null) {
-            throw Refusal.invalid("dashboard must not contain a user or password, because it appears in notifications");
+            throw Refusal.invalid(
+                    "Field 'dashboard' must not contain a user or password, because it appears in notifications");
         }
         return url.toString().replaceAll("[/#?]+$", "");
     }
@@ -122,11 +123,12 @@ record Target(
         List<NoticeKind> kinds = words.stream()
                 .distinct()
                 .map(word -> NoticeKind.of(word)
-                        .orElseThrow(() -> Refusal.invalid("kinds contains the unknown value '" + word + "' (expected: "
-                                + ALL.stream().map(NoticeKind::word).collect(Collectors.joining(", ")) + ")")))
+                        .orElseThrow(() ->
+                                Refusal.invalid("Field 'kinds' contains the unknown value '" + word + "' (expected: "
+                                        + ALL.stream().map(NoticeKind::word).collect(Collectors.joining(", ")) + ")")))
                 .toList();
         if (kinds.isEmpty()) {
-            throw Refusal.invalid("kinds must not be empty; omit it to select all kinds");
+            throw Refusal.invalid("Field 'kinds' must not be empty; omit it to select all kinds");
         }
         return kinds;
     }
@@ -176,7 +178,7 @@ record Target(
             return Arrays.stream(values())
                     .filter(form -> form.word().equals(word))
                     .findFirst()
-                    .orElseThrow(() -> Refusal.invalid("form is '" + word + "' (expected: json or slack)"));
+                    .orElseThrow(() -> Refusal.invalid("Field 'form' is '" + word + "' (expected: json or slack)"));
         }
 
         String word() {

@@ -14,8 +14,8 @@ import java.util.Map;
 /// `/auth/authenticate`, `/auth/refreshToken` and `/auth/logout`.
 final class AuthRoutes {
     private static final String LOGIN_FIELDS =
-            "username, password and connection_token are strings, account_id is a number";
-    private static final String REFRESH_FIELDS = "jwt_refresh_token is a string";
+            "username, password and connection_token must be strings, account_id must be a number";
+    private static final String REFRESH_FIELDS = "jwt_refresh_token must be a string";
 
     private final Login login;
     private final Revocations revocations;
@@ -74,7 +74,7 @@ final class AuthRoutes {
     private static Fields fields(Request request, String expected) {
         String type = request.headers().first("Content-Type").orElse("");
         String explanation = "The request body is missing fields or has fields of the wrong type: " + expected
-                + ", token_expiry_in_minutes and refresh_token_expiry_in_minutes are numbers."
+                + ", and token_expiry_in_minutes and refresh_token_expiry_in_minutes must be numbers."
                 + " Send it as application/json";
         return Fields.of(type, request.body(), Answers.message(400, explanation));
     }

@@ -70,7 +70,7 @@ final class TailRoutes {
         return new Refusal(
                 Refusal.Kind.UNAVAILABLE,
                 "SM-FOLLOWERS-TOO-MANY",
-                "The limit of " + FOLLOWERS_MAX + " concurrent tail requests is reached; try again later");
+                "The limit of " + FOLLOWERS_MAX + " concurrent tail requests has been reached; try again later");
     }
 
     /// Counted from here on, for an answer whose caller left is never written.

@@ -55,7 +55,8 @@ public final class SchemaReadings {
         String kind = request.kind();
         String text = request.text();
         if (kind == null || text == null) {
-            throw Refusal.invalid("Specify how to decode the payload: either schema and version, or kind and text");
+            throw Refusal.invalid(
+                    "Specify how to decode the payload: either 'schema' and 'version', or 'kind' and 'text'");
         }
         try {
             SchemaText draft = new Registry(store)

@@ -56,7 +56,7 @@ public final class SchemaShelf implements MessageSchemas {
             throw new Refusal(
                     Refusal.Kind.UNAVAILABLE,
                     "SM-SCHEMA-UNAVAILABLE",
-                    "Schema " + station.schema() + " has not reached the nodes yet; retry shortly");
+                    "Schema " + station.schema() + " has not been replicated to the nodes yet; retry shortly");
         }
         get(term.schema(), term.version()).judge(payload).ifPresent(violation -> {
             throw new Refusal(

@@ -81,7 +81,7 @@ public final class SchemaTrials {
         } else if (payload != null && station == null) {
             tally.judge(null, bytes(payload));
         } else {
-            throw Refusal.invalid("Specify either payload or station" + (payload == null ? "" : ", not both"));
+            throw Refusal.invalid("Specify either 'payload' or 'station'" + (payload == null ? "" : ", not both"));
         }
         return new SchemaTrial(version.number(), tally.looked, tally.failed, tally.failures);
     }
@@ -89,7 +89,8 @@ public final class SchemaTrials {
     private static int count(@Nullable Integer messages) {
         int count = messages == null ? SchemaTrial.MESSAGES_MAX : messages;
         if (count < 1 || count > SchemaTrial.MESSAGES_MAX) {
-            throw Refusal.invalid("messages must be between 1 and " + SchemaTrial.MESSAGES_MAX + ", found " + count);
+            throw Refusal.invalid(
+                    "Field 'messages' must be between 1 and " + SchemaTrial.MESSAGES_MAX + ", found " + count);
         }
         return count;
     }

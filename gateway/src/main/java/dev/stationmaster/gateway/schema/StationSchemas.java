@@ -67,7 +67,7 @@ public final class StationSchemas {
     /// @throws Refusal `UNKNOWN` for station or schema; `INVALID` when nothing is said, or of no schema
     public void set(String name, StationSchema wish, String user) {
         if (wish.schema() == null && wish.enforced() == null) {
-            throw Refusal.invalid("Nothing to update; specify schema or enforced");
+            throw Refusal.invalid("Nothing to update; specify 'schema' or 'enforced'");
         }
         StationsReply.Station station = stations.get(name);
         if (StationsReply.isStream(station.name())) {
@@ -82,7 +82,7 @@ public final class StationSchemas {
             stations.detachSchema(station.name(), user);
         } else {
             throw Refusal.invalid(
-                    "Cannot set enforced: station " + station.name() + " has no schema; attach one first");
+                    "Cannot set 'enforced': station " + station.name() + " has no schema; attach one first");
         }
     }
 

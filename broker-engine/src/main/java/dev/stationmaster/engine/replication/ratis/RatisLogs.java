@@ -231,8 +231,8 @@ public final class RatisLogs implements ReplicatedLogs {
         File volume = config.directory().toFile();
         long free = volume.getUsableSpace();
         if (free < OPEN_FREE_BYTES_MIN && volume.getTotalSpace() > 0) {
-            throw new ReplicationException("group " + group + " cannot be opened: the volume of " + volume + " has "
-                    + free + " bytes free, and " + OPEN_FREE_BYTES_MIN + " are needed");
+            throw new ReplicationException("group " + group + " cannot be opened: the volume containing " + volume
+                    + " has " + free + " bytes free, and " + OPEN_FREE_BYTES_MIN + " are needed");
         }
     }
 
