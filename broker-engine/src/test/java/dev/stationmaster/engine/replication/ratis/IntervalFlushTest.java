@@ -31,7 +31,7 @@ class IntervalFlushTest {
         try (flush) {
             flush.start();
             await().atMost(Duration.ofSeconds(60)).until(() -> told.size() > 1);
-            assertThat(told.getFirst()).contains("flush").contains(groups.toString());
+            assertThat(told.getFirst()).contains("fsync").contains(groups.toString());
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> flush.worker().problem().isPresent());
         }
