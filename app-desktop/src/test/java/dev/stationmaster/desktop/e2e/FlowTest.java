@@ -128,7 +128,9 @@ class FlowTest {
                 .satisfies(status ->
                         assertThat(status.json().get("running").asBoolean()).isFalse());
         FaultsTest.fails(
-                Product.run("up", "--json", "--ports", "auto", "--data", data.toString(), "--nodes", "3"), 1, "scale");
+                Product.run("up", "--json", "--ports", "auto", "--data", data.toString(), "--nodes", "3"),
+                1,
+                "has 1 node, not 3");
 
         cluster = RunningCluster.start(data);
         NpmClient.read(cluster.clientPort(1), "flow", COUNT);
