@@ -8,7 +8,7 @@ const page = await open(browser, '', faults, { colorScheme: 'light', reducedMoti
 await page.goto(`${api}/`);
 await signIn(page);
 await page.waitForSelector('h1');
-await page.evaluate(() => document.fonts.ready);
+await page.evaluate(() => globalThis.document.fonts.ready);
 await page.screenshot({ path: file });
 await browser.close();
 process.stderr.write(faults.map(fault => `${fault}\n`).join(''));
