@@ -303,9 +303,11 @@ class Wire {
 const say = (row) => process.stdout.write(`${JSON.stringify(row)}\n`);
 const open = new Set();
 const queue = [];
+/// Promises to run again, each alone.
+const retries = [];
 /// Tells which events are waited for when nothing else is left to do.
 function tellCalm() {
-  if (queue.length || [...open].some((tools) => tools.busy)) return;
+  if (queue.length || retries.length || [...open].some((tools) => tools.busy)) return;
   say({ waits: waiters.map(({ name, node }) => ({ name, node })), heard: happened.size });
 }
 function happen({ name, value }) {
@@ -320,6 +322,21 @@ function happen({ name, value }) {
 
 /// What only says that the machine is slower than a client's or a broker's patience. It proves nothing.
 const TOO_SLOW = /time(d )?out|within \d+ s|outcome is unknown|database at \S+ is unavailable|EPIPE|ECONNRESET/i;
+
+const STALL_MS = 1000;
+let lastResponse = Date.now();
+let lastStall = 0;
+/// Records when this process or the broker does not respond. A stall lets ack waits and fetches expire, which changes
+/// what a client sees without any error.
+async function watchForStalls() {
+  const tools = new Tools("stalls");
+  for (; ; await sleep(100)) {
+    await wrong(tools.ask("$JS.API.STREAM.INFO.none"));
+    if (Date.now() - lastResponse > STALL_MS) lastStall = Date.now();
+    lastResponse = Date.now();
+  }
+}
+const stalledSince = (time) => lastStall >= time || Date.now() - lastResponse > STALL_MS;
 
 async function perform({ numbers, test }, tries = 3) {
   const tools = new Tools(numbers[0]);
@@ -344,8 +361,12 @@ async function perform({ numbers, test }, tries = 3) {
   tools.busy = true;
   await tools.close();
   open.delete(tools);
-  if (error && tries > 1 && !tools.sawEvent && TOO_SLOW.test(error)) return perform({ numbers, test }, tries - 1);
-  for (const number of numbers) say({ number, error, ms: Date.now() - start });
+  if (error && tries > 1 && !tools.sawEvent && (TOO_SLOW.test(error) || stalledSince(start))) {
+    console.error(`${numbers} runs again because the machine was too slow: ${error}`);
+    retries.push(() => perform({ numbers, test }, tries - 1));
+  } else {
+    for (const number of numbers) say({ number, error, ms: Date.now() - start });
+  }
 }
 
 /// Runs the registered promises side by side: most of them wait most of their time.
@@ -356,11 +377,13 @@ async function start() {
   queue.push(...promises.filter((one) => one.numbers.some((number) => selected.includes(number))));
   const working = () => [...open].filter((tools) => tools.busy).length;
   const running = [];
-  while (queue.length) {
-    if (working() < 16) running.push(perform(queue.shift()));
+  watchForStalls();
+  while (queue.length || retries.length || working()) {
+    if (queue.length && working() < 16) running.push(perform(queue.shift()).then(tellCalm));
+    else if (retries.length && !working()) running.push(retries.shift()().then(tellCalm));
     else await sleep(20);
   }
-  await Promise.all(running.map((one) => one.then(tellCalm)));
+  await Promise.all(running);
   process.exit(0);
 }
 

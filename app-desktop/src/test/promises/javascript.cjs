@@ -252,7 +252,10 @@ promise("sdk 25", async (t) => {
   const producer = await fill(memphis, name, []);
   const limit = memphis.brokerManager.info.max_payload;
   const head = `NATS/1.0\r\n$memphis_connectionId: ${memphis.connectionId}\r\n$memphis_producedBy: filler\r\n\r\n`.length;
-  await producer.produce({ message: Buffer.alloc(limit - head, "x"), asyncProduce: false });
+  // The client waits 5 s for the ack, which a slow machine can exceed with a message of this size.
+  const error = await wrong(producer.produce({ message: Buffer.alloc(limit - head, "x"), asyncProduce: false }));
+  yes(!error || error === "TIMEOUT", error);
+  yes(await until(async () => (await t.stream(name)).state.messages === 1), "the largest message is not stored");
   yes(await wrong(producer.produce({ message: Buffer.alloc(limit - head + 1, "x"), asyncProduce: false })), "a byte more is taken");
   eq((await t.stream(name)).state.messages, 1);
 });
@@ -644,7 +647,9 @@ promise("semantics 3", async (t) => {
   const [first, second, third] = await take(consumer, 3, { ack: false });
   first.ack();
   third.ack();
-  const seen = dataOf([first, second, third, ...(await take(consumer, 2, { ack: false }))]);
+  // One fetch each: a fetch of two expires after 5 s, too close to the redelivery at 6 s, which the client would drop.
+  const redelivered = [...(await take(consumer, 1, { ack: false })), ...(await take(consumer, 1, { ack: false }))];
+  const seen = dataOf([first, second, third, ...redelivered]);
   eq(seen, ["1", "2", "3", "2", "2"], "seen");
   await nothing(consumer, 4000);
   eq((await t.lettersOf(name, 1))[0].groups, ["g"], "dead letters");

@@ -2,6 +2,7 @@
 
 import asyncio
 import base64
+import contextlib
 import itertools
 import json
 import logging
@@ -110,10 +111,11 @@ class Cluster:
     waiters = []
     open = set()
     queue = []
+    retries = []  # promises to run again, each alone
 
     @classmethod
     def tell_calm(cls):
-        if not cls.queue and not any(tools.busy for tools in cls.open):
+        if not cls.queue and not cls.retries and not any(tools.busy for tools in cls.open):
             say({"waits": [{"name": name, "node": node} for name, _, _, node in cls.waiters], "heard": len(cls.happened)})
 
     @classmethod
@@ -754,7 +756,7 @@ async def _(t):
     first, second, third = await take(consumer, 3, ack=False)
     await first.ack()
     await third.ack()
-    seen = data_of([first, second, third, *await take(consumer, 2, ack=False)])
+    seen = data_of([first, second, third, *await take(consumer, 1, ack=False), *await take(consumer, 1, ack=False)])
     eq(seen, ["1", "2", "3", "2", "2"])
     await nothing(consumer)
     eq((await t.letters_of(name, 1))[0]["groups"], ["g"], "dead letters")
@@ -964,6 +966,32 @@ async def _(t):
 TOO_SLOW = re.compile(r"time(d )?out|within \d+ s|outcome is unknown|database at \S+ is unavailable|Broken pipe|reset by peer", re.IGNORECASE)
 
 
+class Stalls:
+    """Records when this process or the broker does not respond.
+
+    A stall lets ack waits and fetches expire, which changes what a client sees without any error.
+    """
+
+    SECONDS = 1
+    last_response = time.monotonic()
+    last_stall = 0
+
+    @classmethod
+    async def watch(cls):
+        tools = Tools("stalls")
+        while True:
+            with contextlib.suppress(nats.errors.Error, OSError):
+                await tools.ask("$JS.API.STREAM.INFO.none")
+            if time.monotonic() - cls.last_response > cls.SECONDS:
+                cls.last_stall = time.monotonic()
+            cls.last_response = time.monotonic()
+            await asyncio.sleep(0.1)
+
+    @classmethod
+    def since(cls, start):
+        return cls.last_stall >= start or time.monotonic() - cls.last_response > cls.SECONDS
+
+
 async def perform(numbers, test, tries=3):
     tools = Tools(numbers[0])
     Cluster.open.add(tools)
@@ -983,8 +1011,9 @@ async def perform(numbers, test, tries=3):
     tools.busy = True
     await tools.close()
     Cluster.open.remove(tools)
-    if error and tries > 1 and not tools.saw_event and TOO_SLOW.search(error):
-        await perform(numbers, test, tries - 1)
+    if error and tries > 1 and not tools.saw_event and (TOO_SLOW.search(error) or Stalls.since(start)):
+        print(f"{numbers} runs again because the machine was too slow: {error}", file=sys.stderr)
+        Cluster.retries.append((numbers, test, tries - 1))
         return
     for number in numbers:
         say({"number": number, "error": error, "ms": round((time.monotonic() - start) * 1000)})
@@ -1002,14 +1031,16 @@ async def main():
     selected = set(json.loads(os.environ["NUMBERS"]))
     Cluster.queue += [(numbers, test) for numbers, test in PROMISES if selected.intersection(numbers)]
     running = []
-    while Cluster.queue:
-        if sum(tools.busy for tools in Cluster.open) < 16:
-            running.append(asyncio.create_task(perform(*Cluster.queue.pop(0))))
+    watcher = asyncio.create_task(Stalls.watch())
+    while (working := sum(tools.busy for tools in Cluster.open)) or Cluster.queue or Cluster.retries:
+        if (Cluster.queue and working < 16) or (Cluster.retries and not working):
+            running.append(asyncio.create_task(perform(*(Cluster.queue or Cluster.retries).pop(0))))
             running[-1].add_done_callback(lambda _: Cluster.tell_calm())
             await asyncio.sleep(0)
         else:
             await asyncio.sleep(0.02)
     await asyncio.gather(*running)
+    watcher.cancel()
     os._exit(0)  # the SDK leaves tasks behind that never end
 
 
