@@ -68,11 +68,14 @@ class HttpErrorsTest {
     void sizeLimitsAreNamedOnEveryPort() throws IOException {
         for (String url : List.of(gateway.api(), gateway.rest(), gateway.exporter())) {
             try (RawHttp client = new RawHttp(url)) {
-                assertRejected(client.send("GET", "/" + "p".repeat(16_400), "", ""), 414, "limit of 16,384 bytes");
+                assertRejected(
+                        client.send("GET", "/" + "p".repeat(16_400), "", ""),
+                        414,
+                        "bytes exceeds the limit of 16,384 bytes");
                 assertRejected(
                         client.send("GET", "/", "Cookie: " + "c".repeat(16_400) + "\r\n", ""),
                         431,
-                        "limit of 16,384 bytes");
+                        "bytes exceed the limit of 16,384 bytes");
                 assertRejected(
                         client.send("GET", "/", "A: b\r\n".repeat(120), ""),
                         431,

@@ -25,9 +25,8 @@ public final class MonitorServer implements AutoCloseable {
         listener = new Listener("monitoring", loops, new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
-                channel.pipeline()
-                        .addLast("idle", new ReadTimeoutHandler(IDLE_SECONDS_MAX))
-                        .addLast("http", HttpRequestLimits.codec())
+                channel.pipeline().addLast("idle", new ReadTimeoutHandler(IDLE_SECONDS_MAX));
+                HttpRequestLimits.addCodec(channel.pipeline())
                         .addLast("aggregator", new HttpRequestLimits(REQUEST_BYTES_MAX))
                         .addLast("pages", new MonitorHandler(pages, working, strangers));
             }

@@ -1,11 +1,11 @@
 package dev.stationmaster.engine.net;
 
+import dev.stationmaster.engine.net.http.RequestHeadMeter;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
@@ -25,16 +25,18 @@ public final class HttpRequestLimits extends HttpObjectAggregator {
         super(bodyBytesMax);
     }
 
-    public static HttpServerCodec codec() {
-        return new HttpServerCodec(
+    public static ChannelPipeline addCodec(ChannelPipeline pipeline) {
+        return RequestHeadMeter.addCodec(
+                pipeline,
+                "http",
                 new HttpDecoderConfig().setMaxInitialLineLength(LINE_BYTES_MAX).setMaxHeaderSize(HEADER_BYTES_MAX));
     }
 
     /// @param cause why the codec could not decode a request
     public static Rejection rejection(Throwable cause) {
         return switch (cause) {
-            case TooLongHttpLineException _ -> exceeds(414, "request line exceeds", LINE_BYTES_MAX);
-            case TooLongHttpHeaderException _ -> exceeds(431, "request headers exceed", HEADER_BYTES_MAX);
+            case TooLongHttpLineException _ -> new Rejection(414, String.valueOf(cause.getMessage()));
+            case TooLongHttpHeaderException _ -> new Rejection(431, String.valueOf(cause.getMessage()));
             default -> new Rejection(400, "malformed HTTP request");
         };
     }
@@ -48,11 +50,11 @@ public final class HttpRequestLimits extends HttpObjectAggregator {
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
         long bytes = HttpUtil.getContentLength(oversized, -1L);
-        String size = bytes < 0 ? "" : String.format(Locale.ROOT, " of %,d bytes", bytes);
-        context.fireUserEventTriggered(exceeds(413, "request body" + size + " exceeds", maxContentLength()));
-    }
-
-    private static Rejection exceeds(int status, String subject, int bytesMax) {
-        return new Rejection(status, String.format(Locale.ROOT, "%s the limit of %,d bytes", subject, bytesMax));
+        String size = bytes < 0
+                ? String.format(Locale.ROOT, " of at least %,d bytes", maxContentLength() + 1L)
+                : String.format(Locale.ROOT, " of %,d bytes", bytes);
+        String text =
+                String.format(Locale.ROOT, "request body%s exceeds the limit of %,d bytes", size, maxContentLength());
+        context.fireUserEventTriggered(new Rejection(413, text));
     }
 }

@@ -61,8 +61,7 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
             Supplier<ServerInfo> info,
             WebPages webPages,
             Strangers strangers) {
-        channel.pipeline()
-                .addLast("http", HttpRequestLimits.codec())
+        HttpRequestLimits.addCodec(channel.pipeline())
                 .addLast(AGGREGATOR, new HttpRequestLimits(REQUEST_BYTES_MAX))
                 .addLast("upgrade", new WebSocketUpgrade(services, info, webPages, strangers));
     }

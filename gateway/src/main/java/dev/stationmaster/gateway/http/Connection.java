@@ -21,7 +21,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
-import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -191,21 +190,10 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void refuseMalformed(HttpObject message) {
         Throwable cause = message.decoderResult().cause();
-        Limits limits = admission.limits();
         if (cause instanceof TooLongHttpHeaderException) {
-            refuse(
-                    431,
-                    String.format(
-                            Locale.ROOT,
-                            "Request Header Fields Too Large: the headers exceed the limit of %,d bytes",
-                            limits.headerBytesMax()));
+            refuse(431, "Request Header Fields Too Large: " + cause.getMessage());
         } else if (cause instanceof TooLongHttpLineException && message instanceof HttpRequest) {
-            refuse(
-                    414,
-                    String.format(
-                            Locale.ROOT,
-                            "URI Too Long: the request line exceeds the limit of %,d bytes",
-                            limits.lineBytesMax()));
+            refuse(414, "URI Too Long: " + cause.getMessage());
         } else {
             refuse(400, "Bad Request: the request is not valid HTTP");
         }

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.http;
 
+import dev.stationmaster.engine.net.http.RequestHeadMeter;
 import dev.stationmaster.gateway.TrustedProxies;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -116,8 +117,7 @@ public final class HttpServer implements AutoCloseable {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         tls.ifPresent(shown -> channel.pipeline().addLast("tls", shown.handler(channel)));
-                        channel.pipeline()
-                                .addLast("codec", new HttpServerCodec(decoder))
+                        RequestHeadMeter.addCodec(channel.pipeline(), "codec", decoder)
                                 .addLast("requests", new Connection(channel, admission, site, unpacking, workers));
                     }
                 });

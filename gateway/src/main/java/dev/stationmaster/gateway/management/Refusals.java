@@ -39,9 +39,7 @@ final class Refusals {
                         "The request to the brokers timed out; check whether it took effect before retrying");
             case TOO_LARGE ->
                 new Refusal(
-                        Refusal.Kind.TOO_LARGE,
-                        "SM-MESSAGE-TOO-LARGE",
-                        "The message exceeds the maximum message size of the brokers");
+                        Refusal.Kind.TOO_LARGE, "SM-MESSAGE-TOO-LARGE", e.text().replaceFirst("^nats: ", ""));
             case LOGIN_REFUSED, PERMISSION, REFUSED ->
                 new Refusal(Refusal.Kind.REFUSED, "SM-BROKERS-REFUSED", e.text().replaceFirst("^(nats|memphis): ", ""));
         };

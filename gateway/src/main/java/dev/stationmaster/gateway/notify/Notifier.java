@@ -206,7 +206,7 @@ public final class Notifier implements AutoCloseable {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     "SM-NOTIFICATIONS-FULL",
-                    "The limit of " + TARGETS_MAX + " webhooks has been reached; delete one first");
+                    (known.size() + 1) + " webhooks exceed the limit of " + TARGETS_MAX + "; delete one first");
         }
         targets.put(target);
         adopt();

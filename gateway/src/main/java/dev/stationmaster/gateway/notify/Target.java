@@ -91,20 +91,23 @@ record Target(
 
     /// Does not repeat what was typed, as it may hold a secret.
     private static URI http(String field, String text) {
+        if (text.length() > ADDRESS_LENGTH_MAX) {
+            throw Refusal.invalid(
+                    field + " of " + text.length() + " characters exceeds the limit of " + ADDRESS_LENGTH_MAX);
+        }
         try {
             URI address = new URI(text.strip());
             boolean isHttp =
                     "http".equalsIgnoreCase(address.getScheme()) || "https".equalsIgnoreCase(address.getScheme());
             boolean isPort = address.getPort() >= -1 && address.getPort() <= 65_535 && address.getPort() != 0;
-            if (isHttp && isPort && address.getHost() != null && text.length() <= ADDRESS_LENGTH_MAX) {
-
+            if (isHttp && isPort && address.getHost() != null) {
                 return address;
             }
         } catch (URISyntaxException _) {
             // Answered below like every other text that is none.
         }
-        throw Refusal.invalid(field + " is not a valid URL (expected: http://host/… or https://host/…, at most "
-                + ADDRESS_LENGTH_MAX + " characters, with special characters percent-encoded)");
+        throw Refusal.invalid(field + " is not a valid URL (expected: http://host/… or https://host/…,"
+                + " with special characters percent-encoded)");
     }
 
     private static String dashboard(String text) {
