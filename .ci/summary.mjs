@@ -34,7 +34,11 @@ export function printSummary(run, jobs) {
       .slice(0, SLOWEST_COUNT)
       .map(({ className, seconds }) => timed({ name: className.replace("dev.stationmaster.", ""), seconds })),
   );
-  printSection("Skipped", skipped.map(describe));
+  const longOnly = skipped.filter(({ reason }) => reason === "only in the long run");
+  printSection("Skipped", [
+    ...skipped.filter((result) => !longOnly.includes(result)).map(describe),
+    ...(longOnly.length ? [`${longOnly.length} tests and classes run only with --long`] : []),
+  ]);
   printSection("Failed", problems);
   const failedClasses = [...new Set(failed.map(({ className }) => simpleName(className)))];
   const replay = ["./verify", ...(run.long ? ["--long"] : []), "--seed", run.seed, ...failedClasses];

@@ -4,10 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.stationmaster.testing.LongRunOnly;
+import dev.stationmaster.testing.StartsProcesses;
+import dev.stationmaster.testing.TestPorts;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,15 +25,17 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Input past the limits in `docs/limits.md` is refused with the limit and the value. The limits of the HTTP server, of
-/// webhooks, of schema references and of configuration files are tested with those parts.
+/// Input past each limit in `docs/limits.md` is refused with the limit and the value, while the command line and the
+/// node have a heap of 256 MB and the gateway its 128 MB.
 @NeedsPosix
-@UsesSharedClusters
+@StartsProcesses
+@LongRunOnly
 class InputLimitsTest {
     private static final String STATION = "input-limits";
 
@@ -38,8 +46,14 @@ class InputLimitsTest {
 
     @BeforeAll
     static void createStation() {
-        cluster = SharedClusters.singleNode();
+        cluster = RunningCluster.start(Product.newData("input-limits"), "--node-memory", "256m");
         assertThat(cluster.run("station", "create", STATION).exit()).isZero();
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        cluster.close();
+        Product.deleteExceptLogs(cluster.data());
     }
 
     @TestFactory
@@ -89,6 +103,12 @@ class InputLimitsTest {
         String resend = "dls resend --station " + STATION;
         return Stream.of(
                 refused("filter", 4_000, 4_007, cli("search " + STATION, "a = " + x(4_003))),
+                refused("filter depth", 50, 51, cli("search " + STATION, "(".repeat(900) + "a = 1" + ")".repeat(900))),
+                refused(
+                        "regular expression",
+                        2_000,
+                        "\\d{5,}",
+                        cli("search " + STATION, "a matches \"(b{900}){900}\"")),
                 refused("search text", 256, 259, cli("dls ls --text", x(259))),
                 refused("edits", 50, 53, cli(resend + " " + list(53, " ", i -> "--set a=" + i))),
                 refused("edit", 4_000, 4_007, cli(resend + " --set", "a=\"" + x(4_003) + "\"")),
@@ -132,6 +152,104 @@ class InputLimitsTest {
                         () -> request("CONSUMER.CREATE." + STATION + "$1." + x(259), consumer)));
     }
 
+    @TestFactory
+    Stream<DynamicTest> schemaTypesAndReferences() throws IOException {
+        String types = write("types.proto", "syntax = \"proto3\";" + list(1_003, "", i -> "message M" + i + " {}"));
+        for (int i = 0; i < 103; i++) {
+            addSchema("small" + i, "{}");
+        }
+        for (int i = 0; i < 9; i++) {
+            addSchema("large" + i, "{\"title\":\"" + x(240_000 - 12) + "\"}");
+        }
+        return Stream.of(
+                refused("named types", 1_000, "100[1-3]", cli("schema add types", types)),
+                refused("references", 100, 103, cli("schema add many", referring("small", 103))),
+                refused("referenced bytes", 2_000_000, 2_160_000, cli("schema add heavy", referring("large", 9))));
+    }
+
+    /// Within every limit on bytes, but larger than the heap as a tree.
+    @TestFactory
+    Stream<DynamicTest> millionsOfTinyValues() throws IOException {
+        String json = "[" + list(2_200_000, ",", _ -> "{}") + "]";
+        String jsonFile = write("tiny.json", json);
+        addSchema("unique", "{\"type\":\"array\",\"uniqueItems\":true}");
+        cluster.run("schema", "add", "avro", write("avro.avsc", "{\"type\":\"array\",\"items\":\"int\"}"));
+        String body = "{\"a\":" + json + "}";
+        String api = cluster.ready().get("api").asString();
+        String consume = cluster.rest() + "/stations/" + STATION + "/consume/batch";
+        String limit = "limit of \\d+ for this heap size";
+        return Stream.of(
+                refused("JSON Schema", limit, 4_400_002, cli("schema try unique --file", jsonFile)),
+                refused("Avro", limit, 4_400_002, cli("schema try avro --file", jsonFile)),
+                refused("JetStream API", limit, 4_400_005, () -> request("STREAM.CREATE.tiny", body)),
+                refused(
+                        "management API",
+                        limit,
+                        4_400_005,
+                        () -> HttpLogin.ofApi(cluster, "root", "memphis")
+                                .call("POST", api + "/api/stations/createStation", body)
+                                .body()),
+                refused(
+                        "REST",
+                        limit,
+                        4_400_005,
+                        () -> HttpLogin.ofRest(cluster, "root", "memphis")
+                                .call("POST", consume, body)
+                                .body()));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> http() {
+        HttpLogin root = HttpLogin.ofRest(cluster, "root", "memphis");
+        String produce = cluster.rest() + "/stations/" + STATION + "/produce/single";
+        return Stream.of(
+                refused("request line", 16_384, "at least \\d{5}", () -> raw("GET /" + x(20_000) + " HTTP/1.1")),
+                refused("header bytes", 16_384, "at least \\d{5}", () -> raw("GET / HTTP/1.1\r\nA: " + x(20_000))),
+                refused("header count", 100, 107, () -> raw("GET / HTTP/1.1" + "\r\nA: b".repeat(107))),
+                refused(
+                        "body before login",
+                        4_096,
+                        400_000_000,
+                        () -> raw("POST /auth/authenticate HTTP/1.1\r\nHost: localhost\r\nContent-Length: 400000000")),
+                refused(
+                        "body",
+                        9_437_184,
+                        9_500_000,
+                        () -> root.call("POST", produce, x(9_500_000)).body()));
+    }
+
+    /// The webhooks only report a lost quorum, so nothing is sent to them.
+    @TestFactory
+    Stream<DynamicTest> webhooks() {
+        String url = "http://127.0.0.1:" + TestPorts.next() + "/";
+        String headers = list(12, " ", i -> "--header X-" + i + ":v");
+        return Stream.of(
+                refused("URL", 2_000, 2_007, cli("notify add long", url + x(2_007 - url.length()))),
+                refused("headers", 10, 12, cli("notify add wide " + url + " " + headers)),
+                refused("number", 20, 21, () -> {
+                    for (int i = 0; i < 20; i++) {
+                        assertThat(cluster.run("notify", "add", "hook" + i, url, "--kinds", "majority")
+                                        .exit())
+                                .isZero();
+                    }
+                    return cli("notify add extra", url).call();
+                }));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> brokerFiles() throws IOException {
+        String huge = directory.resolve("huge").toString();
+        try (RandomAccessFile file = new RandomAccessFile(huge, "rw")) {
+            file.setLength(400_000_003);
+        }
+        String deep = write("deep.conf", "a: " + "[".repeat(1_000_000));
+        String tls = write("tls.conf", "tls { cert_file: '%s', key_file: '%s' }".formatted(huge, huge));
+        return Stream.of(
+                refused("configuration", 4_194_304, 400_000_003, broker(huge)),
+                refused("configuration depth", 32, 33, broker(deep)),
+                refused("PEM file", 4_194_304, 400_000_003, broker(tls)));
+    }
+
     /// `limit` and `value` are numbers, or patterns for how the message writes them.
     private static DynamicTest refused(String what, Object limit, Object value, Callable<String> error) {
         return dynamicTest(
@@ -142,15 +260,58 @@ class InputLimitsTest {
                         .doesNotContain("Exception"));
     }
 
-    /// Runs a command that must fail, and returns what it printed.
     private static Callable<String> cli(String command, String... arguments) {
+        return failing(onCluster(command, arguments));
+    }
+
+    private static Callable<String> broker(String configuration) {
+        return failing(List.of("broker", "--port", Integer.toString(TestPorts.next()), "--config", configuration));
+    }
+
+    /// Runs a command that must fail, and returns what it printed.
+    private static Callable<String> failing(List<String> arguments) {
         return () -> {
-            List<String> all = new ArrayList<>(List.of(command.split(" ")));
-            all.addAll(List.of(arguments));
-            Product.Result result = cluster.run(all.toArray(String[]::new));
+            Product.Result result = runWithSmallHeap(arguments);
             assertThat(result.exit()).as(result.out()).isNotZero();
             return result.out() + result.err();
         };
+    }
+
+    private static List<String> onCluster(String command, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(command.split(" ")));
+        all.addAll(List.of(arguments));
+        all.addAll(List.of("--data", cluster.data().toString(), "--json"));
+        return all;
+    }
+
+    private static Product.Result runWithSmallHeap(List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("env", "_JAVA_OPTIONS=-Xmx256m"));
+        command.addAll(Product.command(arguments.toArray(String[]::new)));
+        return Product.run(Duration.ofMinutes(2), command);
+    }
+
+    private static void addSchema(String name, String text) throws IOException {
+        Product.Result result = cluster.run("schema", "add", name, write(name + ".json", text));
+        assertThat(result.exit()).as(result.out()).isZero();
+    }
+
+    private static String referring(String prefix, int count) throws IOException {
+        return write(
+                prefix + ".json", "{\"allOf\":[" + list(count, ",", i -> "{\"$ref\":\"" + prefix + i + "\"}") + "]}");
+    }
+
+    private static String write(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text).toString();
+    }
+
+    /// Sends a request head to the REST port, and returns the response.
+    private static String raw(String head) throws IOException {
+        URI rest = URI.create(cluster.rest());
+        try (Socket socket = new Socket(rest.getHost(), rest.getPort())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write((head + "\r\n\r\n").getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
     }
 
     private static String request(String api, String body) throws Exception {

@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.jsapi;
 
+import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.input.TokenLimit;
 import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.util.ArrayList;
@@ -39,6 +41,9 @@ public final class RequestBody {
         if (payload.length == 0) {
             return EMPTY;
         }
+        TokenLimit.violation(payload).ifPresent(text -> {
+            throw new ApiRefusal(new JetStreamError(400, 10003, "bad request: the request " + text));
+        });
         try {
             JsonNode node = JSON.readTree(payload);
             return node.isNull() ? EMPTY : of(node);
@@ -52,6 +57,9 @@ public final class RequestBody {
     public static boolean isEmpty(byte[] payload) {
         if (payload.length == 0) {
             return true;
+        }
+        if (TokenLimit.violation(payload).isPresent()) {
+            return false;
         }
         try {
             JsonNode node = JSON.readTree(payload);

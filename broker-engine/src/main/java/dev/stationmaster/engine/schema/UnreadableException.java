@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.schema;
 
+import java.util.Optional;
 /// A payload is no message of a schema.
+
 public final class UnreadableException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -14,5 +16,12 @@ public final class UnreadableException extends Exception {
 
     public int position() {
         return position;
+    }
+
+    /// @param violation from [dev.stationmaster.engine.input.TokenLimit]
+    public static void checkTokens(Optional<String> violation) throws UnreadableException {
+        if (violation.isPresent()) {
+            throw new UnreadableException("the message " + violation.get(), -1);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.management;
 
+import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.http.FieldText;
@@ -17,8 +18,11 @@ final class BodyText {
 
     private BodyText() {}
 
-    /// @throws Refusal `INVALID`, naming the field and the character
+    /// @throws Refusal `INVALID`, naming the field and the character, or for a body that exceeds the [TokenLimit]
     static void check(Request request) {
+        TokenLimit.violation(request.body()).ifPresent(text -> {
+            throw Refusal.invalid("The request body " + text);
+        });
         if (request.body().length == 0 || request.route().path().equals(PRODUCE_PATH)) {
             return;
         }

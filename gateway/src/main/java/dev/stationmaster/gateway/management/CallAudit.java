@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.management;
 
+import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.audit.Changes;
@@ -61,6 +62,9 @@ final class CallAudit {
     }
 
     private static JsonNode body(Request request) {
+        if (TokenLimit.violation(request.body()).isPresent()) {
+            return MissingNode.getInstance();
+        }
         try {
             return Json.mapper().readTree(request.body());
         } catch (JacksonException _) {

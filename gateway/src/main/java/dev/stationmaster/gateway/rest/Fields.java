@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.rest;
 
+import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.http.FieldText;
 import dev.stationmaster.gateway.http.MultipartForm;
@@ -21,6 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// The named values in the body of a request: a JSON object, a form, URL-encoded or in parts, or XML whose
 /// elements stand in one root. JSON says what is a number; elsewhere the digits do.
 final class Fields {
+    private static final int FORM_BYTES_MAX = 1 << 20;
+
     private final ObjectNode values;
     private final boolean isTyped;
     private final Response ifInvalid;
@@ -37,6 +40,10 @@ final class Fields {
         if (type.contains("json")) {
             return new Fields(json(body, ifInvalid), true, ifInvalid);
         }
+        if (body.length > FORM_BYTES_MAX) {
+            throw new RestException(Answers.error(
+                    413, "The form of " + body.length + " bytes exceeds the limit of " + FORM_BYTES_MAX + " bytes"));
+        }
         Fields fields = new Fields(JsonNodeFactory.instance.objectNode(), false, ifInvalid);
         if (type.startsWith("application/x-www-form-urlencoded")) {
             fields.readForm(new String(body, StandardCharsets.UTF_8));
@@ -51,6 +58,9 @@ final class Fields {
     }
 
     private static ObjectNode json(byte[] body, Response ifInvalid) {
+        TokenLimit.violation(body).ifPresent(text -> {
+            throw new RestException(Answers.error(413, "The request body " + text));
+        });
         try {
             if (Json.mapper().readTree(body) instanceof ObjectNode object) {
                 return object;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.schema.avro;
 
+import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.engine.schema.ClientSchema;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.UnreadableException;
@@ -27,7 +28,9 @@ final class AvroSchema implements MessageSchema {
 
     @Override
     public Optional<Violation> judge(byte[] payload) {
-        return Utf8Payloads.check(payload).or(() -> validateJson(payload));
+        return Utf8Payloads.check(payload)
+                .or(() -> TokenLimit.violation(payload).map(text -> new Violation("size", "", "the message " + text)))
+                .or(() -> validateJson(payload));
     }
 
     private Optional<Violation> validateJson(byte[] payload) {
@@ -51,6 +54,7 @@ final class AvroSchema implements MessageSchema {
     }
 
     private String print(byte[] payload, LogicalValues logical) throws UnreadableException {
+        UnreadableException.checkTokens(TokenLimit.violation(payload));
         Optional<Violation> violation = validateJson(payload);
         if (violation.isEmpty()) {
             return JsonPrinter.print(schema, payload, logical);

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.schema.avro;
 
+import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.engine.schema.UnreadableException;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -31,6 +32,8 @@ final class BinaryPrinter {
     /// A `null` takes no byte, so a list may claim any number of them.
     private long valuesLeft;
 
+    private int valueCount;
+
     /// Where the value at hand begins.
     private int position;
 
@@ -56,6 +59,12 @@ final class BinaryPrinter {
         position = length - left.available();
         if (depth > DEPTH_MAX) {
             throw new UnreadableException(name + " exceeds the nesting limit of " + DEPTH_MAX + " levels", position);
+        }
+        if (++valueCount > TokenLimit.TOKENS_MAX) {
+            throw new UnreadableException(
+                    "the message has at least " + valueCount + " values, which exceeds the limit of "
+                            + TokenLimit.TOKENS_MAX + " for this heap size",
+                    position);
         }
         if (--valuesLeft < 0) {
             throw new UnreadableException(

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.schema.json;
 
+import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.engine.schema.Utf8Payloads;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -208,7 +209,9 @@ final class Glance {
 
     /// Leaves one value to the parser and the judge.
     private int judged(Outline outline, int from, int end) {
-        if (end == DOUBT || Utf8Payloads.invalidOffset(in, from, end) >= 0) {
+        if (end == DOUBT
+                || Utf8Payloads.invalidOffset(in, from, end) >= 0
+                || TokenLimit.violation(in, from, end - from).isPresent()) {
             return DOUBT;
         }
         try {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.schema.json;
 
+import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.engine.schema.ClientSchema;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.UnreadableException;
@@ -30,6 +31,10 @@ record JsonMessageSchema(Shape root, Outline outline, boolean isDynamic) impleme
         if (encoding.isPresent()) {
             return encoding;
         }
+        Optional<String> tooLarge = TokenLimit.violation(payload);
+        if (tooLarge.isPresent()) {
+            return violation("size", tooLarge.get());
+        }
         JsonNode message;
         try {
             message = Library.JSON.readTree(payload);
@@ -52,6 +57,7 @@ record JsonMessageSchema(Shape root, Outline outline, boolean isDynamic) impleme
 
     @Override
     public String readable(byte[] payload) throws UnreadableException {
+        UnreadableException.checkTokens(TokenLimit.violation(payload));
         try {
             if (Library.JSON.readTree(payload).isMissingNode()) {
                 throw new UnreadableException("the message is empty", 0);

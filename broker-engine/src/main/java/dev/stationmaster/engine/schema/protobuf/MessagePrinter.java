@@ -10,11 +10,14 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.JsonFormat;
+import dev.stationmaster.engine.input.TokenLimit;
+import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
@@ -108,12 +111,16 @@ final class MessagePrinter {
     private JsonNode print(Descriptor type, byte[] payload, boolean unpacksAny, Pass pass)
             throws InvalidProtocolBufferException {
         try {
+            Optional<String> tooLarge = TokenLimit.violation(TokenCounter.count(type, payload));
+            if (tooLarge.isPresent()) {
+                throw new InvalidProtocolBufferException("it " + tooLarge.get());
+            }
             DynamicMessage message = DynamicMessage.parseFrom(type, payload, types.extensions());
             survey(message, pass);
             JsonFormat.Printer printer = pass.defaultsLeft < 0 ? withoutDefaults : withDefaults;
             String text = (pass.enumsAsNumbers ? printer.printingEnumsAsInts() : printer).print(message);
             return formatDeferred(JSON.readTree(text), unpacksAny, pass);
-        } catch (IllegalArgumentException | JacksonException e) {
+        } catch (IllegalArgumentException | IOException | JacksonException e) {
             throw new InvalidProtocolBufferException(e.getMessage());
         }
     }
