@@ -9,7 +9,7 @@ import dev.stationmaster.gateway.events.Events;
 import dev.stationmaster.gateway.events.NewEvent;
 import dev.stationmaster.gateway.http.HttpServer;
 import dev.stationmaster.gateway.http.Limits;
-import dev.stationmaster.gateway.http.Router;
+import dev.stationmaster.gateway.management.ApiRouter;
 import dev.stationmaster.gateway.management.EventRoutes;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.BufferedReader;
@@ -180,7 +180,7 @@ class EventStreamTest {
     /// More events than the ring, the sockets and the server's marks hold together, while he does not read.
     @Test
     void aSlowReaderIsToldWhatHeMissedAndCostsNothing() throws Exception {
-        Router router = new Router();
+        ApiRouter router = new ApiRouter();
         try (Events events = Events.open(directory, System.currentTimeMillis());
                 HttpServer server = new HttpServer()) {
             new EventRoutes(events, _ -> Rights.ROOT).addTo(router);
@@ -188,7 +188,7 @@ class EventStreamTest {
                             "127.0.0.1",
                             0,
                             Limits.ofBody(1000),
-                            new HandlerSite(router.routes().getFirst()))
+                            new HandlerSite(router.router().routes().getFirst()))
                     .port();
             try (Follower follower = new Follower("http://127.0.0.1:" + port + PATH, "x", "")) {
                 int told = 0;

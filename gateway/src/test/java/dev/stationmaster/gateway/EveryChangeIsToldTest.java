@@ -2,9 +2,9 @@ package dev.stationmaster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stationmaster.gateway.audit.Changes;
 import dev.stationmaster.gateway.contract.ActivityView;
-import dev.stationmaster.gateway.http.Route;
+import dev.stationmaster.gateway.endpoint.ApiEndpoint;
+import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.Job;
@@ -310,15 +310,11 @@ class EveryChangeIsToldTest {
     @Test
     void everyCallThatChangesSomethingLeavesARow() {
         String token = "Bearer " + gateway.adminToken();
-        for (Route route : gateway.gateway.apiRoutes()) {
-            if (Changes.of(route.method(), route.path()).isEmpty()
-                    || !route.description().isThere()) {
+        for (ApiEndpoint<?, ?> route : gateway.gateway.apiEndpoints()) {
+            if (route.audit().equals(AuditEvent.NONE)) {
                 continue;
             }
-            String call = route.method() + " " + route.path();
-            assertThat(Changes.knows(route.method(), route.path()))
-                    .as(call + " is told in words of its own")
-                    .isTrue();
+            String call = route.toString();
             assertThat(EXAMPLES).as("an example of " + call).containsKey(call);
             Example example = filled(EXAMPLES.get(call));
             long before = newest();

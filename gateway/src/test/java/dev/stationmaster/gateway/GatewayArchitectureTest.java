@@ -106,6 +106,18 @@ class GatewayArchitectureTest {
     }
 
     @Test
+    void endpointDeclarationsAreIndependentOfTheServer() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(ROOT + ".api..", ROOT + ".endpoint..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(ROOT + ".http..", ROOT + ".management..", ROOT + ".permission..")
+                .because("the Java client uses them too")
+                .check(classes);
+    }
+
+    @Test
     void mendingIsPure() {
         classes()
                 .that()

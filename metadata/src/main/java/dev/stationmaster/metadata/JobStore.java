@@ -21,6 +21,9 @@ public interface JobStore {
     /// @param below only ids under this one; `Long.MAX_VALUE` for all
     List<Job> list(long below, int limit);
 
+    /// Like [#list], but only the jobs that this user started.
+    List<Job> listOfUser(String user, long below, int limit);
+
     /// What was asked, as the kind of job wrote it.
     Optional<String> request(long id);
 

@@ -5,7 +5,6 @@ import dev.stationmaster.desktop.export.ExportFormat;
 import dev.stationmaster.desktop.export.StationExport;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.ExportSpan;
-import dev.stationmaster.gateway.contract.ExportView;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.StationsView;
 import java.nio.file.Files;
@@ -95,8 +94,7 @@ final class ExportCommand implements Callable<Integer> {
         }
         List<ExportSpan> spans = spans();
         try (ApiClient api = remote.connect()) {
-            StationExport export =
-                    new StationExport(span -> api.get(span.path(), ExportView.class), ExportCommand::tell);
+            StationExport export = new StationExport(span -> api.send(span.call()), ExportCommand::tell);
             StationExport.Done done = export.run(spans, format == null ? ExportFormat.of(to) : format, to);
             Output.stderr().printProgress("");
             remote.report(

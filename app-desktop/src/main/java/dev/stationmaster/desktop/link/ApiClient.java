@@ -2,12 +2,19 @@ package dev.stationmaster.desktop.link;
 
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Patience;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.api.DeadLetterEndpoints;
+import dev.stationmaster.gateway.api.MessageEndpoints;
+import dev.stationmaster.gateway.api.SessionEndpoints;
+import dev.stationmaster.gateway.api.UserEndpoints;
+import dev.stationmaster.gateway.compat.RequestForms;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.ErrorView;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.UserRequest;
+import dev.stationmaster.gateway.endpoint.ApiCall;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +27,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +92,7 @@ public final class ApiClient implements AutoCloseable {
 
     /// Gives a user another password; who changes his own stays logged in.
     synchronized UserRequest.Done setPassword(String user, UserRequest.Password wish) {
-        UserRequest.Done done = send("POST", "users/" + encoded(user) + "/password", wish, UserRequest.Done.class);
+        UserRequest.Done done = send(UserEndpoints.SET_PASSWORD.call(user).body(wish));
         if (user.equalsIgnoreCase(credentials.user())) {
             password = Objects.requireNonNull(done.password() == null ? wish.password() : done.password());
         }
@@ -101,19 +107,25 @@ public final class ApiClient implements AutoCloseable {
     ///
     /// @param path below `/api/console/`
     public JsonNode call(String method, String path, @Nullable Object body) {
-        return tree(exchange(method, path, body));
+        return tree(exchange(method, "/api/console/" + path, body));
     }
 
     public <T> T get(String path, Class<T> type) {
-        return read(exchange("GET", path, null), type);
+        return read(exchange("GET", "/api/console/" + path, null), type);
     }
 
-    <T> T send(String method, String path, @Nullable Object body, Class<T> type) {
-        return read(exchange(method, path, body), type);
+    public <R> R send(ApiCall<?, R> call) {
+        return read(exchange(call), call.endpoint().response().type());
     }
 
-    void send(String method, String path, @Nullable Object body) {
-        exchange(method, path, body);
+    /// Returns the response as it was sent, including fields that this release does not have.
+    public JsonNode json(ApiCall<?, ?> call) {
+        return tree(exchange(call));
+    }
+
+    /// Ignores the response body.
+    public void execute(ApiCall<?, ?> call) {
+        exchange(call);
     }
 
     /// A page of dead letters, as in [ConsoleLink]. Its causes list no ids.
@@ -123,22 +135,16 @@ public final class ApiClient implements AutoCloseable {
 
     /// @param causeIdsMax how many ids each cause lists at most
     public DeadLettersView deadLetters(LetterSelection which, String after, int limit, int causeIdsMax) {
-        StringBuilder path = new StringBuilder("deadletters?limit=" + limit + "&causeIds=" + causeIdsMax);
-        add(path, "station", which.station());
-        add(path, "group", which.group());
-        // That of letters without a reason is empty.
-        if (which.cause() != null) {
-            path.append("&cause=").append(encoded(which.cause()));
-        }
-        add(path, "text", which.text());
-        add(path, "after", after);
-        return get(path.toString(), DeadLettersView.class);
-    }
-
-    private static void add(StringBuilder path, String name, @Nullable String value) {
-        if (value != null && !value.isEmpty()) {
-            path.append('&').append(name).append('=').append(encoded(value));
-        }
+        return send(DeadLetterEndpoints.LIST
+                .call()
+                .query(DeadLetterEndpoints.LIMIT, limit)
+                .query(DeadLetterEndpoints.CAUSE_IDS, causeIdsMax)
+                .queryIfSet(DeadLetterEndpoints.STATION, which.station())
+                .queryIfSet(DeadLetterEndpoints.GROUP, which.group())
+                // The empty cause selects dead letters without a reason.
+                .query(DeadLetterEndpoints.CAUSE, which.cause())
+                .queryIfSet(DeadLetterEndpoints.TEXT, which.text())
+                .queryIfSet(DeadLetterEndpoints.AFTER, after));
     }
 
     /// As many calls as it takes. What one of them cannot delete keeps the others from being made.
@@ -154,11 +160,7 @@ public final class ApiClient implements AutoCloseable {
             }
             DeleteMessages.Done done;
             try {
-                done = send(
-                        "POST",
-                        "stations/" + encoded(station) + "/messages/delete",
-                        new DeleteMessages(some),
-                        DeleteMessages.Done.class);
+                done = send(MessageEndpoints.DELETE.call(station).body(new DeleteMessages(some)));
             } catch (LinkException failure) {
                 if (i == 0) {
                     throw failure;
@@ -178,7 +180,8 @@ public final class ApiClient implements AutoCloseable {
     ///
     /// @param after number of the last event that he has, `""` to begin with the next one
     InputStream events(String after) throws IOException {
-        HttpRequest.Builder request = request("/api/console/events").header("Accept", "text/event-stream");
+        HttpRequest.Builder request =
+                request(ClusterEndpoints.STREAM_EVENTS.path()).header("Accept", "text/event-stream");
         if (!after.isEmpty()) {
             request.header("Last-Event-ID", after);
         }
@@ -194,8 +197,12 @@ public final class ApiClient implements AutoCloseable {
         http.shutdownNow();
     }
 
-    private String exchange(String method, String path, @Nullable Object body) {
-        HttpResponse<String> response = authorized(request(method, "/api/console/" + path, body), TEXT);
+    private String exchange(ApiCall<?, ?> call) {
+        return exchange(call.endpoint().method(), call.target(), call.body());
+    }
+
+    private String exchange(String method, String target, @Nullable Object body) {
+        HttpResponse<String> response = authorized(request(method, target, body), TEXT);
         if (response.statusCode() / 100 != 2) {
             throw refused(response.statusCode(), response.body());
         }
@@ -216,8 +223,8 @@ public final class ApiClient implements AutoCloseable {
         if (System.nanoTime() - refusedNanos < REFUSED_REST.toNanos()) {
             throw notAccepted(401);
         }
-        Map<String, String> user = Map.of("username", credentials.user(), "password", password);
-        HttpResponse<String> response = send(request("POST", "/api/usermgmt/login", user), TEXT);
+        ApiCall<?, ?> call = SessionEndpoints.LOG_IN.call().body(new RequestForms.Login(credentials.user(), password));
+        HttpResponse<String> response = send(request(call.endpoint().method(), call.target(), call.body()), TEXT);
         if (response.statusCode() / 100 != 2) {
             if (response.statusCode() == 401) {
                 refusedNanos = System.nanoTime();

@@ -1,6 +1,6 @@
 package dev.stationmaster.desktop.link;
 
-import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.contract.EventView;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -84,7 +84,7 @@ final class EventFeed {
     }
 
     private void readAnew() {
-        newest = api.get("cluster", ClusterView.class).events();
+        newest = api.send(ClusterEndpoints.GET.call()).events();
         told.accept(newest);
     }
 

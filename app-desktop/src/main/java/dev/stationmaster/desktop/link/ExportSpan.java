@@ -1,7 +1,9 @@
 package dev.stationmaster.desktop.link;
 
+import dev.stationmaster.gateway.api.MessageEndpoints;
 import dev.stationmaster.gateway.contract.ExportView;
 import dev.stationmaster.gateway.contract.MessagePlace;
+import dev.stationmaster.gateway.endpoint.ApiCall;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,9 +47,12 @@ public record ExportSpan(String station, int partition, String from, String unti
     }
 
     /// What asks the management API for the next page.
-    public String path() {
-        return "stations/" + ApiClient.encoded(station) + "/export?partition=" + partition + "&from="
-                + ApiClient.encoded(from) + "&until=" + ApiClient.encoded(until) + "&where="
-                + ApiClient.encoded(where);
+    public ApiCall<Void, ExportView> call() {
+        return MessageEndpoints.EXPORT
+                .call(station)
+                .query(MessageEndpoints.EXPORT_PARTITION, partition)
+                .query(MessageEndpoints.EXPORT_FROM, from)
+                .query(MessageEndpoints.UNTIL, until)
+                .query(MessageEndpoints.EXPORT_WHERE, where);
     }
 }

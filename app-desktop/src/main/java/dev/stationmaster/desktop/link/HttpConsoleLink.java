@@ -1,5 +1,15 @@
 package dev.stationmaster.desktop.link;
 
+import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.api.DeadLetterEndpoints;
+import dev.stationmaster.gateway.api.GroupEndpoints;
+import dev.stationmaster.gateway.api.HistoryEndpoints;
+import dev.stationmaster.gateway.api.JobEndpoints;
+import dev.stationmaster.gateway.api.MessageEndpoints;
+import dev.stationmaster.gateway.api.NotificationEndpoints;
+import dev.stationmaster.gateway.api.SchemaEndpoints;
+import dev.stationmaster.gateway.api.StationEndpoints;
+import dev.stationmaster.gateway.api.UserEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ConnectView;
@@ -12,7 +22,6 @@ import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.JobRequest;
-import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.JobsView;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
@@ -66,12 +75,12 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public ClusterView cluster() {
-        return api.get("cluster", ClusterView.class);
+        return api.send(ClusterEndpoints.GET.call());
     }
 
     @Override
     public ClusterView briefCluster() {
-        return api.get("cluster?detail=brief", ClusterView.class);
+        return api.send(ClusterEndpoints.GET.call().query(ClusterEndpoints.DETAIL, "brief"));
     }
 
     @Override
@@ -81,62 +90,63 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public void node(int node, NodeAction action) {
-        api.send("POST", "nodes/" + node + "/" + action.name().toLowerCase(Locale.ROOT), null);
+        api.execute(ClusterEndpoints.CHANGE_NODE.call(node, action.name().toLowerCase(Locale.ROOT)));
     }
 
     @Override
     public StationsView stations() {
         return StationsView.all(
-                after -> api.get(after.isEmpty() ? "stations" : "stations?after=" + encode(after), StationsView.class));
+                after -> api.send(StationEndpoints.LIST.call().queryIfSet(StationEndpoints.AFTER, after)));
     }
 
     @Override
     public StationView station(String name) {
-        return api.get(path(name), StationView.class);
+        return api.send(StationEndpoints.GET.call(name));
     }
 
     @Override
     public StationView stationNow(String name) {
-        return api.get(path(name) + "?history=1", StationView.class);
+        return api.send(StationEndpoints.GET.call(name).query(StationEndpoints.HISTORY, 1));
     }
 
     @Override
     public void createStation(StationRequest request) {
-        api.send("POST", "stations", request);
+        api.execute(StationEndpoints.CREATE.call().body(request));
     }
 
     @Override
     public StationChange.Done changeStation(String name, StationChange change) {
-        return api.send("POST", path(name), change, StationChange.Done.class);
+        return api.send(StationEndpoints.UPDATE.call(name).body(change));
     }
 
     @Override
     public void removeStation(String name) {
-        api.send("DELETE", path(name), null);
+        api.execute(StationEndpoints.DELETE.call(name));
     }
 
     @Override
     public void purgeStation(String name) {
-        api.send("POST", path(name) + "/purge", null);
+        api.execute(StationEndpoints.PURGE.call(name));
     }
 
     @Override
     public MessagesView messages(String station, MessageQuery query) {
-        return api.get(
-                path(station) + "/messages?partition=" + query.partition() + "&from=" + encode(query.from()) + "&limit="
-                        + query.limit()
-                        + (query.isSearch() ? "&where=" + encode(query.where()) : ""),
-                MessagesView.class);
+        return api.send(MessageEndpoints.LIST
+                .call(station)
+                .query(MessageEndpoints.PARTITION, query.partition())
+                .query(MessageEndpoints.FROM, query.from())
+                .query(MessageEndpoints.LIMIT, query.limit())
+                .query(MessageEndpoints.WHERE, query.isSearch() ? query.where() : null));
     }
 
     @Override
     public MessagesView.Message message(String station, int partition, long sequence) {
-        return api.get(path(station) + "/messages/" + partition + "/" + sequence, MessagesView.Message.class);
+        return api.send(MessageEndpoints.GET.call(station, partition, sequence));
     }
 
     @Override
     public ExportView export(ExportSpan span) {
-        return api.get(span.path(), ExportView.class);
+        return api.send(span.call());
     }
 
     @Override
@@ -146,52 +156,52 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public ProduceRequest.Produced produce(String station, ProduceRequest request) {
-        return api.send("POST", path(station) + "/messages", request, ProduceRequest.Produced.class);
+        return api.send(MessageEndpoints.PRODUCE.call(station).body(request));
     }
 
     @Override
     public GroupsView groups() {
-        return api.get("groups", GroupsView.class);
+        return api.send(GroupEndpoints.LIST.call());
     }
 
     @Override
     public GroupView group(String station, String group) {
-        return api.get(path(station, group), GroupView.class);
+        return api.send(GroupEndpoints.GET.call(station, group));
     }
 
     @Override
     public StationHistoryView history(String station, long seconds) {
-        return api.get("history/stations/" + encode(station) + "?seconds=" + seconds, StationHistoryView.class);
+        return api.send(HistoryEndpoints.GET_STATION.call(station).query(HistoryEndpoints.SECONDS, seconds));
     }
 
     @Override
     public GroupReset.Done resetGroups(GroupReset reset) {
-        return api.send("POST", "groups/reset", reset, GroupReset.Done.class);
+        return api.send(GroupEndpoints.RESET.call().body(reset));
     }
 
     @Override
     public void changeGroup(String station, String group, GroupChange change) {
-        api.send("POST", path(station, group), change);
+        api.execute(GroupEndpoints.UPDATE.call(station, group).body(change));
     }
 
     @Override
     public void removeGroup(String station, String group) {
-        api.send("DELETE", path(station, group), null);
+        api.execute(GroupEndpoints.DELETE.call(station, group));
     }
 
     @Override
     public OrderView order(String station, String group) {
-        return api.get(path(station, group) + "/order", OrderView.class);
+        return api.send(GroupEndpoints.GET_ORDER.call(station, group));
     }
 
     @Override
     public JourneyView journey(String station, int partition, long sequence) {
-        return api.get(path(station) + "/messages/" + partition + "/" + sequence + "/journey", JourneyView.class);
+        return api.send(GroupEndpoints.GET_JOURNEY.call(station, partition, sequence));
     }
 
     @Override
     public UndoneView undo(long id) {
-        return api.send("POST", "undo/" + id, null, UndoneView.class);
+        return api.send(GroupEndpoints.UNDO.call(id));
     }
 
     @Override
@@ -201,64 +211,69 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public DeadLettersView.Whole deadLetter(long id) {
-        return api.get("deadletters/" + id, DeadLettersView.Whole.class);
+        return api.send(DeadLetterEndpoints.GET.call(id));
     }
 
     @Override
     public DeadLettersView.Resent resend(JobRequest request) {
-        long job = api.send("POST", "jobs", request, JobView.class).id();
+        long job = api.send(JobEndpoints.START.call().body(request)).id();
         DeadLettersView.Resent resent;
         do {
-            resent = api.get("deadletters/resend/" + job, DeadLettersView.Resent.class);
+            resent = api.send(DeadLetterEndpoints.GET_RESEND.call(job));
         } while (resent.job() != null);
         return resent;
     }
 
     @Override
     public void keepLetters(long hours) {
-        api.send("POST", "deadletters/retention", new DeadLettersView.Keeping(hours));
+        api.execute(DeadLetterEndpoints.SET_RETENTION.call().body(new DeadLettersView.Keeping(hours)));
     }
 
     @Override
     public DeadLettersView.Dropped drop(LetterSelection which) {
-        return api.send("POST", "deadletters/drop", which, DeadLettersView.Dropped.class);
+        return api.send(DeadLetterEndpoints.DROP.call().body(which));
     }
 
     @Override
     public LetterComparison compare(long id) {
-        return api.get("deadletters/" + id + "/compare", LetterComparison.class);
+        return api.send(DeadLetterEndpoints.COMPARE.call(id));
     }
 
     @Override
     public MendPreview preview(List<Long> ids, List<PayloadEdit> edits) {
         MendPreview.Request request = new MendPreview.Request(
                 ids, edits.stream().map(PayloadEdit::toString).toList());
-        return api.send("POST", "deadletters/preview", request, MendPreview.class);
+        return api.send(DeadLetterEndpoints.PREVIEW.call().body(request));
     }
 
     @Override
     public ActivityView activity() {
-        return api.get("activity", ActivityView.class);
+        return api.send(JobEndpoints.LIST_AUDIT_LOG.call());
     }
 
     @Override
     public Rights rights() {
-        return api.credentials().user().equals(Rights.ROOT.user()) ? Rights.ROOT : api.get("me", Rights.class);
+        return api.credentials().user().equals(Rights.ROOT.user())
+                ? Rights.ROOT
+                : api.send(UserEndpoints.GET_CURRENT.call());
     }
 
     @Override
     public UsersView users() {
-        return api.get("users", UsersView.class);
+        return api.send(UserEndpoints.LIST.call());
     }
 
     @Override
     public UserRequest.Done addUser(UserRequest request) {
-        return api.send("POST", "users", request, UserRequest.Done.class);
+        return api.send(UserEndpoints.CREATE.call().body(request));
     }
 
     @Override
     public void setRole(String user, Optional<Role> role) {
-        api.send(role.isPresent() ? "POST" : "DELETE", "users/" + encode(user) + "/role", role.orElse(null));
+        api.execute(
+                role.isPresent()
+                        ? UserEndpoints.SET_ROLE.call(user).body(role.get())
+                        : UserEndpoints.DELETE_ROLE.call(user));
     }
 
     @Override
@@ -268,87 +283,82 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public void removeUser(String user) {
-        api.send("DELETE", "users/" + encode(user), null);
+        api.execute(UserEndpoints.DELETE.call(user));
     }
 
     @Override
     public JobsView jobs() {
-        return api.get("jobs", JobsView.class);
+        return api.send(JobEndpoints.LIST.call());
     }
 
     @Override
     public void changeJob(long id, JobAction action) {
-        api.send("POST", "jobs/" + id + "/" + action.name().toLowerCase(Locale.ROOT), null);
+        api.execute(JobEndpoints.CHANGE.call(id, action.name().toLowerCase(Locale.ROOT)));
     }
 
     @Override
     public SchemasView schemas() {
-        return api.get("schemas", SchemasView.class);
+        return api.send(SchemaEndpoints.LIST.call());
     }
 
     @Override
     public SchemaView schema(String name) {
-        return api.get(schemaPath(name), SchemaView.class);
+        return api.send(SchemaEndpoints.GET.call(name));
     }
 
     @Override
     public SchemaRequest.Answer putSchema(SchemaRequest request) {
-        return api.send("POST", "schemas", request, SchemaRequest.Answer.class);
+        return api.send(SchemaEndpoints.SAVE.call().body(request));
     }
 
     @Override
     public SchemaActivation.Done activateSchema(String name, int version) {
-        return api.send(
-                "POST", schemaPath(name) + "/activate", new SchemaActivation(version), SchemaActivation.Done.class);
+        return api.send(SchemaEndpoints.ACTIVATE.call(name).body(new SchemaActivation(version)));
     }
 
     @Override
     public SchemaTrial trySchema(String name, SchemaTrial.Request request) {
-        return api.send("POST", schemaPath(name) + "/try", request, SchemaTrial.class);
+        return api.send(SchemaEndpoints.VALIDATE_MESSAGES.call(name).body(request));
     }
 
     @Override
     public void removeSchema(String name) {
-        api.send("DELETE", schemaPath(name), null);
+        api.execute(SchemaEndpoints.DELETE.call(name));
     }
 
     @Override
     public void setSchema(String station, StationSchema schema) {
-        api.send("POST", "stations/" + ApiClient.encoded(station) + "/schema", schema);
+        api.execute(SchemaEndpoints.ATTACH.call(station).body(schema));
     }
 
     @Override
     public PayloadFields fields(String station, PayloadFields.Request request) {
-        return api.send("POST", "stations/" + ApiClient.encoded(station) + "/fields", request, PayloadFields.class);
-    }
-
-    private static String schemaPath(String name) {
-        return "schemas/" + ApiClient.encoded(name);
+        return api.send(SchemaEndpoints.DECODE.call(station).body(request));
     }
 
     @Override
     public NotificationsView notifications() {
-        return api.get("notifications", NotificationsView.class);
+        return api.send(NotificationEndpoints.LIST.call());
     }
 
     @Override
     public void putNotification(NotificationRequest request) {
-        api.send("POST", "notifications", request);
+        api.execute(NotificationEndpoints.SAVE.call().body(request));
     }
 
     @Override
     public void removeNotification(String name) {
-        api.send("DELETE", "notifications/" + encode(name), null);
+        api.execute(NotificationEndpoints.DELETE.call(name));
     }
 
     @Override
     public NotificationsView.Tried tryNotification(String name) {
-        return api.send("POST", "notifications/" + encode(name) + "/test", null, NotificationsView.Tried.class);
+        return api.send(NotificationEndpoints.TEST.call(name));
     }
 
     @Override
     public ConnectView connect() {
-        return api.get("connect", ConnectView.class);
+        return api.send(ClusterEndpoints.GET_CONNECTION.call());
     }
 
     @Override
@@ -364,17 +374,5 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public void close() {
         api.close();
-    }
-
-    private static String path(String station) {
-        return "stations/" + encode(station);
-    }
-
-    private static String path(String station, String group) {
-        return "groups/" + encode(station) + "/" + encode(group);
-    }
-
-    private static String encode(String text) {
-        return ApiClient.encoded(text);
     }
 }

@@ -4,6 +4,7 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.engine.contract.ConsumerCreation;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Patience;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.broker.NatsConnections;
 import dev.stationmaster.gateway.contract.ConnectView;
 import io.nats.client.Connection;
@@ -40,7 +41,7 @@ public final class StationClient implements AutoCloseable {
     }
 
     public static StationClient connect(ApiClient api) throws InterruptedException {
-        return connect(api.get("connect", ConnectView.class), api.credentials());
+        return connect(api.send(ClusterEndpoints.GET_CONNECTION.call()), api.credentials());
     }
 
     public static StationClient connect(ConnectView view, Credentials own) throws InterruptedException {

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.audit;
 
 import dev.stationmaster.gateway.contract.ActivityView;
+import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.AuditStore;
 import dev.stationmaster.metadata.AuditWriter;
@@ -31,19 +32,20 @@ public final class AuditTrail implements AutoCloseable {
     /// @param isCertain false where the call failed in a way that leaves open what became of it
     /// @param fields values of a field of the call, none where it has no such field
     public void write(
-            Change change, String user, String address, boolean isCertain, Function<String, List<String>> fields) {
+            AuditEvent event, String user, String address, boolean isCertain, Function<String, List<String>> fields) {
         Instant now = clock.instant();
-        List<AuditEntry> entries = change.tell(fields).stream()
-                .map(told -> new AuditEntry(
-                        0,
-                        told.station(),
-                        told.action(),
-                        told.target(),
-                        isCertain ? told.message() : told.message() + " (outcome unknown)",
-                        user,
-                        address,
-                        now))
-                .toList();
+        List<AuditEntry> entries = new AuditTemplate(event, fields)
+                .fill().stream()
+                        .map(entry -> new AuditEntry(
+                                0,
+                                entry.station(),
+                                entry.action(),
+                                entry.target(),
+                                isCertain ? entry.message() : entry.message() + " (outcome unknown)",
+                                user,
+                                address,
+                                now))
+                        .toList();
         writer.write(entries);
     }
 

@@ -20,6 +20,7 @@ import dev.stationmaster.gateway.broker.NatsBrokers;
 import dev.stationmaster.gateway.consume.Consume;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.deadletter.ResendKind;
+import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.export.ExporterSite;
 import dev.stationmaster.gateway.export.OwnMetrics;
 import dev.stationmaster.gateway.http.HttpServer;
@@ -27,10 +28,11 @@ import dev.stationmaster.gateway.http.Limits;
 import dev.stationmaster.gateway.http.Route;
 import dev.stationmaster.gateway.http.Tls;
 import dev.stationmaster.gateway.jobs.Jobs;
+import dev.stationmaster.gateway.management.ApiRouter;
 import dev.stationmaster.gateway.management.ManagementSite;
 import dev.stationmaster.gateway.message.Tails;
 import dev.stationmaster.gateway.openapi.OpenApi;
-import dev.stationmaster.gateway.permission.RestRules;
+import dev.stationmaster.gateway.permission.RestAuthorizer;
 import dev.stationmaster.gateway.rest.RestSite;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.station.StationAdmin;
@@ -69,7 +71,7 @@ public final class Gateway implements AutoCloseable {
     private final ScheduledExecutorService sweeper;
     private final Addresses addresses;
     private List<Route> restRoutes = List.of();
-    private List<Route> apiRoutes = List.of();
+    private ApiRouter apiRouter = new ApiRouter();
 
     /// Opens all ports. Brokers and database may still be coming up: what needs them answers 503 until then.
     ///
@@ -137,7 +139,7 @@ public final class Gateway implements AutoCloseable {
 
         RestSite rest = new RestSite(
                 logins(config, settings, clock),
-                new RestRules(users),
+                new RestAuthorizer(users),
                 settings,
                 new Consume(brokers.internal()),
                 new Tails(brokers.internal(), shelf),
@@ -171,7 +173,7 @@ public final class Gateway implements AutoCloseable {
         // Last, since a management API that answers is what others take for ready.
         ManagementSite management = sites.management(
                 passwords, users, new UserNews(users, sessions, brokers.internal()), deadLetters, jobs, audit, clock);
-        apiRoutes = management.routes().routes();
+        apiRouter = management.routes();
         HttpServer.Port apiPort =
                 http.open(host, config.ports().api(), Limits.of(this::bodyBytesMax, 6), management, tls(secured));
         ports.api = apiPort.port();
@@ -223,7 +225,14 @@ public final class Gateway implements AutoCloseable {
 
     /// The same of the management API.
     public List<Route> apiRoutes() {
-        return apiRoutes;
+        return apiRouter.router().routes();
+    }
+
+    /// The declarations of [#apiRoutes].
+    public List<ApiEndpoint<?, ?>> apiEndpoints() {
+        return apiRoutes().stream()
+                .<ApiEndpoint<?, ?>>map(apiRouter::endpointOf)
+                .toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.boot;
 
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.gateway.api.DashboardEndpoints;
 import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.auth.AdminTokens;
 import dev.stationmaster.gateway.auth.KnownUsers;
@@ -27,31 +28,31 @@ import dev.stationmaster.gateway.group.OrderQuery;
 import dev.stationmaster.gateway.jobs.Jobs;
 import dev.stationmaster.gateway.management.AbsentRoutes;
 import dev.stationmaster.gateway.management.Caller;
-import dev.stationmaster.gateway.management.ConsoleRoutes;
+import dev.stationmaster.gateway.management.ClusterRoutes;
+import dev.stationmaster.gateway.management.CompatSchemaRoutes;
+import dev.stationmaster.gateway.management.CompatStationRoutes;
+import dev.stationmaster.gateway.management.CompatUserRoutes;
 import dev.stationmaster.gateway.management.DashboardRoutes;
+import dev.stationmaster.gateway.management.DeadLetterRoutes;
 import dev.stationmaster.gateway.management.EventRoutes;
 import dev.stationmaster.gateway.management.GroupRoutes;
 import dev.stationmaster.gateway.management.HistoryRoutes;
 import dev.stationmaster.gateway.management.JobRoutes;
 import dev.stationmaster.gateway.management.ManagementSite;
-import dev.stationmaster.gateway.management.MendRoutes;
 import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
-import dev.stationmaster.gateway.management.SchemaFormRoutes;
 import dev.stationmaster.gateway.management.SchemaRoutes;
+import dev.stationmaster.gateway.management.SessionRoutes;
 import dev.stationmaster.gateway.management.StationRoutes;
 import dev.stationmaster.gateway.management.TagRoutes;
-import dev.stationmaster.gateway.management.UserAdminRoutes;
-import dev.stationmaster.gateway.management.UserFormRoutes;
 import dev.stationmaster.gateway.management.UserRoutes;
 import dev.stationmaster.gateway.message.ExportQuery;
 import dev.stationmaster.gateway.message.GoodMessages;
 import dev.stationmaster.gateway.message.MessageBrowser;
 import dev.stationmaster.gateway.message.MessageRemoval;
 import dev.stationmaster.gateway.message.MessagesQuery;
-import dev.stationmaster.gateway.openapi.OpenApi;
-import dev.stationmaster.gateway.permission.Rules;
+import dev.stationmaster.gateway.permission.Authorizer;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
 import dev.stationmaster.gateway.schema.SchemaQuery;
 import dev.stationmaster.gateway.schema.SchemaReadings;
@@ -131,8 +132,8 @@ final class Sites {
         MessageBrowser browser = new MessageBrowser(brokers.internal(), shelf);
         StationForms forms = new StationForms(watch, metadata, deadLetters);
         StationOverview overview = new StationOverview(stations, browser, watch, metadata, deadLetters);
-        UserRoutes users = new UserRoutes(login, this::endpoints);
-        StationRoutes stationRoutes = new StationRoutes(
+        SessionRoutes users = new SessionRoutes(login, this::endpoints);
+        CompatStationRoutes compatStations = new CompatStationRoutes(
                 stations, stationSchemas, forms, deadLetters, browser, new LetterForms(watch, metadata));
         MonitoringRoutes monitoring = new MonitoringRoutes(watch, forms, overview, deadLetters, VERSION);
         MessagesQuery messages = new MessagesQuery(brokers.internal(), browser, shelf, stations, watch, metadata);
@@ -143,26 +144,34 @@ final class Sites {
                 new DashboardRoutes(watch, new OverviewQuery(cluster, list, groups, watching.history()));
         GroupAdmin groupAdmin = new GroupAdmin(brokers.internal(), stations, metadata.undos());
         Undos undos = new Undos(metadata.undos(), List.of(groupAdmin, deadLetters, schemaAdmin));
-        return new ManagementSite(login, new Rules(metadata, undos, stationSchemas), config.webPages(), audit)
+        return new ManagementSite(login, new Authorizer(metadata, undos, stationSchemas), config.webPages(), audit)
                 .with(users::addTo)
-                .with(new UserAdminRoutes(new UsersQuery(userAdmin, config.monitors()), userAdmin)::addTo)
-                .with(new UserFormRoutes(userAdmin, config.connectionToken())::addTo)
-                .with(stationRoutes::addTo)
+                .with(new UserRoutes(new UsersQuery(userAdmin, config.monitors()), userAdmin)::addTo)
+                .with(new CompatUserRoutes(userAdmin, config.connectionToken())::addTo)
+                .with(compatStations::addTo)
                 .with(new TagRoutes(stations, metadata)::addTo)
                 .with(monitoring::addTo)
-                .with(console(cluster, list, stations, messages, deadLetters)::addTo)
-                .with(new MessageRoutes(
-                        new ExportQuery(stations, browser), new MessageRemoval(brokers.internal(), stations))::addTo)
+                .with(new ClusterRoutes(cluster, supervisor(), this::connect)::addTo)
+                .with(stationRoutes(list, stations, deadLetters)::addTo)
                 .with(
-                        new MendRoutes(new MendQuery(
-                                metadata.deadLetters(), new GoodMessages(messages, metadata.deadLetters())::of))::addTo)
+                        new MessageRoutes(
+                                messages,
+                                new ExportQuery(stations, browser),
+                                new MessageRemoval(brokers.internal(), stations))::addTo)
+                .with(
+                        new DeadLetterRoutes(
+                                        deadLetters,
+                                        messages,
+                                        new MendQuery(
+                                                metadata.deadLetters(),
+                                                new GoodMessages(messages, metadata.deadLetters())::of))::addTo)
                 .with(history()::addTo)
                 .with(groups(groups, groupAdmin, messages, undos)::addTo)
                 .with(new EventRoutes(watching.events(), Caller::rights)::addTo)
                 .with(new JobRoutes(jobs, audit)::addTo)
                 .with(schemaRoutes(stations, browser)::addTo)
                 .with(
-                        new SchemaFormRoutes(
+                        new CompatSchemaRoutes(
                                 metadata,
                                 schemaAdmin,
                                 new SchemaForms(metadata, stationSchemas),
@@ -170,10 +179,9 @@ final class Sites {
                                 stationSchemas)::addTo)
                 .with(new NotificationRoutes(watching.notifier())::addTo)
                 .with(dashboard::addTo)
-                .showing(dashboard.page("/{address}"))
+                .showing(DashboardEndpoints.GET_FALLBACK_PAGE, dashboard::page)
                 .with(AbsentRoutes::addTo)
-                .with(router ->
-                        OpenApi.serve("Stationmaster management API", VERSION, router, ManagementSite::refusalForms));
+                .withOpenApi(VERSION);
     }
 
     private HistoryRoutes history() {
@@ -218,24 +226,11 @@ final class Sites {
                 () -> new ClusterQuery.Gateway(VERSION, ports.rest, ports.api, ports.exporter));
     }
 
-    private ConsoleRoutes console(
-            ClusterQuery cluster,
-            StationsQuery list,
-            StationAdmin stations,
-            MessagesQuery messages,
-            DeadLetterAdmin deadLetters) {
+    private StationRoutes stationRoutes(StationsQuery list, StationAdmin stations, DeadLetterAdmin deadLetters) {
         StationQuery station =
                 new StationQuery(watch, watching.history(), stations, metadata, deadLetters, brokers.internal());
-        return new ConsoleRoutes(
-                cluster,
-                list,
-                station,
-                messages,
-                stations,
-                new StationEditor(brokers.internal(), stations, station, metadata.tags()),
-                deadLetters,
-                supervisor(),
-                this::connect);
+        return new StationRoutes(
+                list, station, stations, new StationEditor(brokers.internal(), stations, station, metadata.tags()));
     }
 
     private SessionView.Endpoints endpoints() {
@@ -249,7 +244,7 @@ final class Sites {
                 config.tls() != null);
     }
 
-    private ConnectView connect(Caller caller) {
+    private ConnectView connect(String user) {
         List<String> clients = clients();
         return new ConnectView(
                 config.host(),
@@ -259,7 +254,7 @@ final class Sites {
                 ports.restUrl,
                 ports.api,
                 ports.exporter,
-                caller.username(),
+                user,
                 1,
                 config.tls() == null ? null : config.tls().clients());
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.cluster;
 
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.events.Events;
@@ -51,14 +52,14 @@ public final class ClusterQuery {
         this.gateway = gateway;
     }
 
-    public ClusterView view() {
+    public ClusterView view(Rights rights) {
         Picture picture = watch.look();
         Optional<SupervisorStatus> supervised = supervisor.recentStatus();
         Optional<ClusterReply> cluster = picture.cluster();
         boolean fresh = picture.isCurrent();
         List<ClusterReply.Group> groups = cluster.map(ClusterReply::groupList).orElse(List.of());
         List<ClusterView.Node> nodes = new Nodes(picture, supervised, fresh).list(cluster);
-        Health health = Health.of(nodes, groups, picture.all(), fresh);
+        Health health = Health.of(nodes, groups, picture.all(), fresh).visibleTo(rights);
         return new ClusterView(
                 cluster.map(ClusterReply::clusterName).orElse(""),
                 gateway.get().version,
@@ -70,9 +71,9 @@ public final class ClusterQuery {
                 nodes,
                 services(),
                 groups.stream().map(ClusterQuery::group).toList(),
-                placements(picture, groups),
+                placements(picture, groups, rights),
                 totals(picture, fresh),
-                events.newest(EVENTS_MAX, event -> event.about().station() == null)
+                events.newest(EVENTS_MAX, event -> event.about().station() == null && rights.maySee(event))
                         .reversed(),
                 picture.ageMillis(),
                 cluster.map(ClusterReply::missingList).orElse(List.of()));
@@ -120,11 +121,15 @@ public final class ClusterQuery {
                 .toList();
     }
 
-    private static List<ClusterView.Placement> placements(Picture picture, List<ClusterReply.Group> groups) {
+    private static List<ClusterView.Placement> placements(
+            Picture picture, List<ClusterReply.Group> groups, Rights rights) {
         Map<String, ClusterReply.Group> byId = new HashMap<>();
         groups.forEach(group -> byId.put(group.id(), group));
         List<ClusterView.Placement> placements = new ArrayList<>();
         for (StationFigures station : picture.stations()) {
+            if (!rights.mayRead(station.name())) {
+                continue;
+            }
             for (StationFigures.OnPartition on : station.partitions()) {
                 ClusterReply.Group group = byId.get(on.partition().group());
                 placements.add(new ClusterView.Placement(

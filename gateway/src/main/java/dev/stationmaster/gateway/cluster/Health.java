@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Trouble;
 import dev.stationmaster.gateway.contract.ClusterView.TroubleKind;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.watch.ClusterReply.Group;
 import dev.stationmaster.gateway.watch.ClusterReply.Member;
 import dev.stationmaster.gateway.watch.StationFigures;
@@ -32,6 +33,21 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
         return fresh
                 ? new Assessment(nodes, groups, stations).health()
                 : silence("unknown", "No broker is responding. The state of nodes and stations is unknown.");
+    }
+
+    /// Without the names of stations that the user may not read; they still count in `more`.
+    Health visibleTo(Rights rights) {
+        if (trouble == null) {
+            return this;
+        }
+        List<String> readable = rights.readable(trouble.stations());
+        int hidden = trouble.stations().size() - readable.size();
+        return hidden == 0
+                ? this
+                : new Health(
+                        state,
+                        "The cluster is " + state + ".",
+                        new Trouble(trouble.kind(), readable, trouble.more() + hidden, trouble.nodes()));
     }
 
     private static Health silence(String state, String sentence) {

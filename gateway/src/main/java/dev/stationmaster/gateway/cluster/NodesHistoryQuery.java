@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.cluster;
 
 import dev.stationmaster.gateway.contract.NodesHistoryView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.events.Events;
 import dev.stationmaster.gateway.history.Figure;
 import dev.stationmaster.gateway.history.History;
@@ -29,7 +30,7 @@ public final class NodesHistoryQuery {
     }
 
     /// @param seconds how far back
-    public NodesHistoryView view(long seconds) {
+    public NodesHistoryView view(long seconds, Rights rights) {
         List<Integer> nodes = watch.look().cluster().map(ClusterReply::nodeList).orElse(List.of()).stream()
                 .map(ClusterReply.Node::id)
                 .toList();
@@ -52,6 +53,6 @@ public final class NodesHistoryQuery {
                 views,
                 events.newest(
                         EVENTS_MAX,
-                        event -> event.atMillis() >= from && event.about().station() == null));
+                        event -> event.atMillis() >= from && event.about().station() == null && rights.maySee(event)));
     }
 }

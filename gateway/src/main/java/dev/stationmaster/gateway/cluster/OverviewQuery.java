@@ -47,7 +47,7 @@ public final class OverviewQuery {
     }
 
     public OverviewView view(Rights rights) {
-        ClusterView whole = cluster.view();
+        ClusterView whole = cluster.view(rights);
         List<StationsView.Row> rows = StationsView.all(after -> stations.view(after, StationsQuery.LIMIT_MAX, rights))
                 .stations();
         List<StationsView.Row> busiest = rows.stream()

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.compat;
 
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.schema.StationSchemas;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.Schema;
@@ -43,13 +44,13 @@ public final class SchemaForms {
         return new SchemaForm.Created(schema.id(), schema.name(), schema.type(), schema.createdBy(), TENANT);
     }
 
-    public SchemaForm details(Schema schema) {
-        return details(schema, schema.versions());
+    public SchemaForm details(Schema schema, Rights rights) {
+        return details(schema, schema.versions(), rights);
     }
 
     /// As a station has it: always the version in force.
-    public SchemaForm ofStation(Schema schema) {
-        return details(schema, List.of(active(schema)));
+    public SchemaForm ofStation(Schema schema, Rights rights) {
+        return details(schema, List.of(active(schema)), rights);
     }
 
     public static SchemaForm.Attached attached(Schema schema) {
@@ -61,13 +62,13 @@ public final class SchemaForms {
         return schema.activeVersion().orElse(schema.versions().getFirst());
     }
 
-    private SchemaForm details(Schema schema, List<SchemaVersion> versions) {
+    private SchemaForm details(Schema schema, List<SchemaVersion> versions, Rights rights) {
         return new SchemaForm(
                 schema.id(),
                 schema.name(),
                 schema.type(),
                 versions.stream().map(version -> form(schema, version)).toList(),
-                stations.having(schema.name()),
+                rights.readable(stations.having(schema.name())),
                 StationForms.tagForms(metadata.tags().of(TagStore.Kind.SCHEMA, schema.name())),
                 schema.createdBy());
     }

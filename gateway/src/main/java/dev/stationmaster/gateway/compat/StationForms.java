@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.compat;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.message.StoredMessage;
 import dev.stationmaster.gateway.watch.Picture;
@@ -38,11 +39,11 @@ public final class StationForms {
     }
 
     /// `getStations`.
-    public StationForm.All withCounts() {
+    public StationForm.All withCounts(Rights rights) {
         Map<String, Long> dead = deadLetters.counts().orElse(Map.of());
         Set<String> active = activeStations();
         Map<String, List<Tag>> tags = tags();
-        return new StationForm.All(newestFirst(watch.look()).stream()
+        return new StationForm.All(newestFirst(watch.look(), rights).stream()
                 .map(station -> new StationForm.Row(
                         form(station.facts(), "disk"),
                         orZero(station.messages()),
@@ -54,11 +55,11 @@ public final class StationForms {
     }
 
     /// Rows of `getAllStations` and of the main overview.
-    public List<StationForm.Light> light() {
+    public List<StationForm.Light> light(Rights rights) {
         Map<String, Long> dead = deadLetters.counts().orElse(Map.of());
         Set<String> active = activeStations();
         Map<String, List<Tag>> tags = tags();
-        return newestFirst(watch.look()).stream()
+        return newestFirst(watch.look(), rights).stream()
                 .map(station -> new StationForm.Light(
                         form(station.facts(), "file"),
                         orZero(station.messages()),
@@ -134,8 +135,9 @@ public final class StationForms {
                 .toList();
     }
 
-    private static List<StationFigures> newestFirst(Picture picture) {
+    private static List<StationFigures> newestFirst(Picture picture, Rights rights) {
         return picture.stations().stream()
+                .filter(station -> rights.mayRead(station.name()))
                 .sorted((a, b) -> b.facts().createdInstant().compareTo(a.facts().createdInstant()))
                 .limit(ROWS_MAX)
                 .toList();

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.contract;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/me`: who is calling, and what he may do.
@@ -10,6 +11,20 @@ public record Rights(String user, UserKind kind, @Nullable Role role) {
 
     public boolean mayRead(String station) {
         return role == null || role.mayRead(station);
+    }
+
+    /// The stations of the list that the user may read.
+    public List<String> readable(List<String> stations) {
+        return stations.stream().filter(this::mayRead).toList();
+    }
+
+    /// An event without a station may name several in its text, so it requires read permission on all.
+    public boolean maySee(EventView event) {
+        String station = event.about().station();
+        return event.kind() == EventKind.NODE_DOWN
+                || event.kind() == EventKind.NODE_UP
+                || event.kind() == EventKind.UNWATCHED
+                || mayRead(station == null ? "" : station);
     }
 
     public boolean mayWrite(String name) {

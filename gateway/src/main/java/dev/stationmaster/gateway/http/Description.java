@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.http;
 
+import dev.stationmaster.gateway.endpoint.Parameter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,16 +11,10 @@ import java.util.List;
 /// @param parameters parts of the path that are not among them are texts
 /// @param body what the call takes, each a media type; empty for no body
 /// @param refusals statuses that it answers with when it does not do what was asked, beside those that any call has
-/// @param isThere whether this version has the call; without it is answered by 501
 public record Description(
-        String summary,
-        List<Parameter> parameters,
-        List<Content> body,
-        List<Answer> answers,
-        List<Integer> refusals,
-        boolean isThere) {
+        String summary, List<Parameter> parameters, List<Content> body, List<Answer> answers, List<Integer> refusals) {
 
-    static final Description NONE = new Description("", List.of(), List.of(), List.of(), List.of(), true);
+    static final Description NONE = new Description("", List.of(), List.of(), List.of(), List.of());
 
     /// @param form Java type whose JSON it is; `String` for other text, `byte[]` for any bytes
     public record Content(String mediaType, Class<?> form) {
@@ -38,28 +33,24 @@ public record Description(
     }
 
     Description says(String text) {
-        return new Description(text, parameters, body, answers, refusals, isThere);
+        return new Description(text, parameters, body, answers, refusals);
     }
 
     Description with(Parameter... more) {
-        return new Description(summary, plus(parameters, List.of(more)), body, answers, refusals, isThere);
+        return new Description(summary, plus(parameters, List.of(more)), body, answers, refusals);
     }
 
     Description takes(Content content) {
-        return new Description(summary, parameters, plus(body, List.of(content)), answers, refusals, isThere);
+        return new Description(summary, parameters, plus(body, List.of(content)), answers, refusals);
     }
 
     Description answers(int status, Content content) {
         return new Description(
-                summary, parameters, body, plus(answers, List.of(new Answer(status, content))), refusals, isThere);
+                summary, parameters, body, plus(answers, List.of(new Answer(status, content))), refusals);
     }
 
     Description refuses(Collection<Integer> statuses) {
-        return new Description(summary, parameters, body, answers, plus(refusals, statuses), isThere);
-    }
-
-    Description notYet() {
-        return new Description(summary, parameters, body, answers, refusals, false);
+        return new Description(summary, parameters, body, answers, plus(refusals, statuses));
     }
 
     private static <T> List<T> plus(List<T> some, Collection<T> more) {

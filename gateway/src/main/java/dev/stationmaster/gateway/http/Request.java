@@ -1,10 +1,11 @@
 package dev.stationmaster.gateway.http;
 
+import dev.stationmaster.gateway.endpoint.ParameterSource;
 import java.io.InputStream;
 import java.util.Optional;
 
 /// One admitted request. Belongs to the virtual thread that answers it.
-public final class Request {
+public final class Request implements ParameterSource {
     private final Head head;
     private final Verdict.Admitted admitted;
     private final byte[] body;
@@ -39,6 +40,11 @@ public final class Request {
     /// First value of a query parameter; an empty one counts as absent.
     public Optional<String> query(String name) {
         return head.query(name);
+    }
+
+    @Override
+    public Optional<String> parameter(String name) {
+        return route().names(name) ? Optional.of(pathValue(name)) : query(name);
     }
 
     public Route route() {

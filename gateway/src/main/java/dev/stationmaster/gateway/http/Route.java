@@ -1,6 +1,6 @@
 package dev.stationmaster.gateway.http;
 
-import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.endpoint.Parameter;
 import java.util.List;
 
 /// One call that a site serves, and who may make it. Closed unless it says otherwise. Immutable.
@@ -40,15 +40,7 @@ public record Route(
         return of("POST", path, handler);
     }
 
-    public static Route put(String path, Handler handler) {
-        return of("PUT", path, handler);
-    }
-
-    public static Route delete(String path, Handler handler) {
-        return of("DELETE", path, handler);
-    }
-
-    private static Route of(String method, String path, Handler handler) {
+    public static Route of(String method, String path, Handler handler) {
         return new Route(method, path, Access.TOKEN, LIKE_SITE, false, handler, Description.NONE);
     }
 
@@ -104,14 +96,6 @@ public record Route(
     /// The same with statuses of refusals that a caller should expect.
     public Route refuses(Integer... statuses) {
         return described(description.refuses(List.of(statuses)));
-    }
-
-    /// A call that clients know and this version does not have yet.
-    public static Route notYet(String method, String path) {
-        Route route = of(method, path, _ -> {
-            throw Refusal.notYet(path);
-        });
-        return route.described(Description.NONE.says("Not implemented").notYet());
     }
 
     private Route described(Description better) {

@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.contract.JobOutcomesView;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.JobsView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.JobStore;
 import java.time.Duration;
@@ -81,9 +82,10 @@ public final class Jobs implements AutoCloseable {
     }
 
     /// Newest first, below the id `before`.
-    public JobsView list(long before, int limit) {
+    public JobsView list(long before, int limit, Rights rights) {
         int rows = Math.clamp(limit, 1, PAGE_MAX);
-        List<JobView> jobs = store.list(before, rows).stream().map(Jobs::view).toList();
+        List<Job> found = rights.readsAll() ? store.list(before, rows) : store.listOfUser(rights.user(), before, rows);
+        List<JobView> jobs = found.stream().map(Jobs::view).toList();
         return new JobsView(jobs, jobs.size() < rows ? null : jobs.getLast().id());
     }
 

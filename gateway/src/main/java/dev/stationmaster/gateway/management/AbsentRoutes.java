@@ -1,7 +1,9 @@
 package dev.stationmaster.gateway.management;
 
-import dev.stationmaster.gateway.http.Route;
-import dev.stationmaster.gateway.http.Router;
+import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.endpoint.ApiEndpoint;
+import dev.stationmaster.gateway.endpoint.AuditEvent;
+import dev.stationmaster.gateway.endpoint.Permission;
 import java.util.List;
 
 /// Calls of the management API that clients know and this version does not have yet. Who brings one takes it out here.
@@ -39,10 +41,19 @@ public final class AbsentRoutes {
 
     private AbsentRoutes() {}
 
-    public static void addTo(Router router) {
+    public static void addTo(ApiRouter router) {
         for (String call : CALLS) {
             int space = call.indexOf(' ');
-            router.add(Route.notYet(call.substring(0, space), call.substring(space + 1)));
+            String path = call.substring(space + 1);
+            ApiEndpoint<Void, Void> endpoint = switch (call.substring(0, space)) {
+                case "GET" -> ApiEndpoint.get(path, Permission.Global.MANAGE);
+                case "POST" -> ApiEndpoint.post(path, Permission.Global.MANAGE, AuditEvent.NONE);
+                case "PUT" -> ApiEndpoint.put(path, Permission.Global.MANAGE, AuditEvent.NONE);
+                default -> ApiEndpoint.delete(path, Permission.Global.MANAGE, AuditEvent.NONE);
+            };
+            router.addRaw(endpoint.summary("Not implemented").errors(501), _ -> {
+                throw Refusal.notYet(path);
+            });
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.management;
 import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.http.FieldText;
 import dev.stationmaster.gateway.http.Request;
 import java.util.Optional;
@@ -13,17 +14,15 @@ import tools.jackson.core.TokenStreamContext;
 
 /// Applies [FieldText] to the strings of a JSON body, before permission rules or handlers look anything up by them.
 final class BodyText {
-    /// Its body is a message, which may contain any character.
-    private static final String PRODUCE_PATH = "/api/console/stations/{name}/messages";
 
     private BodyText() {}
 
     /// @throws Refusal `INVALID`, naming the field and the character, or for a body that exceeds the [TokenLimit]
-    static void check(Request request) {
+    static void check(Request request, ApiEndpoint<?, ?> endpoint) {
         TokenLimit.violation(request.body()).ifPresent(text -> {
             throw Refusal.invalid("The request body " + text);
         });
-        if (request.body().length == 0 || request.route().path().equals(PRODUCE_PATH)) {
+        if (request.body().length == 0 || endpoint.request().hasPayload()) {
             return;
         }
         try (JsonParser parser = Json.mapper().createParser(request.body())) {

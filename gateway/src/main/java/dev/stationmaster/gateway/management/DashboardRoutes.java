@@ -1,13 +1,9 @@
 package dev.stationmaster.gateway.management;
 
-import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.api.DashboardEndpoints;
 import dev.stationmaster.gateway.cluster.OverviewQuery;
 import dev.stationmaster.gateway.contract.LiveView;
-import dev.stationmaster.gateway.contract.OverviewView;
-import dev.stationmaster.gateway.http.Parameter;
 import dev.stationmaster.gateway.http.Response;
-import dev.stationmaster.gateway.http.Route;
-import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.StationFigures;
@@ -17,10 +13,6 @@ import java.util.Objects;
 
 /// The dashboard: its page, its files, and the two calls that only it makes.
 public final class DashboardRoutes {
-    private static final Parameter.Text VERSION =
-            Parameter.text("version").means("Version hash from the dashboard page");
-    private static final Parameter.Text FILE = Parameter.text("file");
-
     private final Watch watch;
     private final OverviewQuery overview;
     private final DashboardFiles files = new DashboardFiles();
@@ -30,34 +22,17 @@ public final class DashboardRoutes {
         this.overview = overview;
     }
 
-    public void addTo(Router router) {
-        router.add(page("/"))
-                .add(Route.get("/web/{version}/{file}", request -> files.file(VERSION.of(request), FILE.of(request)))
-                        .open()
-                        .says("Get a static file of the dashboard")
-                        .with(VERSION, FILE)
-                        .answers("text/javascript")
-                        .answers("text/css")
-                        .answers("image/svg+xml")
-                        .answers("font/woff2")
-                        .refuses(404))
-                .add(Route.get("/live.json", _ -> Response.json(200, Json.bytes(live())))
-                        .open()
-                        .says("Get node and station counts and total message rates; requires no login")
-                        .answers(LiveView.class))
-                .add(Route.get(
-                                "/api/console/overview",
-                                request -> Response.json(200, Json.bytes(overview.view(Caller.rights(request)))))
-                        .says("Get the cluster overview")
-                        .answers(OverviewView.class));
+    public void addTo(ApiRouter router) {
+        router.addRaw(DashboardEndpoints.GET_PAGE, this::page);
+        router.addRaw(
+                DashboardEndpoints.GET_FILE,
+                request -> files.file(DashboardEndpoints.VERSION.of(request), DashboardEndpoints.FILE.of(request)));
+        router.add(DashboardEndpoints.GET_LIVE, _ -> live());
+        router.add(DashboardEndpoints.GET_OVERVIEW, request -> overview.view(request.rights()));
     }
 
-    /// Answers every address that is no call: what it shows is the page's matter.
-    public Route page(String path) {
-        return Route.get(path, request -> files.page(request.head()))
-                .open()
-                .says("Get the dashboard page")
-                .answers("text/html");
+    public Response page(ApiRequest<Void> request) {
+        return files.page(request.http().head());
     }
 
     private LiveView live() {

@@ -1,15 +1,12 @@
 package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.events.EventReader;
 import dev.stationmaster.gateway.events.Events;
-import dev.stationmaster.gateway.http.Parameter;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Response;
-import dev.stationmaster.gateway.http.Route;
-import dev.stationmaster.gateway.http.Router;
-import dev.stationmaster.gateway.permission.Sieves;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -24,9 +21,6 @@ public final class EventRoutes {
     /// Then the answer ends and the caller comes back with a login that still counts.
     private static final Duration LENGTH_MAX = Duration.ofMinutes(30);
 
-    private static final Parameter.Text AFTER =
-            Parameter.text("after").means("Alternative to Last-Event-ID for clients that cannot set headers");
-
     private final Events events;
 
     private final Function<Request, Rights> rightsOf;
@@ -37,24 +31,20 @@ public final class EventRoutes {
         this.events = events;
     }
 
-    public void addTo(Router router) {
-        router.add(Route.get("/api/console/events", this::follow)
-                .says("Stream cluster events as server-sent events")
-                .with(Parameter.header("Last-Event-ID", "ID of the last event received"), AFTER)
-                .answers("text/event-stream")
-                .refuses(400));
+    public void addTo(ApiRouter router) {
+        router.addRaw(ClusterEndpoints.STREAM_EVENTS, this::follow);
     }
 
-    private Response follow(Request request) {
-        Rights rights = rightsOf.apply(request);
-        EventReader reader = events.reader(position(request)).showing(event -> Sieves.shows(rights, event));
+    private Response follow(ApiRequest<Void> request) {
+        Rights rights = rightsOf.apply(request.http());
+        EventReader reader = events.reader(position(request)).showing(rights::maySee);
         return Response.stream(200, "text/event-stream", out -> write(reader, () -> stillHas(request, rights), out))
                 .with("Cache-Control", "no-store");
     }
 
-    private boolean stillHas(Request request, Rights rights) {
+    private boolean stillHas(ApiRequest<?> request, Rights rights) {
         try {
-            return rightsOf.apply(request).equals(rights);
+            return rightsOf.apply(request.http()).equals(rights);
         } catch (Refusal _) {
             return false;
         }
@@ -76,11 +66,12 @@ public final class EventRoutes {
         }
     }
 
-    private static Optional<Long> position(Request request) {
-        Optional<String> text = request.headers()
+    private static Optional<Long> position(ApiRequest<?> request) {
+        Optional<String> text = request.http()
+                .headers()
                 .first("Last-Event-ID")
                 .filter(id -> !id.isEmpty())
-                .or(() -> AFTER.maybeOf(request));
+                .or(() -> ClusterEndpoints.AFTER.maybeOf(request));
         try {
             return text.map(Long::valueOf);
         } catch (NumberFormatException _) {

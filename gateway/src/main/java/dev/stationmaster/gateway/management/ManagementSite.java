@@ -3,11 +3,14 @@ package dev.stationmaster.gateway.management;
 import dev.stationmaster.engine.contract.AllowedOrigins;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.api.CompatSchemaEndpoints;
 import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.auth.UserLogin;
 import dev.stationmaster.gateway.compat.AnswerForms;
 import dev.stationmaster.gateway.contract.ErrorView;
 import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.http.BodyException;
 import dev.stationmaster.gateway.http.CrossSite;
 import dev.stationmaster.gateway.http.Head;
@@ -17,7 +20,9 @@ import dev.stationmaster.gateway.http.Route;
 import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.http.Site;
 import dev.stationmaster.gateway.http.Verdict;
-import dev.stationmaster.gateway.permission.Rules;
+import dev.stationmaster.gateway.openapi.OpenApi;
+import dev.stationmaster.gateway.permission.Authorizer;
+import dev.stationmaster.gateway.schema.SchemaAdmin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,32 +40,40 @@ public final class ManagementSite implements Site {
     private static final Set<String> READING = Set.of("GET", "HEAD");
 
     private final UserLogin login;
-    private final Rules rules;
+    private final Authorizer authorizer;
     private final CrossSite crossSite;
-    private final CallAudit audit;
-    private final Router router = new Router();
+    private final RequestAuditor audit;
+    private final ApiRouter router = new ApiRouter();
     private Optional<Route> page = Optional.empty();
 
-    public ManagementSite(UserLogin login, Rules rules, AllowedOrigins webPages, AuditTrail trail) {
+    public ManagementSite(UserLogin login, Authorizer authorizer, AllowedOrigins webPages, AuditTrail trail) {
         this.login = login;
-        this.rules = rules;
+        this.authorizer = authorizer;
         this.crossSite = new CrossSite(webPages, true);
-        this.audit = new CallAudit(trail);
+        this.audit = new RequestAuditor(trail);
     }
 
     /// Adds routes.
-    public ManagementSite with(Consumer<Router> routes) {
+    public ManagementSite with(Consumer<ApiRouter> routes) {
         routes.accept(router);
         return this;
     }
 
     /// What a browser gets that asks for an address which is no call, outside `/api`.
-    public ManagementSite showing(Route route) {
-        page = Optional.of(route);
+    public ManagementSite showing(ApiEndpoint<Void, Void> endpoint, ApiRouter.EndpointHandler<Void, Response> handler) {
+        page = Optional.of(router.bind(endpoint, handler));
         return this;
     }
 
-    public Router routes() {
+    /// Adds the OpenAPI document of all routes.
+    public ManagementSite withOpenApi(String version) {
+        OpenApi document =
+                new OpenApi("Stationmaster management API", version, router.router(), ManagementSite::refusalForms);
+        router.addRaw(ClusterEndpoints.GET_OPENAPI, _ -> document.response());
+        return this;
+    }
+
+    public ApiRouter routes() {
         return router;
     }
 
@@ -73,7 +86,7 @@ public final class ManagementSite implements Site {
         if (foreign.isPresent()) {
             return answered(Response.json(403, Json.bytes(new ErrorView("SM-ORIGIN-REFUSED", foreign.get()))), head);
         }
-        Router.Match match = router.match(head);
+        Router.Match match = router.router().match(head);
         if (match instanceof Router.Match.NotFound && page.isPresent() && asksForAPage(head)) {
             return new Verdict.Admitted(page.get(), Map.of(), Optional.empty());
         }
@@ -105,8 +118,9 @@ public final class ManagementSite implements Site {
 
     @Override
     public Response answer(Request request) {
-        Response response = handle(request);
-        audit.answered(request, response.status());
+        ApiEndpoint<?, ?> endpoint = router.endpointOf(request.route());
+        Response response = handle(request, endpoint);
+        audit.onResponse(request, endpoint.audit(), response.status());
         return crossSite.open(response, request.head());
     }
 
@@ -115,22 +129,23 @@ public final class ManagementSite implements Site {
         return Response.json(status, Json.bytes(new ErrorView("SM-HTTP-" + status, text)));
     }
 
-    private Response handle(Request request) {
+    private Response handle(Request request, ApiEndpoint<?, ?> endpoint) {
         try {
-            if (request.route().access() == Route.Access.TOKEN) {
-                Rights rights = Caller.rights(request);
-                BodyText.check(request);
-                return rules.answer(request, rights);
-            }
-            BodyText.check(request);
+            Optional<Rights> rights = request.route().access() == Route.Access.TOKEN
+                    ? Optional.of(Caller.rights(request))
+                    : Optional.empty();
+            BodyText.check(request, endpoint);
+            rights.ifPresent(caller -> authorizer.authorize(endpoint.permission(), request, caller));
             return request.route().handler().handle(request);
+        } catch (FieldValidationException e) {
+            return e.response();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return refusal(503, "The gateway is stopping");
         } catch (BodyException e) {
             return refusal(e.status(), e.text());
         } catch (Exception e) {
-            return failed(request, e);
+            return failed(request, endpoint, e);
         }
     }
 
@@ -141,7 +156,14 @@ public final class ManagementSite implements Site {
                 : Response.json(404, Json.bytes(Map.of("message", "Not found")));
     }
 
-    private Response failed(Request request, Exception failure) {
+    private Response failed(Request request, ApiEndpoint<?, ?> endpoint, Exception failure) {
+        if (failure instanceof Refusal invalid
+                && invalid.code().equals(SchemaAdmin.FAULT)
+                && endpoint.errors().contains(CompatSchemaEndpoints.INVALID_SCHEMA)) {
+            return Response.json(
+                    CompatSchemaEndpoints.INVALID_SCHEMA,
+                    Json.bytes(new AnswerForms.Refused(invalid.text(), invalid.code())));
+        }
         Optional<Refusal> refusal = Refusals.of(failure);
         if (refusal.isPresent()) {
             return refused(refusal.get(), request.head());
@@ -167,7 +189,7 @@ public final class ManagementSite implements Site {
     }
 
     /// The shapes of refusals, for the site's OpenAPI document.
-    public static List<Class<?>> refusalForms(Route route, int status) {
+    private static List<Class<?>> refusalForms(Route route, int status) {
         return List.of(route.path().startsWith("/api/console/") ? ErrorView.class : AnswerForms.Refused.class);
     }
 

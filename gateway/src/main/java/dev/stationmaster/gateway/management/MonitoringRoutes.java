@@ -1,18 +1,14 @@
 package dev.stationmaster.gateway.management;
 
-import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.api.MonitoringEndpoints;
 import dev.stationmaster.gateway.compat.AnswerForms;
 import dev.stationmaster.gateway.compat.MainOverview;
 import dev.stationmaster.gateway.compat.OverviewForm;
 import dev.stationmaster.gateway.compat.StationForm;
 import dev.stationmaster.gateway.compat.StationForms;
 import dev.stationmaster.gateway.compat.StationOverview;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
-import dev.stationmaster.gateway.http.Parameter;
-import dev.stationmaster.gateway.http.Request;
-import dev.stationmaster.gateway.http.Response;
-import dev.stationmaster.gateway.http.Route;
-import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.Watch;
@@ -24,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 public final class MonitoringRoutes {
     /// Level of the API that clients may expect here.
     private static final String API_LEVEL = "1.4.4";
-    private static final Parameter.Text STATION = Parameter.text("station_name").required();
-    private static final Parameter.Text PARTITION = Parameter.text("partition_number")
-            .or("-1")
-            .means("Partition number; -1 or a non-numeric value selects all partitions");
 
     private final Watch watch;
     private final StationForms forms;
@@ -44,40 +36,22 @@ public final class MonitoringRoutes {
         this.build = build;
     }
 
-    public void addTo(Router router) {
-        router.add(Route.get("/api/status", _ -> json(new AnswerForms.Message("Ok")))
-                        .open()
-                        .says("Check that the gateway is running")
-                        .answers(AnswerForms.Message.class))
-                .add(Route.get(
-                                "/api/monitoring/getClusterInfo",
-                                _ -> json(new AnswerForms.ClusterInfo(API_LEVEL, build)))
-                        .open()
-                        .says("Get the API level and the product version")
-                        .answers(AnswerForms.ClusterInfo.class))
-                .add(Route.get("/api/monitoring/getMainOverviewData", _ -> json(main()))
-                        .says("Get the cluster overview")
-                        .answers(MainOverview.class))
-                .add(Route.get("/api/monitoring/getStationOverviewData", this::station)
-                        .says("Get the clients, messages and dead letters of a station")
-                        .with(STATION, PARTITION)
-                        .answers(OverviewForm.class)
-                        .refuses(400, 406))
-                .add(Route.get(
-                                "/api/monitoring/getAvailableReplicas",
-                                _ -> json(new AnswerForms.AvailableReplicas(nodesUp())))
-                        .says("Get the maximum number of replicas for a station")
-                        .answers(AnswerForms.AvailableReplicas.class));
+    public void addTo(ApiRouter router) {
+        router.add(MonitoringEndpoints.GET_STATUS, _ -> new AnswerForms.Message("Ok"));
+        router.add(MonitoringEndpoints.GET_CLUSTER_INFO, _ -> new AnswerForms.ClusterInfo(API_LEVEL, build));
+        router.add(MonitoringEndpoints.GET_OVERVIEW, request -> main(request.rights()));
+        router.add(MonitoringEndpoints.GET_STATION_OVERVIEW, this::station);
+        router.add(MonitoringEndpoints.GET_AVAILABLE_REPLICAS, _ -> new AnswerForms.AvailableReplicas(nodesUp()));
     }
 
-    private Response station(Request request) throws InterruptedException {
-        return json(overview.of(STATION.of(request), partition(request)));
+    private OverviewForm station(ApiRequest<Void> request) throws InterruptedException {
+        return overview.of(MonitoringEndpoints.STATION.of(request), partition(request));
     }
 
     /// -1, 0, `null` and nothing all mean every partition.
-    private static int partition(Request request) {
+    private static int partition(ApiRequest<?> request) {
         try {
-            return Math.max(0, Integer.parseInt(PARTITION.of(request)));
+            return Math.max(0, Integer.parseInt(MonitoringEndpoints.PARTITION.of(request)));
         } catch (NumberFormatException _) {
             return 0;
         }
@@ -89,9 +63,9 @@ public final class MonitoringRoutes {
                 .count();
     }
 
-    private MainOverview main() {
+    private MainOverview main(Rights rights) {
         Picture picture = watch.look();
-        List<StationForm.Light> stations = forms.light();
+        List<StationForm.Light> stations = forms.light(rights);
         return new MainOverview(
                 stations.size(),
                 stations.stream().mapToLong(StationForm.Light::totalMessages).sum(),
@@ -159,9 +133,5 @@ public final class MonitoringRoutes {
                                 .toList()))
                 .filter(station -> !station.cgs().isEmpty())
                 .toList();
-    }
-
-    private static Response json(Object value) {
-        return Response.json(200, Json.bytes(value));
     }
 }

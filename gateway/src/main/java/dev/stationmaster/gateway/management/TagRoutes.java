@@ -1,17 +1,12 @@
 package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.engine.contract.StationsReply;
-import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.api.TagEndpoints;
 import dev.stationmaster.gateway.compat.AnswerForms;
 import dev.stationmaster.gateway.compat.RequestForms;
 import dev.stationmaster.gateway.compat.StationForm.TagForm;
 import dev.stationmaster.gateway.compat.StationForms;
-import dev.stationmaster.gateway.http.Parameter;
-import dev.stationmaster.gateway.http.Request;
-import dev.stationmaster.gateway.http.Response;
-import dev.stationmaster.gateway.http.Route;
-import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.station.StationEditor;
 import dev.stationmaster.metadata.MetadataStores;
@@ -26,9 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// `/api/tags/*`.
 public final class TagRoutes {
-    private static final Parameter.Text KIND =
-            Parameter.text("entity_type").or("").means("Filter by entity type: `station`, `schema` or `user`");
-
     private final StationAdmin stations;
     private final MetadataStores metadata;
     private final TagStore tags;
@@ -39,41 +31,23 @@ public final class TagRoutes {
         this.tags = metadata.tags();
     }
 
-    public void addTo(Router router) {
-        router.add(Route.post("/api/tags/createNewTag", this::create)
-                        .says("Create a tag without assigning it")
-                        .takes(TagForm.class)
-                        .answers(AnswerForms.CreatedTag.class)
-                        .refuses(400, 406))
-                .add(Route.get("/api/tags/getTags", request -> forms(all(KIND.of(request))))
-                        .says("List tags")
-                        .with(KIND)
-                        .answers(TagForm[].class)
-                        .refuses(406))
-                .add(Route.get("/api/tags/getUsedTags", _ -> forms(tags.used()))
-                        .says("List tags that are in use")
-                        .answers(TagForm[].class))
-                .add(Route.delete("/api/tags/removeTag", this::remove)
-                        .says("Remove a tag from a station, schema or user without deleting the tag")
-                        .takes(RequestForms.RemoveTag.class)
-                        .answers(TagForm[].class)
-                        .refuses(400, 406))
-                .add(Route.put("/api/tags/updateTagsForEntity", this::update)
-                        .says("Add and remove the tags of a station, schema or user")
-                        .takes(RequestForms.UpdateTags.class)
-                        .answers(TagForm[].class)
-                        .refuses(400, 406));
+    public void addTo(ApiRouter router) {
+        router.add(TagEndpoints.CREATE, this::create);
+        router.add(TagEndpoints.LIST, request -> forms(all(TagEndpoints.ENTITY_TYPE.of(request))));
+        router.add(TagEndpoints.LIST_USED, _ -> forms(tags.used()));
+        router.add(TagEndpoints.REMOVE, this::remove);
+        router.add(TagEndpoints.UPDATE, this::update);
     }
 
-    private Response create(Request request) {
-        Tag wanted = tag(Bodies.object(request));
+    private AnswerForms.CreatedTag create(ApiRequest<TagForm> request) {
+        Tag wanted = tag(request.json());
         Tag made = tags.create(wanted.name(), wanted.color())
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.REFUSED,
                         "SM-TAG-EXISTS",
                         "Tag with the name " + wanted.name() + " already exists"));
-        return json(new AnswerForms.CreatedTag(
-                made.id(), made.name(), made.color(), List.of(), List.of(), List.of(), "$memphis"));
+        return new AnswerForms.CreatedTag(
+                made.id(), made.name(), made.color(), List.of(), List.of(), List.of(), "$memphis");
     }
 
     private List<Tag> all(String kind) {
@@ -86,17 +60,17 @@ public final class TagRoutes {
                         .toList();
     }
 
-    private Response remove(Request request) {
-        ObjectNode body = Bodies.object(request);
+    private TagForm[] remove(ApiRequest<RequestForms.RemoveTag> request) {
+        ObjectNode body = request.json();
         tags.detach(
                 kind(Bodies.text(body, "entity_type")),
                 entity(body),
                 StationEditor.tag("name", Bodies.text(body, "name")));
-        return json(List.of());
+        return new TagForm[0];
     }
 
-    private Response update(Request request) {
-        ObjectNode body = Bodies.object(request);
+    private TagForm[] update(ApiRequest<RequestForms.UpdateTags> request) {
+        ObjectNode body = request.json();
         TagStore.Kind kind = kind(Bodies.text(body, "entity_type"));
         String entity = entity(body);
         List<Tag> added = new ArrayList<>();
@@ -107,7 +81,7 @@ public final class TagRoutes {
                 .map(name -> StationEditor.tag("tags_to_remove", name))
                 .toList();
         if (!isThere(kind, entity)) {
-            return json(List.of());
+            return new TagForm[0];
         }
         added.forEach(tag -> tags.attach(kind, entity, tag.name(), tag.color()));
         removed.forEach(tag -> tags.detach(kind, entity, tag));
@@ -146,11 +120,7 @@ public final class TagRoutes {
         };
     }
 
-    private static Response forms(List<Tag> tags) {
-        return json(StationForms.tagForms(tags));
-    }
-
-    private static Response json(Object value) {
-        return Response.json(200, Json.bytes(value));
+    private static TagForm[] forms(List<Tag> tags) {
+        return StationForms.tagForms(tags).toArray(TagForm[]::new);
     }
 }

@@ -1,8 +1,8 @@
 package dev.stationmaster.gateway.openapi;
 
 import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.endpoint.Parameter;
 import dev.stationmaster.gateway.http.Description;
-import dev.stationmaster.gateway.http.Parameter;
 import dev.stationmaster.gateway.http.Response;
 import dev.stationmaster.gateway.http.Route;
 import dev.stationmaster.gateway.http.Router;
@@ -40,7 +40,7 @@ public final class OpenApi {
     /// Made by whoever asks first; two at once make the same.
     private volatile byte @Nullable [] document;
 
-    private OpenApi(String title, String version, Router router, Refusals refusals) {
+    public OpenApi(String title, String version, Router router, Refusals refusals) {
         this.title = title;
         this.version = version;
         this.router = router;
@@ -50,19 +50,19 @@ public final class OpenApi {
     /// Adds the call to the site that it describes.
     public static void serve(String title, String version, Router router, Refusals refusals) {
         OpenApi document = new OpenApi(title, version, router, refusals);
-        router.add(Route.get(PATH, _ -> Response.json(200, document.bytes()))
+        router.add(Route.get(PATH, _ -> document.response())
                 .open()
                 .says("Get this OpenAPI 3.1 document")
                 .answers(Object.class));
     }
 
-    private byte[] bytes() {
+    public Response response() {
         byte[] made = document;
         if (made == null) {
             made = Json.bytes(make());
             document = made;
         }
-        return made;
+        return Response.json(200, made);
     }
 
     private ObjectNode make() {
@@ -144,9 +144,7 @@ public final class OpenApi {
             statuses.add(401);
             statuses.add(403);
         }
-        if (!route.description().isThere()) {
-            statuses.add(501);
-        }
+
         return statuses;
     }
 

@@ -1,5 +1,4 @@
-/// Who may make which call, on both ports: `docs/http-permissions.md` as code. The sites ask here before any
-/// handler runs, on the thread of the call.
+/// Enforces the permissions that `docs/http-permissions.md` describes, on both ports, before any handler runs.
 @NullMarked
 package dev.stationmaster.gateway.permission;
 

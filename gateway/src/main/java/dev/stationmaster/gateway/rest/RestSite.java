@@ -11,11 +11,11 @@ import dev.stationmaster.gateway.auth.UnauthorizedException;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.Credentials;
 import dev.stationmaster.gateway.consume.Consume;
+import dev.stationmaster.gateway.endpoint.Parameter;
 import dev.stationmaster.gateway.http.BodyException;
 import dev.stationmaster.gateway.http.CrossSite;
 import dev.stationmaster.gateway.http.Handler;
 import dev.stationmaster.gateway.http.Head;
-import dev.stationmaster.gateway.http.Parameter;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Response;
 import dev.stationmaster.gateway.http.Route;
@@ -23,7 +23,8 @@ import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.http.Site;
 import dev.stationmaster.gateway.http.Verdict;
 import dev.stationmaster.gateway.message.Tails;
-import dev.stationmaster.gateway.permission.RestRules;
+import dev.stationmaster.gateway.permission.RestAuthorizer;
+import dev.stationmaster.gateway.permission.RestAuthorizer.StationAccess;
 import dev.stationmaster.gateway.produce.Produce;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.status.OwnUsage;
@@ -45,12 +46,12 @@ public final class RestSite implements Site {
 
     private final CrossSite crossSite;
     private final RestLogins logins;
-    private final RestRules rules;
+    private final RestAuthorizer authorizer;
     private final Router router;
 
     public RestSite(
             RestLogins logins,
-            RestRules rules,
+            RestAuthorizer authorizer,
             RestSettings settings,
             Consume consuming,
             Tails tails,
@@ -59,7 +60,7 @@ public final class RestSite implements Site {
             AllowedOrigins webPages) {
         this.crossSite = new CrossSite(webPages, false);
         this.logins = logins;
-        this.rules = rules;
+        this.authorizer = authorizer;
         AuthRoutes auth = new AuthRoutes(logins.login(), logins.revocations());
         ProduceRoutes produce = new ProduceRoutes(
                 new Produce(settings.ackTimeout(), schemas), new MessageHeaders(settings.forwardedHeaders()));
@@ -98,7 +99,7 @@ public final class RestSite implements Site {
                         .says("Log out: revoke this token and all tokens refreshed from the same login")
                         .answers(Forms.Refused.class)
                         .refuses(503))
-                .add(Route.post("/stations/{station}/produce/single", inSession(produce::single))
+                .add(Route.post("/stations/{station}/produce/single", inSession(StationAccess.PRODUCE, produce::single))
                         .says("Produce the request body as one message")
                         .with(ProduceRoutes.PARAMETERS)
                         .takes(Response.JSON, byte[].class)
@@ -109,7 +110,7 @@ public final class RestSite implements Site {
                         .takes("application/xml", byte[].class)
                         .answers(Answers.Outcome.class)
                         .refuses(400, 403, 406, 413, 415, 503, 504))
-                .add(Route.post("/stations/{station}/produce/batch", inSession(produce::batch))
+                .add(Route.post("/stations/{station}/produce/batch", inSession(StationAccess.PRODUCE, produce::batch))
                         .says("Produce each object of a JSON array as a message")
                         .with(ProduceRoutes.PARAMETERS)
                         .with(ProduceRoutes.OUTCOMES)
@@ -117,18 +118,18 @@ public final class RestSite implements Site {
                         .answers(Answers.Outcome.class)
                         .answers(ProduceRoutes.DetailedOutcome.class)
                         .refuses(400, 403, 406, 413, 415, 503, 504))
-                .add(Route.post("/stations/{station}/consume/batch", onStation(consume::batch))
+                .add(Route.post("/stations/{station}/consume/batch", onStation(StationAccess.CONSUME, consume::batch))
                         .says("Consume a batch of messages for a consumer group, with automatic or manual acks")
                         .takes(Forms.Consume.class)
                         .takes("application/x-www-form-urlencoded", Forms.Consume.class)
                         .answers(Consumed[].class)
                         .refuses(400, 403, 503, 504))
-                .add(Route.post("/stations/{station}/consume/ack", onStation(consume::ack))
+                .add(Route.post("/stations/{station}/consume/ack", onStation(StationAccess.CONSUME, consume::ack))
                         .says("Ack or nack messages that were consumed with `\"ack\":\"manual\"`")
                         .takes(Forms.Settle.class)
                         .answers(Answers.Outcome.class)
                         .refuses(400, 403, 503, 504))
-                .add(Route.get("/stations/{station}/tail", onStation(tail::follow))
+                .add(Route.get("/stations/{station}/tail", onStation(StationAccess.TAIL, tail::follow))
                         .says("Stream a station's new messages as server-sent events")
                         .with(TailRoutes.PARAMETERS)
                         .answers("text/event-stream")
@@ -245,14 +246,14 @@ public final class RestSite implements Site {
         }
     }
 
-    private Handler onStation(StationHandler handler) {
-        Handler inSession = inSession(handler);
+    private Handler onStation(StationAccess required, StationHandler handler) {
+        Handler inSession = inSession(required, handler);
         return request ->
                 request.caller(Tokens.Checked.class).isNameless() ? Answers.unauthorized() : inSession.handle(request);
     }
 
     /// For tokens that name nobody too.
-    private Handler inSession(StationHandler handler) {
+    private Handler inSession(StationAccess required, StationHandler handler) {
         return request -> {
             Session session;
             try {
@@ -263,7 +264,7 @@ public final class RestSite implements Site {
                 return Answers.ofLogin(e);
             }
             try {
-                rules.check(request, session.username());
+                authorizer.check(required, request, session.username());
                 return handler.handle(session, request);
             } catch (RestException e) {
                 return e.response();

@@ -6,7 +6,7 @@ import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.auth.Session;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerException.Kind;
-import dev.stationmaster.gateway.http.Parameter;
+import dev.stationmaster.gateway.endpoint.Parameter;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Response;
 import dev.stationmaster.gateway.message.StoredMessage;

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.schema.SchemaKind;
 import dev.stationmaster.engine.schema.SchemaText;
 import dev.stationmaster.engine.schema.Schemas;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaChange;
 import dev.stationmaster.gateway.contract.SchemaRequest;
@@ -177,19 +178,20 @@ public final class SchemaAdmin implements TakesBack {
     /// Puts a version in force, and has the clients of its stations get it.
     ///
     /// @throws Refusal `UNKNOWN`; `REFUSED` when that breaks the schema's rule, or others that refer to it
-    public SchemaActivation.Done activate(String name, int number, String user) {
+    public SchemaActivation.Done activate(String name, int number, Rights rights) {
+        String user = rights.user();
         Registry registry = Registry.forUpdate(store);
         Schema schema = registry.get(name);
         SchemaVersion wanted = Registry.version(schema, number);
         if (wanted.active()) {
-            return new SchemaActivation.Done(stations.tell(schema.name(), user), null);
+            return new SchemaActivation.Done(rights.readable(stations.tell(schema.name(), user)), null);
         }
         check(registry, schema, wanted);
         Long undo = schema.activeVersion()
                 .map(before -> undos.add(ACTIVATED, schema.name(), Integer.toString(before.number()), user)
                         .id())
                 .orElse(null);
-        return new SchemaActivation.Done(putInForce(schema.name(), number, user), undo);
+        return new SchemaActivation.Done(rights.readable(putInForce(schema.name(), number, user)), undo);
     }
 
     private void check(Registry registry, Schema schema, SchemaVersion wanted) {

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.schema;
 import dev.stationmaster.engine.schema.SchemaFault;
 import dev.stationmaster.engine.schema.SchemaText;
 import dev.stationmaster.engine.schema.Schemas;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.SchemaChange;
 import dev.stationmaster.gateway.contract.SchemaView;
 import dev.stationmaster.gateway.contract.SchemasView;
@@ -25,11 +26,11 @@ public final class SchemaQuery {
         this.stations = stations;
     }
 
-    public SchemasView all() {
+    public SchemasView all(Rights rights) {
         Map<String, List<String>> having = stations.bySchema();
         return new SchemasView(store.all().stream()
                 .sorted(Comparator.comparing(Schema::name))
-                .map(schema -> row(schema, having.getOrDefault(schema.name(), List.of())))
+                .map(schema -> row(schema, rights.readable(having.getOrDefault(schema.name(), List.of()))))
                 .toList());
     }
 
@@ -46,7 +47,7 @@ public final class SchemaQuery {
     }
 
     /// @throws dev.stationmaster.gateway.Refusal `UNKNOWN`
-    public SchemaView view(String name) {
+    public SchemaView view(String name, Rights rights) {
         Registry registry = new Registry(store);
         Schema schema = registry.get(name);
         List<SchemaView.Version> versions = new ArrayList<>();
@@ -68,7 +69,11 @@ public final class SchemaQuery {
             older = text;
         }
         return new SchemaView(
-                schema.name(), schema.type(), SchemaAdmin.rule(schema), versions, stations.having(schema.name()));
+                schema.name(),
+                schema.type(),
+                SchemaAdmin.rule(schema),
+                versions,
+                rights.readable(stations.having(schema.name())));
     }
 
     /// None of a text that is no schema: clients may have brought it.

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.station;
 
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.EventView;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.StationHistoryView;
 import dev.stationmaster.gateway.events.Events;
 import dev.stationmaster.gateway.history.History;
@@ -26,7 +27,7 @@ public final class StationHistoryQuery {
 
     /// @param seconds how far back
     /// @throws Refusal `UNKNOWN`
-    public StationHistoryView view(String name, long seconds) {
+    public StationHistoryView view(String name, long seconds, Rights rights) {
         StationFigures station = watch.lookFor(name, seen -> seen.station(name).isPresent())
                 .station(name)
                 .orElseThrow(() -> Refusal.unknownStation(name));
@@ -41,7 +42,10 @@ public final class StationHistoryQuery {
                 lines.out(),
                 lines.parts(),
                 events.newest(
-                        EVENTS_MAX, event -> event.atMillis() >= from && concerns(event, station.name(), raftGroups)));
+                        EVENTS_MAX,
+                        event -> event.atMillis() >= from
+                                && concerns(event, station.name(), raftGroups)
+                                && rights.maySee(event)));
     }
 
     private static boolean concerns(EventView event, String station, Set<String> raftGroups) {

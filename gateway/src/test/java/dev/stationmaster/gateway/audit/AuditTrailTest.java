@@ -2,7 +2,12 @@ package dev.stationmaster.gateway.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.api.CompatStationEndpoints;
+import dev.stationmaster.gateway.api.DeadLetterEndpoints;
+import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
+import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.AuditStore;
 import dev.stationmaster.metadata.MetadataException;
@@ -25,13 +30,8 @@ class AuditTrailTest {
         trail.close();
     }
 
-    private void write(String method, String path, boolean isCertain, Map<String, List<String>> fields) {
-        trail.write(
-                Changes.of(method, path).orElseThrow(),
-                "ann",
-                "10.0.0.7",
-                isCertain,
-                name -> fields.getOrDefault(name, List.of()));
+    private void write(ApiEndpoint<?, ?> endpoint, boolean isCertain, Map<String, List<String>> fields) {
+        trail.write(endpoint.audit(), "ann", "10.0.0.7", isCertain, name -> fields.getOrDefault(name, List.of()));
     }
 
     private List<String> messages() {
@@ -42,13 +42,9 @@ class AuditTrailTest {
 
     @Test
     void tellsInWordsWhatWasDoneToWhat() {
-        write(
-                "POST",
-                "/api/console/nodes/{node}/{action}",
-                true,
-                Map.of("node", List.of("3"), "action", List.of("kill")));
-        write("DELETE", "/api/stations/removeStation", true, Map.of("station_names", List.of("a", "b")));
-        write("POST", "/api/console/deadletters/drop", true, Map.of("ids", List.of("1", "2", "3")));
+        write(ClusterEndpoints.CHANGE_NODE, true, Map.of("node", List.of("3"), "action", List.of("kill")));
+        write(CompatStationEndpoints.DELETE, true, Map.of("station_names", List.of("a", "b")));
+        write(DeadLetterEndpoints.DROP, true, Map.of("ids", List.of("1", "2", "3")));
         assertThat(messages())
                 .containsExactly("Dropped 3 dead letters", "Deleted station b", "Deleted station a", "Node 3: kill");
         ActivityView.Entry kill = trail.list(Long.MAX_VALUE, 100).entries().getLast();
@@ -56,23 +52,15 @@ class AuditTrailTest {
     }
 
     @Test
-    void tellsACallThatNobodyDescribedByItsPath() {
-        write("PUT", "/api/some/newThing", true, Map.of());
-        assertThat(messages()).containsExactly("PUT /api/some/newThing");
-        assertThat(Changes.knows("PUT", "/api/some/newThing")).isFalse();
-        assertThat(Changes.of("GET", "/api/some/newThing")).isEmpty();
-    }
-
-    @Test
     void saysWhereItIsNotKnownWhatBecameOfIt() {
-        write("DELETE", "/api/console/stations/{name}", false, Map.of("name", List.of("a$1\\{x}")));
+        write(StationEndpoints.DELETE, false, Map.of("name", List.of("a$1\\{x}")));
         assertThat(messages()).containsExactly("Deleted station a$1\\{x} (outcome unknown)");
     }
 
     @Test
     void isReadByThePage() {
         for (int i = 0; i < 5; i++) {
-            write("POST", "/api/console/stations", true, Map.of("name", List.of("s" + i)));
+            write(StationEndpoints.CREATE, true, Map.of("name", List.of("s" + i)));
         }
         ActivityView first = trail.list(Long.MAX_VALUE, 3);
         assertThat(first.entries()).extracting(ActivityView.Entry::target).containsExactly("s4", "s3", "s2");
@@ -84,8 +72,8 @@ class AuditTrailTest {
     @Test
     void losesNothingWhileTheMetadataIsAway() {
         store.isAway = true;
-        write("POST", "/api/console/stations", true, Map.of("name", List.of("one")));
-        write("POST", "/api/console/stations", true, Map.of("name", List.of("two")));
+        write(StationEndpoints.CREATE, true, Map.of("name", List.of("one")));
+        write(StationEndpoints.CREATE, true, Map.of("name", List.of("two")));
         assertThat(messages()).isEmpty();
         store.isAway = false;
         Awaitility.await()

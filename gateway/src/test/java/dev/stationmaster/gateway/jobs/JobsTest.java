@@ -9,6 +9,7 @@ import dev.stationmaster.gateway.contract.JobOutcomesView;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.JobView.State;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.metadata.JobStore;
 import dev.stationmaster.metadata.JobStore.Hold;
 import dev.stationmaster.metadata.JobStore.NewJob;
@@ -64,7 +65,7 @@ class JobsTest {
         assertThat(jobs.outcomes(job.id(), Optional.of("failed"), failed.next(), 100)
                         .outcomes())
                 .hasSize(7);
-        assertThat(jobs.list(Long.MAX_VALUE, 10).jobs()).containsExactly(job);
+        assertThat(jobs.list(Long.MAX_VALUE, 10, Rights.ROOT).jobs()).containsExactly(job);
     }
 
     @Test
@@ -72,7 +73,7 @@ class JobsTest {
         JobView plan = jobs.start(CountingKind.request(List.of(7L), null, true), "ann");
         assertThat(plan.state()).isEqualTo(State.PLANNED);
         assertThat(plan.total()).isEqualTo(7);
-        assertThat(jobs.list(Long.MAX_VALUE, 10).jobs()).isEmpty();
+        assertThat(jobs.list(Long.MAX_VALUE, 10, Rights.ROOT).jobs()).isEmpty();
     }
 
     @Test

@@ -61,6 +61,14 @@ final class MemoryJobStore implements JobStore {
     }
 
     @Override
+    public synchronized List<Job> listOfUser(String user, long below, int limit) {
+        return jobs.headMap(below, false).descendingMap().values().stream()
+                .filter(job -> job.user().equals(user))
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
     public synchronized Optional<String> request(long id) {
         return Optional.ofNullable(requests.get(id));
     }

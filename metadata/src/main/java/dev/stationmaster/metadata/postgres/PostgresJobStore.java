@@ -61,6 +61,17 @@ final class PostgresJobStore implements JobStore {
     }
 
     @Override
+    public List<Job> listOfUser(String user, long below, int limit) {
+        return database.call(handle -> handle.createQuery("select " + COLUMNS
+                        + " from jobs where created_by = :user and id < :below order by id desc limit :limit")
+                .bind("user", user)
+                .bind("below", below)
+                .bind("limit", limit)
+                .map((row, context) -> job(row))
+                .list());
+    }
+
+    @Override
     public Optional<String> request(long id) {
         return database.call(handle -> handle.createQuery("select request from jobs where id = :id")
                 .bind("id", id)

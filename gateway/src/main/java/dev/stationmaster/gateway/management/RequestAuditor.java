@@ -3,7 +3,7 @@ package dev.stationmaster.gateway.management;
 import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.audit.AuditTrail;
-import dev.stationmaster.gateway.audit.Changes;
+import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Route;
 import java.util.ArrayList;
@@ -13,24 +13,20 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/// Leaves a row in the audit log for each call that changed something. The site tells it of every answer, so
-/// that no handler has to think of it.
-final class CallAudit {
+/// Writes the declared audit event of each request that changed something, or may have.
+final class RequestAuditor {
     private final AuditTrail trail;
 
-    CallAudit(AuditTrail trail) {
+    RequestAuditor(AuditTrail trail) {
         this.trail = trail;
     }
 
     /// @param status of the answer; a call that was refused changed nothing
-    void answered(Request request, int status) {
+    void onResponse(Request request, AuditEvent event, int status) {
         boolean isDone = status < 300;
         boolean isUnclear = status == 500 || status == 504;
-        if (isDone || isUnclear) {
-            Route route = request.route();
-            Changes.of(route.method(), route.path())
-                    .ifPresent(change -> trail.write(
-                            change, user(request), request.head().address().getHostAddress(), isDone, fields(request)));
+        if ((isDone || isUnclear) && !event.equals(AuditEvent.NONE)) {
+            trail.write(event, user(request), request.head().address().getHostAddress(), isDone, fields(request));
         }
     }
 

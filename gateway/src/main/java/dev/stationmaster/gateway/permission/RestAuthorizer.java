@@ -9,28 +9,30 @@ import java.util.Optional;
 
 /// What the calls of the REST gateway on a station demand. The brokers decide too, on the caller's own connection;
 /// but a tail is read, and a dead letter settled, on that of the gateway. Thread-safe.
-public final class RestRules {
+public final class RestAuthorizer {
+    /// What a route requires on the station in its path.
+    public enum StationAccess {
+        PRODUCE,
+        CONSUME,
+        TAIL
+    }
+
     private final KnownUsers users;
 
-    public RestRules(KnownUsers users) {
+    public RestAuthorizer(KnownUsers users) {
         this.users = users;
     }
 
     /// No message waits for the metadata: who is not known here is left to the brokers, where they decide.
     ///
     /// @throws Refusal `FORBIDDEN`
-    public void check(Request request, String user) {
+    public void check(StationAccess required, Request request, String user) {
         String station = request.pathValue("station");
-        Optional<Call> known = users.find(user).map(found -> new Call(request, found.rights()));
-        switch (request.route().path()) {
-            case "/stations/{station}/produce/single", "/stations/{station}/produce/batch" ->
-                known.ifPresent(call -> call.writes(station));
-            case "/stations/{station}/consume/batch", "/stations/{station}/consume/ack" ->
-                known.ifPresent(call -> call.reads(station));
-            case "/stations/{station}/tail" -> new Call(request, surely(user)).reads(station);
-            default ->
-                throw new IllegalStateException(
-                        "No permission rule is defined for " + request.route().path());
+        Optional<AccessRequest> known = users.find(user).map(found -> new AccessRequest(request, found.rights()));
+        switch (required) {
+            case PRODUCE -> known.ifPresent(access -> access.requireWrite(station));
+            case CONSUME -> known.ifPresent(access -> access.requireRead(station));
+            case TAIL -> new AccessRequest(request, surely(user)).requireRead(station);
         }
     }
 

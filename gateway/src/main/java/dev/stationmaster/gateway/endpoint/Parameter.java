@@ -1,4 +1,4 @@
-package dev.stationmaster.gateway.http;
+package dev.stationmaster.gateway.endpoint;
 
 import dev.stationmaster.engine.input.Durations;
 import dev.stationmaster.engine.input.InvalidInputException;
@@ -60,8 +60,8 @@ public sealed interface Parameter {
         }
 
         /// @throws Refusal `INVALID` when it is no such number, or is missing and has no default
-        public long of(Request request) {
-            Optional<String> text = sent(request, name);
+        public long of(ParameterSource request) {
+            Optional<String> text = request.parameter(name);
             if (text.isEmpty() && otherwise.isPresent()) {
                 return otherwise.getAsLong();
             }
@@ -90,7 +90,7 @@ public sealed interface Parameter {
         }
 
         /// For those whose largest value is an `int`.
-        public int countOf(Request request) {
+        public int countOf(ParameterSource request) {
             return Math.toIntExact(of(request));
         }
     }
@@ -113,8 +113,8 @@ public sealed interface Parameter {
         }
 
         /// @throws Refusal `INVALID` when it is another word than those, or missing and required
-        public Optional<String> maybeOf(Request request) {
-            Optional<String> text = sent(request, name).or(() -> otherwise);
+        public Optional<String> maybeOf(ParameterSource request) {
+            Optional<String> text = request.parameter(name).or(() -> otherwise);
             if (text.isEmpty() && isRequired) {
                 throw Refusal.invalid(name + " is required");
             }
@@ -125,15 +125,11 @@ public sealed interface Parameter {
         }
 
         /// `""` when it is neither sent nor has a default.
-        public String of(Request request) {
+        public String of(ParameterSource request) {
             return maybeOf(request).orElse("");
         }
     }
 
     /// Read by its handler.
     record Header(String name, String meaning) implements Parameter {}
-
-    private static Optional<String> sent(Request request, String name) {
-        return request.route().names(name) ? Optional.of(request.pathValue(name)) : request.query(name);
-    }
 }

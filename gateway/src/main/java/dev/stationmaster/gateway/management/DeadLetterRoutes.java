@@ -1,0 +1,54 @@
+package dev.stationmaster.gateway.management;
+
+import dev.stationmaster.gateway.api.DeadLetterEndpoints;
+import dev.stationmaster.gateway.contract.DeadLettersView;
+import dev.stationmaster.gateway.contract.DoneView;
+import dev.stationmaster.gateway.contract.LetterSelection;
+import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
+import dev.stationmaster.gateway.deadletter.MendQuery;
+import dev.stationmaster.gateway.message.MessagesQuery;
+
+/// Serves [DeadLetterEndpoints].
+public final class DeadLetterRoutes {
+    private final DeadLetterAdmin deadLetters;
+    private final MessagesQuery messages;
+    private final MendQuery fixes;
+
+    public DeadLetterRoutes(DeadLetterAdmin deadLetters, MessagesQuery messages, MendQuery fixes) {
+        this.deadLetters = deadLetters;
+        this.messages = messages;
+        this.fixes = fixes;
+    }
+
+    public void addTo(ApiRouter router) {
+        router.add(DeadLetterEndpoints.LIST, this::list);
+        router.add(
+                DeadLetterEndpoints.GET,
+                request -> deadLetters.whole(DeadLetterEndpoints.ID.of(request), messages::fields));
+        router.add(DeadLetterEndpoints.RESEND, request -> deadLetters.resend(request.body(), request.user()));
+        router.add(DeadLetterEndpoints.GET_RESEND, request -> deadLetters.resent(DeadLetterEndpoints.JOB.of(request)));
+        router.add(DeadLetterEndpoints.SET_RETENTION, this::setRetention);
+        router.add(DeadLetterEndpoints.DROP, request -> deadLetters.drop(request.body(), request.user()));
+        router.add(DeadLetterEndpoints.COMPARE, request -> fixes.compare(DeadLetterEndpoints.ID.of(request)));
+        router.add(DeadLetterEndpoints.PREVIEW, request -> fixes.preview(request.body()));
+    }
+
+    private DeadLettersView list(ApiRequest<Void> request) {
+        LetterSelection which = new LetterSelection(
+                null,
+                DeadLetterEndpoints.STATION.of(request),
+                DeadLetterEndpoints.GROUP.of(request),
+                DeadLetterEndpoints.CAUSE.maybeOf(request).orElse(null),
+                DeadLetterEndpoints.TEXT.of(request));
+        return deadLetters.list(
+                which,
+                DeadLetterEndpoints.AFTER.of(request),
+                DeadLetterEndpoints.LIMIT.countOf(request),
+                DeadLetterEndpoints.CAUSE_IDS.countOf(request));
+    }
+
+    private DoneView setRetention(ApiRequest<DeadLettersView.Keeping> request) {
+        deadLetters.keep(request.body());
+        return DoneView.OK;
+    }
+}
