@@ -192,7 +192,7 @@ public final class HardCases {
         int leader = link.station("payments").partitions().getFirst().leader();
         long killed = System.currentTimeMillis();
         link.node(leader, NodeAction.KILL);
-        long shown = visitor.read("leader changed from node " + leader + " to node \\d after");
+        long shown = visitor.read("moved from node " + leader + " to node \\d \\(");
         EventView change = link.history("payments", 300).events().reversed().stream()
                 .filter(event -> event.kind() == EventKind.LEADER)
                 .findFirst()

@@ -194,11 +194,11 @@ public class PreviewLink implements ConsoleLink {
                         event(
                                 13,
                                 EventKind.LEADER,
-                                "orders / 2: leader changed from node 3 to node 2 after 640 ms without a leader"),
+                                "Leader of orders/2 moved from node 3 to node 2 (640 ms without a leader)."),
                         event(
                                 13,
                                 EventKind.LEADER,
-                                "audit / 1: leader changed from node 3 to node 2 after 655 ms without a leader"),
+                                "Leader of audit/1 moved from node 3 to node 2 (655 ms without a leader)."),
                         event(110, EventKind.NODE_UP, "emails / 1 on node 2: behind 812, catching up"),
                         event(900, EventKind.NODE_UP, "cluster ready in 6.1 s"))
                 : List.of(
@@ -206,7 +206,7 @@ public class PreviewLink implements ConsoleLink {
                         event(
                                 7001,
                                 EventKind.LEADER,
-                                "orders: leader changed from node 1 to node 2 after 640 ms without a leader"),
+                                "Leader of orders moved from node 1 to node 2 (640 ms without a leader)."),
                         event(7040, EventKind.NODE_UP, "cluster ready in 6.1 s"));
         return new ClusterView(
                 "local",

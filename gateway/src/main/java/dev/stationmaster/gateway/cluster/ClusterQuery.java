@@ -126,7 +126,7 @@ public final class ClusterQuery {
         Map<String, ClusterReply.Group> byId = new HashMap<>();
         groups.forEach(group -> byId.put(group.id(), group));
         List<ClusterView.Placement> placements = new ArrayList<>();
-        for (StationFigures station : picture.stations()) {
+        for (StationFigures station : picture.all()) {
             if (!rights.mayRead(station.name())) {
                 continue;
             }

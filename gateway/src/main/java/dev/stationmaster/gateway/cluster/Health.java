@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.ClusterView.TroubleKind;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.watch.ClusterReply.Group;
 import dev.stationmaster.gateway.watch.ClusterReply.Member;
+import dev.stationmaster.gateway.watch.QuorumTexts;
 import dev.stationmaster.gateway.watch.StationFigures;
 import java.util.List;
 import java.util.Optional;
@@ -73,9 +74,14 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
             List<Integer> missing = nodesOf(halted, counts.negate());
             if (!stationsOn(halted).isEmpty()) {
                 Trouble trouble = Trouble.of(TroubleKind.HALTED, stationsOn(halted), missing);
-                return degraded(
-                        trouble,
-                        "Partitions of these stations have no quorum: " + names(trouble) + ". " + remedy(missing));
+                List<Group> used = halted.stream()
+                        .filter(group -> !stationsOn(List.of(group)).isEmpty())
+                        .toList();
+                String effect =
+                        used.stream().allMatch(group -> group.memberList().size() == 1)
+                                ? new QuorumTexts(stations).lost(used)
+                                : "Partitions of these stations have no quorum: " + names(trouble) + ".";
+                return degraded(trouble, effect + " " + remedy(missing));
             }
             if (halted.stream().anyMatch(group -> group.id().equals("meta"))) {
                 return degraded(

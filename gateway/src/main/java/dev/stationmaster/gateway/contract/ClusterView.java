@@ -182,7 +182,7 @@ public record ClusterView(
         }
     }
 
-    /// Where one partition of a station lives.
+    /// Where one partition of a station, or a NATS stream, lives.
     ///
     /// @param group id of the Raft group that stores it
     /// @param leader node, 0 for none

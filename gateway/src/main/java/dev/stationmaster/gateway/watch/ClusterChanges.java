@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What happened to nodes and leaders between what was seen last and now.
@@ -31,7 +32,7 @@ final class ClusterChanges {
             }
         }
         cluster.groupList().forEach(group -> lead(group, seen.leads().get(group.id())));
-        majorities(seen.leads());
+        majorities(cluster.groupList(), seen.leads());
     }
 
     /// No node answers at all.
@@ -96,15 +97,18 @@ final class ClusterChanges {
 
     private NewEvent leader(ClusterReply.Group group, Seen.Lead former) {
         Long pause = pause(group, former);
-        String who = former.leader() == group.leader()
-                ? "node " + group.leader() + " was re-elected leader"
-                : "leader changed from node " + former.leader() + " to node " + group.leader();
+        boolean isMeta = PartitionNames.isMeta(group.id());
+        String partitions = names.of(List.of(group.id()));
+        String change = former.leader() == group.leader()
+                ? "Node " + group.leader() + " was re-elected "
+                        + (isMeta ? "metadata leader" : "leader of " + partitions)
+                : (isMeta ? "Metadata leader" : "Leader of " + partitions) + " moved from node " + former.leader()
+                        + " to node " + group.leader();
         return new NewEvent(
                 atMillis,
                 EventKind.LEADER,
-                names.of(List.of(group.id())) + ": " + who
-                        + (pause == null ? "" : " after " + Phrases.span(pause) + " without a leader"),
-                About.raftGroup(group.id()),
+                change + (pause == null ? "." : " (" + Phrases.span(pause) + " without a leader)."),
+                new About(group.leader(), null, null, group.id(), null),
                 pause);
     }
 
@@ -117,25 +121,27 @@ final class ClusterChanges {
     }
 
     /// One event for all partitions: it is one cause.
-    private void majorities(Map<String, Seen.Lead> former) {
-        List<String> lost = new ArrayList<>();
+    private void majorities(List<ClusterReply.Group> groups, Map<String, Seen.Lead> former) {
+        List<ClusterReply.Group> lost = new ArrayList<>();
         List<String> back = new ArrayList<>();
-        leads.forEach((group, lead) -> {
-            Seen.Lead before = former.get(group);
-            if (before != null && before.majority() != lead.majority() && names.isUsed(group)) {
-                (lead.majority() ? back : lost).add(group);
+        for (ClusterReply.Group group : groups) {
+            Seen.Lead before = former.get(group.id());
+            boolean majority = Objects.requireNonNull(leads.get(group.id())).majority();
+            if (before == null || before.majority() == majority || !names.isUsed(group.id())) {
+                continue;
             }
-        });
+            if (majority) {
+                back.add(group.id());
+            } else {
+                lost.add(group);
+            }
+        }
+        QuorumTexts texts = new QuorumTexts(names);
         if (!lost.isEmpty()) {
-            events.add(new NewEvent(
-                    atMillis,
-                    EventKind.QUORUM_LOST,
-                    names.of(lost) + ": no quorum; a majority of replicas is down or out of sync",
-                    About.CLUSTER));
+            events.add(new NewEvent(atMillis, EventKind.QUORUM_LOST, texts.lost(lost), About.CLUSTER));
         }
         if (!back.isEmpty()) {
-            events.add(
-                    new NewEvent(atMillis, EventKind.QUORUM_BACK, names.of(back) + ": quorum restored", About.CLUSTER));
+            events.add(new NewEvent(atMillis, EventKind.QUORUM_BACK, texts.restored(back), About.CLUSTER));
         }
     }
 

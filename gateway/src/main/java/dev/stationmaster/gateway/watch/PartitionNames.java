@@ -32,14 +32,22 @@ final class PartitionNames {
 
     /// Whether anything rests on the group.
     boolean isUsed(String group) {
-        return group.equals(META) || byGroup.containsKey(group);
+        return isMeta(group) || byGroup.containsKey(group);
+    }
+
+    static boolean isMeta(String group) {
+        return group.equals(META);
+    }
+
+    List<String> partitions(List<String> groups) {
+        return groups.stream()
+                .flatMap(group -> byGroup.getOrDefault(group, List.of()).stream())
+                .toList();
     }
 
     /// `orders/2 and 13 more partitions`
     String of(List<String> groups) {
-        List<String> names = groups.stream()
-                .flatMap(group -> byGroup.getOrDefault(group, List.of()).stream())
-                .toList();
+        List<String> names = partitions(groups);
         if (names.isEmpty()) {
             return "Cluster metadata";
         }

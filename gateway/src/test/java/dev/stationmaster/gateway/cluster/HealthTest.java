@@ -125,7 +125,7 @@ class HealthTest {
     @Test
     void theOnlyReplicaOnANodeThatIsDownStopsItsStation() {
         assertThat(with(3).sentence())
-                .isEqualTo("Partitions of these stations have no quorum: clicks. Node 3 is down. Start node 3.");
+                .isEqualTo("clicks is unavailable: its only replica is on node 3. Node 3 is down. Start node 3.");
     }
 
     @Test

@@ -33,6 +33,8 @@ class ChangesTest {
     private int leader = 3;
     private long term = 1;
     private long pause;
+    private String secondGroup = "r3-9";
+    private int replicas = 3;
     private final List<StationsReply.Station> stations = new ArrayList<>();
     private final Map<String, List<String>> groups = new java.util.HashMap<>();
 
@@ -121,8 +123,8 @@ class ChangesTest {
                 "always",
                 nodes,
                 List.of(
-                        new ClusterReply.Group("r3-1", leader, term, members, 1, true, pause),
-                        new ClusterReply.Group("r3-9", leader, term, members, 1, true, null)),
+                        new ClusterReply.Group("r3-1", leader, term, members.subList(0, replicas), 1, true, pause),
+                        new ClusterReply.Group(secondGroup, leader, term, members, 1, true, null)),
                 List.of());
         Sample sample = new Sample(
                 clock * 1_000_000,
@@ -173,9 +175,9 @@ class ChangesTest {
         look();
         assertThat(texts())
                 .containsExactly(
-                        "orders/1 and orders/2: leader changed from node 3 to node 1 after 2 s without a leader",
+                        "Leader of orders/1 and orders/2 moved from node 3 to node 1 (2 s without a leader).",
                         "Node 3 is unreachable",
-                        "orders/1 and orders/2: leader changed from node 1 to node 2 after 640 ms without a leader",
+                        "Leader of orders/1 and orders/2 moved from node 1 to node 2 (640 ms without a leader).",
                         "Node 3 is reachable again after 5 s");
         EventView event = events.newest(1, e -> e.kind() == EventKind.LEADER).getFirst();
         assertThat(event.durationMillis()).isEqualTo(640);
@@ -193,9 +195,46 @@ class ChangesTest {
                 .containsExactly(
                         "Node 1 is unreachable",
                         "Node 2 is unreachable",
-                        "orders/1 and orders/2: no quorum; a majority of replicas is down or out of sync",
+                        "orders/1 and orders/2 are unavailable: 1 of their 3 replicas is in sync, and a quorum needs 2.",
                         "Node 1 is reachable again after 7 s",
-                        "orders/1 and orders/2: quorum restored");
+                        "orders/1 and orders/2 are available again.");
+    }
+
+    @Test
+    void theMetadataLeaderIsCalledByThatName() {
+        secondGroup = "meta";
+        look();
+        leader = 0;
+        looks(2);
+        leader = 2;
+        term = 2;
+        look();
+        term = 3;
+        look();
+        assertThat(texts())
+                .contains(
+                        "Metadata leader moved from node 3 to node 2 (2 s without a leader).",
+                        "Node 2 was re-elected metadata leader.",
+                        "Node 2 was re-elected leader of orders/1 and orders/2.");
+    }
+
+    @Test
+    void aStationWithOneReplicaNamesItsNodeAndMetadataItsOwnCause() {
+        secondGroup = "meta";
+        replicas = 1;
+        stations.set(0, station("hello", "2026-01-01T00:00:00Z", 3600, 1));
+        look();
+        up[0] = false;
+        looks(6);
+        up[1] = false;
+        looks(6);
+        up[0] = true;
+        look();
+        assertThat(texts())
+                .containsSubsequence(
+                        "hello is unavailable: its only replica is on node 1.",
+                        "Cluster metadata is unavailable: 1 of its 3 replicas is in sync, and a quorum needs 2.",
+                        "Cluster metadata and hello are available again.");
     }
 
     @Test
@@ -220,7 +259,9 @@ class ChangesTest {
         up[0] = false;
         behind.add(2);
         looks(6);
-        assertThat(texts()).contains("orders/1 and orders/2: no quorum; a majority of replicas is down or out of sync");
+        assertThat(texts())
+                .contains(
+                        "orders/1 and orders/2 are unavailable: 1 of their 3 replicas is in sync, and a quorum needs 2.");
     }
 
     @Test
