@@ -381,6 +381,8 @@ public final class FakeBrokers implements Brokers {
                         .mapToLong(stored -> stored.payload.length)
                         .sum();
                 return Map.of(
+                        "config",
+                        Map.of("subjects", List.of(subject.substring(subject.lastIndexOf('.') + 1) + ".final")),
                         "state",
                         Map.of(
                                 "first_seq",

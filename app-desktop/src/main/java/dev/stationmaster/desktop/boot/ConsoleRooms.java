@@ -67,6 +67,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
 import org.jspecify.annotations.Nullable;
 
 /// Puts the console's rooms together; the only place that makes screens and their models.
@@ -155,15 +156,36 @@ public final class ConsoleRooms {
                     .filter(arguments::contains)
                     .forEach(name -> words.addAll(List.of(name, after(arguments, name, ""))));
             desk.session().connect(new HttpConsoleLink(credentials), words);
+            desk.navigator().go(new Place.Cluster());
             stations.refresh();
             shell.tick();
             return;
         }
+        desk.session().discoveryProperty().set(Session.Discovery.SEARCHING);
+        discover();
+    }
+
+    /// Connects to the local cluster if one is running, unless the user starts one in the meantime.
+    private void discover() {
+        isLooking = true;
+        ObjectProperty<Session.Discovery> discovery = desk.session().discoveryProperty();
         desk.runner()
                 .run(BackgroundTask.quiet("find the cluster", progress -> local.running(local.defaultData()))
-                        .onSuccess(found -> found.ifPresentOrElse(
-                                this::adopt, () -> desk.navigator().go(new Place.FirstRun())))
-                        .onFailure(failure -> desk.navigator().go(new Place.FirstRun())));
+                        .onSuccess(found -> {
+                            found.filter(_ -> isChoosing()).ifPresent(this::adopt);
+                            discovery.set(Session.Discovery.DONE);
+                        })
+                        .onFailure(failure -> {
+                            if (discovery.get() == Session.Discovery.SEARCHING) {
+                                desk.notices().failed(failure);
+                            }
+                            discovery.set(Session.Discovery.FAILED);
+                        })
+                        .onFinished(() -> isLooking = false));
+    }
+
+    private boolean isChoosing() {
+        return firstRun.phaseProperty().get() == FirstRunModel.Phase.CHOOSING;
     }
 
     private void adopt(LocalCluster.Running cluster) {
@@ -320,6 +342,9 @@ public final class ConsoleRooms {
         boolean isSilent = state instanceof ViewState.Stale || state instanceof ViewState.Failed;
         if (known != null && isSilent && !isLooking) {
             lookFor(known);
+        } else if (!desk.session().connected() && isChoosing() && !isLooking) {
+            // A cluster may still be starting, or be started from the command line.
+            discover();
         }
     }
 

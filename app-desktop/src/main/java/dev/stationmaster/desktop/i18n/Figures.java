@@ -1,7 +1,9 @@
 package dev.stationmaster.desktop.i18n;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -16,6 +18,8 @@ public final class Figures {
     private static final DateTimeFormatter CLOCK_MILLIS = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
     private static final DateTimeFormatter DAY_MILLIS =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT);
+    private static final DateTimeFormatter DAY_SECONDS =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 
     private Figures() {}
@@ -94,8 +98,23 @@ public final class Figures {
         return span.toHours() < 48 ? span.toHours() + " h" : span.toDays() + " d";
     }
 
-    /// `14:02:09`, in the local zone; another day is written whole.
+    /// `14:02:09` for today and `2026-03-02 14:02:09` for any other day, in the local zone.
     public static String time(long epochMillis) {
+        return time(epochMillis, Clock.systemUTC());
+    }
+
+    static String time(long epochMillis, Clock clock) {
+        return at(epochMillis, isToday(epochMillis, clock) ? CLOCK : DAY_SECONDS);
+    }
+
+    public static boolean isToday(long epochMillis, Clock clock) {
+        ZoneId zone = ZoneId.systemDefault();
+        return LocalDate.ofInstant(Instant.ofEpochMilli(epochMillis), zone)
+                .equals(LocalDate.ofInstant(clock.instant(), zone));
+    }
+
+    /// `14:02:09` on any day, in the local zone.
+    public static String clock(long epochMillis) {
         return at(epochMillis, CLOCK);
     }
 

@@ -95,8 +95,17 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public StationsView stations() {
-        return StationsView.all(
+        StationsView view = StationsView.all(
                 after -> api.send(StationEndpoints.LIST.call().queryIfSet(StationEndpoints.AFTER, after)));
+        requireReading(view.ageMillis());
+        return view;
+    }
+
+    /// Until a broker has responded to the gateway, its lists are empty because they are unknown.
+    private static void requireReading(long ageMillis) {
+        if (ageMillis < 0) {
+            throw LinkException.refused("SM-BROKERS-UNAVAILABLE", "No broker has responded yet; try again");
+        }
     }
 
     @Override
@@ -161,7 +170,9 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public GroupsView groups() {
-        return api.send(GroupEndpoints.LIST.call());
+        GroupsView view = api.send(GroupEndpoints.LIST.call());
+        requireReading(view.ageMillis());
+        return view;
     }
 
     @Override

@@ -13,6 +13,15 @@ import javafx.beans.property.SimpleObjectProperty;
 
 /// The cluster that the console is connected to, if any, and whether its figures are live. Owned by the FX thread.
 public final class Session {
+    /// What is known about a local cluster while the console is not connected to one.
+    public enum Discovery {
+        SEARCHING,
+        /// The search failed, so a cluster may or may not be running.
+        FAILED,
+        DONE
+    }
+
+    private final ObjectProperty<Discovery> discovery = new SimpleObjectProperty<>(Discovery.DONE);
     private final ReadOnlyObjectWrapper<Optional<ConsoleLink>> link = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final BooleanProperty live = new SimpleBooleanProperty(true);
     private final ObjectProperty<Rights> rights = new SimpleObjectProperty<>(Rights.ROOT);
@@ -20,6 +29,10 @@ public final class Session {
 
     public ReadOnlyObjectProperty<Optional<ConsoleLink>> linkProperty() {
         return link.getReadOnlyProperty();
+    }
+
+    public ObjectProperty<Discovery> discoveryProperty() {
+        return discovery;
     }
 
     /// False while the user has paused the refreshing.
@@ -72,6 +85,7 @@ public final class Session {
     public void connect(ConsoleLink next, List<String> nextOptions) {
         commandOptions = List.copyOf(nextOptions);
         link.set(Optional.of(next));
+        discovery.set(Discovery.DONE);
     }
 
     public void disconnect() {

@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.shell;
 
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
@@ -81,9 +83,22 @@ public final class ShellModel extends LiveModel<ClusterView> {
         return !(state instanceof ViewState.Stale || state instanceof ViewState.Failed);
     }
 
-    /// Nodes that serve, of those there should be.
-    public static long up(ClusterView view) {
-        return view.nodes().stream().filter(ShellModel::serves).count();
+    /// Why the cluster is not healthy, in a few words. Nodes are counted only from a current reading, and one that
+    /// is merely silent is not reported as down.
+    public static String trouble(ViewState<ClusterView> state) {
+        String health = health(state);
+        List<ClusterView.Node> nodes = state.best().map(ClusterView::nodes).orElse(List.of());
+        long up = nodes.stream().filter(ShellModel::serves).count();
+        if (health.equals("unknown") || up == nodes.size()) {
+            return t("cluster.state." + health);
+        }
+        boolean isAnySilent = nodes.stream().anyMatch(ShellModel::isSilent);
+        return t(isAnySilent ? "status.responding" : "status.some", up, nodes.size());
+    }
+
+    /// Whether the node does not respond although it may be running.
+    private static boolean isSilent(ClusterView.Node node) {
+        return node.state().equals("unknown") || node.state().equals("unreachable");
     }
 
     private static boolean serves(ClusterView.Node node) {

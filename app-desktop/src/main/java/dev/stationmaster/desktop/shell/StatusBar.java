@@ -53,10 +53,11 @@ final class StatusBar extends HBox {
         getChildren().addAll(none, figures, Labels.spring(), tasks, ports);
         model.stateProperty().subscribe(this::show);
         model.letters().subscribe(letters -> {
-            see(dead, letters.orElse(0L) > 0);
-            deadFigure.setText(t("status.dead", Figures.count(letters.orElse(0L))));
+            see(dead, letters.map(count -> count > 0).orElse(true));
+            deadFigure.setText(t("status.dead", Figures.count(letters.orElse(null))));
         });
         desk.session().linkProperty().subscribe(link -> show(model.state()));
+        desk.session().discoveryProperty().subscribe(discovery -> show(model.state()));
         tasks.setOnMouseClicked(event -> openTasks.run());
         desk.runner().shown().addListener((ListChangeListener<BackgroundTask<?>>) change -> showTasks());
     }
@@ -66,23 +67,29 @@ final class StatusBar extends HBox {
         see(none, !isKnown);
         see(figures, isKnown);
         if (!isKnown) {
-            none.getChildren()
-                    .setAll(mark(
-                            Glyph.RING, "faint", t(desk.session().connected() ? "shell.connecting" : "status.none")));
+            none.getChildren().setAll(mark(Glyph.RING, "faint", withoutFigures(state)));
             ports.setText(NO_PORTS);
             return;
         }
-        state.best().ifPresent(view -> figures(view, ShellModel.health(state)));
+        state.best().ifPresent(view -> figures(view, ShellModel.health(state), ShellModel.trouble(state)));
         figures.setOpacity(ShellModel.isCurrent(state) ? 1 : 0.55);
     }
 
-    private void figures(ClusterView view, String health) {
-        long up = ShellModel.up(view);
+    private String withoutFigures(ViewState<ClusterView> state) {
+        if (desk.session().connected()) {
+            return ShellModel.isCurrent(state) ? t("shell.connecting") : t("status.unknown");
+        }
+        return switch (desk.session().discoveryProperty().get()) {
+            case SEARCHING -> t("shell.connecting");
+            case FAILED -> t("status.unknown");
+            case DONE -> t("status.none");
+        };
+    }
+
+    private void figures(ClusterView view, String health, String trouble) {
         int all = view.nodes().size();
-        String trouble =
-                up < all && !health.equals("unknown") ? t("status.some", up, all) : t("cluster.state." + health);
         nodesDrawing.of(
-                List.of(up, all, health),
+                List.of(all, health, trouble),
                 () -> nodes.setGraphic(
                         health.equals("healthy")
                                 ? mark(Glyph.DOT, "ok", t("status.all", all))

@@ -67,6 +67,7 @@ final class TitleBar extends HBox {
                         live,
                         tone);
         desk.session().linkProperty().subscribe(link -> badgeText());
+        desk.session().discoveryProperty().subscribe(discovery -> badgeText());
         model.stateProperty().subscribe(next -> {
             state = next;
             badgeText();
@@ -101,9 +102,14 @@ final class TitleBar extends HBox {
 
     private String clusterName() {
         if (!desk.session().connected()) {
-            return t("shell.no.cluster");
+            return switch (desk.session().discoveryProperty().get()) {
+                case SEARCHING -> t("shell.connecting");
+                case FAILED -> t("cluster.state.unknown");
+                case DONE -> t("shell.no.cluster");
+            };
         }
         return state.best()
+                .filter(view -> !view.nodes().isEmpty())
                 .map(view -> t(
                         "shell.badge",
                         desk.session().local()

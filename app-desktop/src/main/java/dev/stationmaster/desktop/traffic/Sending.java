@@ -6,49 +6,63 @@ import dev.stationmaster.desktop.task.BackgroundTask.Progress;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// What the producer is to send.
 ///
 /// @param isTemplate whether the gaps of a template are filled in
 /// @param perSecond at most; a slow cluster gets fewer
-public record Sending(String text, Map<String, String> headers, boolean isTemplate, int times, int perSecond) {
+public record Sending(MessageDraft draft, boolean isTemplate, int times, int perSecond) {
     public static final int TIMES_MAX = 100_000;
     public static final int PER_SECOND_MAX = 1_000;
 
-    public Sending {
-        headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
-    }
-
     /// The message of a number, from 1.
-    public String message(long number, Clock clock) {
-        return isTemplate ? new String(MessageTemplate.of(text, clock).fill(number), StandardCharsets.UTF_8) : text;
+    public MessageDraft message(long number, Clock clock) {
+        return isTemplate
+                ? draft.map(text -> new String(MessageTemplate.of(text, clock).fill(number), StandardCharsets.UTF_8))
+                : draft;
     }
 
-    /// Sends them one after the other and returns where the last one is stored.
+    /// Whether `text` has placeholders that are expanded for each message.
+    public boolean expands(String text) {
+        return isTemplate && MessageTemplate.of(text, Clock.systemUTC()).hasGaps();
+    }
+
+    /// Sends them one after the other and returns where the last one is stored. Stops at the first duplicate.
     public ProduceRequest.Produced to(ConsoleLink cluster, String station, Clock clock, Progress progress)
             throws InterruptedException {
         long begun = System.nanoTime();
         for (int number = 1; ; number++) {
             ProduceRequest.Produced stored;
             try {
-                stored = cluster.produce(
-                        station,
-                        new ProduceRequest(
-                                null, message(number, clock), headers, null, number > 1 ? Boolean.TRUE : null));
+                stored = cluster.produce(station, request(message(number, clock), number > 1));
             } catch (LinkException failure) {
                 throw number == 1 ? failure : brokenOff(failure, number - 1);
             }
-            if (number == times) {
+            if (number == times || stored.duplicate()) {
                 return stored;
             }
             progress.report((double) number / times, number + " / " + times);
             long due = begun + number * TimeUnit.SECONDS.toNanos(1) / perSecond;
             TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
         }
+    }
+
+    private static ProduceRequest request(MessageDraft message, boolean isRepeated) {
+        return new ProduceRequest(
+                null,
+                message.text(),
+                message.headers(),
+                message.partition() == 0 ? null : message.partition(),
+                isRepeated ? Boolean.TRUE : null,
+                emptyToNull(message.key()),
+                emptyToNull(message.messageId()),
+                emptyToNull(message.subject()));
+    }
+
+    private static @Nullable String emptyToNull(String text) {
+        return text.isEmpty() ? null : text;
     }
 
     private LinkException brokenOff(LinkException failure, int stored) {

@@ -46,7 +46,8 @@ final class CopiedSnippets {
         };
     }
 
-    /// Runs all snippets. Python comes last, so that a missing SDK skips nothing else.
+    /// Runs the snippets whose clients the build installs; `InstallLinesTest` runs the others. Python comes last, so
+    /// that a missing SDK skips nothing else.
     static void run(URI api, Path folder) throws Exception {
         try (HttpConsoleLink link = new HttpConsoleLink(new Credentials(api, "root", "memphis"))) {
             List<Snippet> snippets = new ArrayList<>(ConnectModel.snippets(link.connect(), link.password()));
@@ -54,7 +55,7 @@ final class CopiedSnippets {
             for (Snippet snippet : snippets) {
                 if (snippet.name().equals("Prometheus")) {
                     scrape(snippet);
-                } else if (snippet.isTried()) {
+                } else if (snippet.isTried() && !snippet.name().equals("WebSocket")) {
                     run(snippet, folder.resolveSibling("snippets"), () -> {});
                 }
             }
@@ -74,6 +75,11 @@ final class CopiedSnippets {
         command.add(file.toString());
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("NODE_PATH", CLIENTS.toString());
+        awaitOutput(snippet, builder, way.says, then);
+    }
+
+    /// Runs the snippet's process until it prints `expected`, and kills it.
+    static void awaitOutput(Snippet snippet, ProcessBuilder builder, String expected, Runnable then) throws Exception {
         Process process = builder.start();
         // Consumers go on for ever; reading ends with the process.
         Thread limit = Thread.ofVirtual().start(() -> endLater(process));
@@ -81,13 +87,14 @@ final class CopiedSnippets {
         try (BufferedReader out = process.inputReader()) {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 said.append(line).append('\n');
-                if (line.contains(way.says)) {
+                if (line.contains(expected)) {
                     then.run();
                     return;
                 }
             }
         } finally {
             limit.interrupt();
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
         }
         throw new AssertionError("the snippet for " + snippet.name() + " said:\n" + said);

@@ -16,6 +16,7 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.MessageQuery;
+import dev.stationmaster.desktop.traffic.MessageDraft;
 import dev.stationmaster.desktop.traffic.Sending;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.testing.TestRun;
@@ -189,7 +190,7 @@ class RoundTripPropertyTest {
 
     private void sendByConsole() throws InterruptedException {
         ProbeMessage message = add(generator.message(PRINTABLE, UNICODE, false, UNICODE));
-        new Sending(text(message.payload()), textHeaders(message), false, 1, 1)
+        new Sending(new MessageDraft(text(message.payload()), textHeaders(message), "", "", 0, ""), false, 1, 1)
                 .to(console, STATION, Clock.systemUTC(), (_, _) -> {});
     }
 

@@ -2,6 +2,11 @@ package dev.stationmaster.desktop.i18n;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import org.junit.jupiter.api.Test;
 
 class FiguresTest {
@@ -12,6 +17,15 @@ class FiguresTest {
         assertThat(Figures.rate(null)).isEqualTo("–");
         assertThat(Figures.span(null)).isEqualTo("–");
         assertThat(Figures.time(0)).isEqualTo("–");
+    }
+
+    @Test
+    void aTimeOfAnotherDayHasItsDate() {
+        ZonedDateTime midnight = LocalDate.of(2026, 3, 3).atStartOfDay(ZoneId.systemDefault());
+        Clock clock = Clock.fixed(midnight.plusHours(9).toInstant(), ZoneOffset.UTC);
+        long millis = midnight.toInstant().toEpochMilli();
+        assertThat(Figures.time(millis, clock)).isEqualTo("00:00:00");
+        assertThat(Figures.time(millis - 1000, clock)).isEqualTo("2026-03-02 23:59:59");
     }
 
     @Test

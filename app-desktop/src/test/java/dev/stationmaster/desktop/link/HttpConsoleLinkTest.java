@@ -45,6 +45,7 @@ class HttpConsoleLinkTest {
             switch (exchange.getRequestURI().getPath()) {
                 case "/api/console/stations" ->
                     answer(exchange, 200, "{\"stations\":[],\"ageMillis\":5,\"missing\":[],\"new\":1}");
+                case "/api/console/groups" -> answer(exchange, 200, "{\"groups\":[],\"ageMillis\":-1,\"missing\":[]}");
                 case "/api/console/nodes/1/start" -> {
                     takeLongerThanAnAnswer();
                     answer(exchange, 200, "{\"ok\":true}");
@@ -74,6 +75,11 @@ class HttpConsoleLinkTest {
     void logsInByItselfAndReadsWhatItKnows() {
         assertThat(link.stations().stations()).isEmpty();
         assertThat(seen).containsExactly("GET /api/console/stations");
+    }
+
+    @Test
+    void aListIsNotEmptyButUnknownUntilABrokerHasResponded() {
+        assertThatThrownBy(link::groups).hasMessageContaining("No broker has responded yet");
     }
 
     @Test

@@ -64,6 +64,11 @@ class ConsoleWindowTest extends WindowTest {
                 .<TableView<?>>query()
                 .getSelectionModel()
                 .select(1));
+        int partition = robot.lookup("#messages-table")
+                .<TableView<MessagesView.Message>>query()
+                .getSelectionModel()
+                .getSelectedItem()
+                .partition();
         robot.interact(() -> robot.lookup("#act-send-again").queryButton().fire());
         TextArea body = robot.lookup("#send-body").query();
         assertThat(body.getText()).startsWith("{\"id\":88212,");
@@ -75,7 +80,7 @@ class ConsoleWindowTest extends WindowTest {
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(link.sent)
                         .isEqualTo(new ProduceRequest(
-                                null, "{\"id\":1}", Map.of("region", "us", "trace", "7f3a9121"), null)));
+                                null, "{\"id\":1}", Map.of("region", "us", "trace", "7f3a9121"), partition)));
     }
 
     /// Nodes that are made again for the same figures were most of what the console did.
@@ -195,13 +200,23 @@ class ConsoleWindowTest extends WindowTest {
         robot.interact(() -> {
             robot.lookup("#send-times").<TextField>query().setText("3");
             robot.lookup("#send-rate").<TextField>query().setText("1000");
+            robot.lookup("#send-headers").<TextArea>query().setText("trace: 7");
+            robot.lookup("#send-key").<TextField>query().setText("c9");
+            robot.lookup("#send-id").<TextField>query().setText("id");
+        });
+        assertThat(robot.lookup("#send-problem").<Label>query().getText()).contains("stored only once");
+        robot.interact(() -> {
+            robot.lookup("#send-id").<TextField>query().setText("id-${seq}");
         });
         assertThat(robot.lookup("#send-problem").<Label>query().getText()).isEmpty();
         robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
         await().atMost(Duration.ofSeconds(60))
-                .until(() -> new ProduceRequest(null, "{\"n\": 3}", Map.of(), null, true).equals(link.sent));
+                .until(() -> new ProduceRequest(
+                                null, "{\"n\": 3}", Map.of("trace", "7"), null, true, "c9", "id-3", null)
+                        .equals(link.sent));
         robot.interact(() -> robot.lookup("#act-message-send").queryButton().fire());
         assertThat(robot.lookup("#send-body").<TextArea>query().getText()).isEqualTo("{\"n\": ${seq}}");
+        assertThat(robot.lookup("#send-key").<TextField>query().getText()).isEqualTo("c9");
     }
 
     @Test
@@ -210,6 +225,7 @@ class ConsoleWindowTest extends WindowTest {
         robot.clickOn("#act-node-3-kill");
         seen(robot, "#dialog-act");
         assertThat(robot.lookup("#dialog-cancel").queryButton().isFocused()).isTrue();
+        assertThat(robot.lookup(".dialog-text").<Label>query().getText()).startsWith("No station becomes unavailable.");
         assertThat(link.calls).doesNotContain("node 3 KILL");
         robot.doubleClickOn("#dialog-act");
         await().atMost(Duration.ofSeconds(60)).until(() -> link.calls.contains("node 3 KILL"));

@@ -61,7 +61,7 @@ public final class MessageEndpoints {
                     new Write(path("name")),
                     AuditEvent.ofStation("message-produce", "Produced a message to station {name}", "name")
                             .unless("repeated"))
-            .summary("Produce a message to a station")
+            .summary("Produce a message to a station or a NATS stream")
             .acceptsPayload(ProduceRequest.class)
             .returns(ProduceRequest.Produced.class)
             .errors(400, 404, 406, 413);

@@ -5,14 +5,29 @@ import org.jspecify.annotations.Nullable;
 
 /// Body of `POST /api/console/stations/{name}/messages`: one of `payload` (base64) and `text`.
 ///
-/// @param partition 0 or null: round robin
+/// @param partition 0 or null: chosen by `key`, else by `messageId`, else round robin
 /// @param repeated true from the second of many that are sent at once: the list of changes tells of the first
+/// @param key the partition key; not together with `partition`, and not for a stream
+/// @param messageId a message with an ID that was seen within the idempotency window is not stored again
+/// @param subject only for a stream; optional if the stream has a single subject without wildcards
 public record ProduceRequest(
         @Nullable String payload,
         @Nullable String text,
         @Nullable Map<String, String> headers,
         @Nullable Integer partition,
-        @Nullable Boolean repeated) {
+        @Nullable Boolean repeated,
+        @Nullable String key,
+        @Nullable String messageId,
+        @Nullable String subject) {
+    public ProduceRequest(
+            @Nullable String payload,
+            @Nullable String text,
+            @Nullable Map<String, String> headers,
+            @Nullable Integer partition,
+            @Nullable Boolean repeated) {
+        this(payload, text, headers, partition, repeated, null, null, null);
+    }
+
     public ProduceRequest(
             @Nullable String payload,
             @Nullable String text,
@@ -22,5 +37,11 @@ public record ProduceRequest(
     }
 
     /// Where the message was stored.
-    public record Produced(int partition, long sequence) {}
+    ///
+    /// @param duplicate true if nothing was stored, because the message at `sequence` has the same message ID
+    public record Produced(int partition, long sequence, boolean duplicate) {
+        public Produced(int partition, long sequence) {
+            this(partition, sequence, false);
+        }
+    }
 }

@@ -29,7 +29,9 @@ public final class MessageRoutes {
     public void addTo(ApiRouter router) {
         router.add(MessageEndpoints.LIST, this::list);
         router.addRaw(MessageEndpoints.GET, this::get);
-        router.add(MessageEndpoints.PRODUCE, request -> messages.produce(request.pathValue("name"), request.body()));
+        router.add(
+                MessageEndpoints.PRODUCE,
+                request -> messages.produce(request.pathValue("name"), request.body(), request.rights()));
         router.add(MessageEndpoints.EXPORT, this::export);
         router.add(MessageEndpoints.DELETE, this::delete);
     }

@@ -7,14 +7,10 @@ import dev.stationmaster.engine.input.Instants;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
-import dev.stationmaster.gateway.broker.Outgoing;
-import dev.stationmaster.gateway.broker.PubAck;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
-import dev.stationmaster.gateway.sdk.Name;
-import dev.stationmaster.gateway.sdk.PartitionChoice;
-import dev.stationmaster.gateway.sdk.Retry;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.StationFigures;
@@ -23,7 +19,6 @@ import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -32,8 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /// Messages of a station for the console: a page of them, one whole, and one more.
 public final class MessagesQuery {
@@ -43,17 +36,15 @@ public final class MessagesQuery {
     private static final int LIMIT_MAX = 1000;
     private static final int DEAD_MAX = 2000;
     private static final Duration REST = Duration.ofMillis(200);
-    private static final String PRODUCER = "console";
 
     private record At(int partition, long sequence) {}
 
-    private final BrokerLink link;
     private final StationAdmin stations;
     private final MessageBrowser browser;
     private final MessageSchemas schemas;
     private final Watch watch;
     private final MetadataStores metadata;
-    private final AtomicInteger turn = new AtomicInteger();
+    private final MessageSender sender;
 
     public MessagesQuery(
             BrokerLink link,
@@ -62,7 +53,7 @@ public final class MessagesQuery {
             StationAdmin stations,
             Watch watch,
             MetadataStores metadata) {
-        this.link = link;
+        this.sender = new MessageSender(link, stations, schemas);
         this.stations = stations;
         this.browser = browser;
         this.schemas = schemas;
@@ -211,64 +202,7 @@ public final class MessagesQuery {
     }
 
     /// Publishes one message in the name of the console.
-    public ProduceRequest.Produced produce(String name, ProduceRequest request) {
-        StationsReply.Station station = stations.get(name);
-        List<Integer> partitions = station.partitionList().stream()
-                .map(StationsReply.Partition::partition)
-                .sorted()
-                .toList();
-        int asked = request.partition() == null ? 0 : request.partition();
-        PartitionChoice choice = asked == 0 ? new PartitionChoice.RoundRobin() : new PartitionChoice.Chosen(asked);
-        int partition = partition(choice, partitions, asked);
-        Outgoing message =
-                new Outgoing(Name.ofStation(station.name()).subject(partition), headers(request), payload(request));
-        schemas.check(station, message.payload());
-        PubAck ack = Retry.whileNothingHappened(Duration.ofSeconds(8), () -> publish(message));
-        return new ProduceRequest.Produced(partition, ack.sequence());
-    }
-
-    private int partition(PartitionChoice choice, List<Integer> partitions, int asked) {
-        if (asked != 0 && !partitions.contains(asked)) {
-            throw Refusal.invalid("Partition " + asked + " does not exist; valid partitions are " + partitions);
-        }
-        return choice.of(partitions, turn);
-    }
-
-    private PubAck publish(Outgoing message) {
-        try {
-            return link.publish(message, Duration.ofSeconds(15)).join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            throw e;
-        }
-    }
-
-    private List<Map.Entry<String, String>> headers(ProduceRequest request) {
-        List<Map.Entry<String, String>> headers = new ArrayList<>();
-        Map<String, String> given = request.headers() == null ? Map.of() : request.headers();
-        given.forEach((key, value) -> {
-            Outgoing.checkHeaderName(key);
-            if (value == null) {
-                throw Refusal.invalid("Header " + key + " has no value (expected: a single line of text)");
-            }
-            headers.add(Map.entry(key, value));
-        });
-        headers.add(Map.entry("$memphis_producedBy", PRODUCER));
-        headers.add(Map.entry("$memphis_connectionId", link.connectionId()));
-        return headers;
-    }
-
-    private static byte[] payload(ProduceRequest request) {
-        String text = request.text();
-        if (text != null) {
-            return text.getBytes(StandardCharsets.UTF_8);
-        }
-        try {
-            return Base64.getDecoder().decode(request.payload() == null ? "" : request.payload());
-        } catch (IllegalArgumentException _) {
-            throw Refusal.invalid("'payload' is not valid base64; use 'text' for a plain-text payload");
-        }
+    public ProduceRequest.Produced produce(String name, ProduceRequest request, Rights rights) {
+        return sender.send(name, request, rights);
     }
 }

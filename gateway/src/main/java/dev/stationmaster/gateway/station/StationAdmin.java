@@ -124,6 +124,16 @@ public final class StationAdmin {
         return purged;
     }
 
+    /// The subjects that a NATS stream is configured to store; none for a mirror.
+    public List<String> subjects(StationsReply.Station stream) {
+        return ofStream("INFO", stream, stream.partitionList().getFirst())
+                .path("config")
+                .path("subjects")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
+    }
+
     /// A call of JetStream for the stream of a partition.
     JsonNode ofStream(String call, StationsReply.Station station, StationsReply.Partition partition) {
         JsonNode reply = json(link.request("$JS.API.STREAM." + call + "." + partition.stream(), NOTHING, TIMEOUT));

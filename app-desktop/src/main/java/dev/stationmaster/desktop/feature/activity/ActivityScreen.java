@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.WrappedColumn;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
@@ -92,13 +93,16 @@ public final class ActivityScreen implements Screen {
                         Tables.text(t("activity.column.failed"), 80, job -> Figures.count(job.failed()), "figure"),
                         Tables.text(t("activity.column.user"), 110, JobView::user, "muted"),
                         Tables.text(
-                                t("activity.column.since"), 140, job -> Figures.time(job.createdMillis()), "mono")));
+                                t("activity.column.since"), 170, job -> Figures.time(job.createdMillis()), "mono")));
         changes.getColumns()
                 .setAll(List.of(
-                        Tables.text(t("activity.column.time"), 150, entry -> Figures.time(entry.atMillis()), "mono"),
+                        Tables.text(t("activity.column.time"), 170, entry -> Figures.time(entry.atMillis()), "mono"),
                         Tables.text(t("activity.column.user"), 130, ActivityView.Entry::user, "muted"),
-                        Tables.text(t("activity.column.address"), 130, ActivityView.Entry::address, "mono"),
-                        Tables.text(t("activity.column.what"), 560, ActivityView.Entry::message)));
+                        Tables.text(t("activity.column.address"), 130, ActivityView.Entry::address, "mono")));
+        WrappedColumn.addTo(changes, t("activity.column.what"), 540, ActivityView.Entry::message, _ -> null);
+        // Wide enough for a time with its date.
+        jobs.getColumns().getLast().setMinWidth(170);
+        changes.getColumns().getFirst().setMinWidth(170);
     }
 
     private static String what(JobView job) {

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.EventView;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.collections.FXCollections;
@@ -98,7 +99,14 @@ public final class ClusterModel {
         IN_STEP,
         CATCHING_UP,
         ABSENT,
+        UNKNOWN,
         NONE
+    }
+
+    /// The state of a replica; `UNKNOWN` in place of the last known one if its node is among the `silent`.
+    public static Copy copy(ClusterView.Placement placement, int node, Set<Integer> silent) {
+        Copy reported = copy(placement, node);
+        return reported != Copy.NONE && silent.contains(node) ? Copy.UNKNOWN : reported;
     }
 
     /// How the copy of a partition on a node stands.

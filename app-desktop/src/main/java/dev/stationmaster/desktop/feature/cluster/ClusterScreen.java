@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.WrappedColumn;
 import dev.stationmaster.desktop.feature.cluster.FirstStepsModel.Step;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.ConsoleLink.NodeAction;
@@ -23,16 +24,17 @@ import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.shell.ShellModel;
 import dev.stationmaster.gateway.contract.ClusterView;
-import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
@@ -56,6 +58,8 @@ public final class ClusterScreen implements Screen {
 
     private static final int ASKING_BEATS = 5;
     private static final double SERVICES_ROOM = 240;
+    private static final double TIME_WIDTH = 86;
+    private static final double DATE_WIDTH = 166;
 
     private final Desk desk;
     private final ClusterModel model;
@@ -126,7 +130,7 @@ public final class ClusterScreen implements Screen {
                         Step.KILL,
                         this::killOne));
         grid = new PartitionGrid(station -> desk.navigator().go(new Place.Station(station)));
-        VBox content = new VBox(12, banner, nodes(), lower());
+        VBox content = new VBox(12, banner, nodes(), lower(life));
         if (isLocal && samples) {
             content.getChildren().add(1, steps.node());
         }
@@ -218,28 +222,26 @@ public final class ClusterScreen implements Screen {
         }
     }
 
-    private Region lower() {
-        events.getColumns()
-                .add(Tables.text(
-                        t("cluster.column.time"), 84, event -> Figures.time(event.atMillis()), "mono", "faint"));
-        events.getColumns().add(Tables.column(t("cluster.column.event"), 300, (cell, event) -> {
-            cell.setText(event.text());
-            if (event.kind() == EventKind.NODE_DOWN || event.kind() == EventKind.MESSAGES_LOST) {
-                cell.setGraphic(new Icon(Glyph.CROSS, 11, "tone-bad"));
-            } else if (event.kind() == EventKind.NODE_DEGRADED) {
-                cell.setGraphic(new Icon(Glyph.TRIANGLE, 11, "tone-warn"));
-            }
-        }));
-        events.getColumns().getFirst().setMinWidth(84);
-        events.getColumns().getFirst().setMaxWidth(84);
+    private Region lower(Lifetime life) {
+        TableColumn<EventView, EventView> time = Tables.text(
+                t("cluster.column.time"), TIME_WIDTH, event -> Figures.time(event.atMillis()), "mono", "faint");
+        events.getColumns().add(time);
+        WrappedColumn.addTo(events, t("cluster.column.event"), 300, EventView::text, ClusterScreen::mark);
+        // Events of other days have a date.
+        life.follow(model.live().stateProperty(), _ -> {
+            boolean hasDate = !events.getItems().isEmpty()
+                    && !Figures.isToday(events.getItems().getLast().atMillis(), clock);
+            time.setMinWidth(hasDate ? DATE_WIDTH : TIME_WIDTH);
+            time.setMaxWidth(hasDate ? DATE_WIDTH : TIME_WIDTH);
+        });
         events.getStyleClass().add("headless");
         events.setPlaceholder(Labels.text(t("cluster.no.events"), "faint"));
         events.setItems(model.events().filtered(event -> event.about().station() == null));
         Card eventCard = Card.titled(t("cluster.events")).with(events);
         HBox row = new HBox(12, grid.card(), eventCard);
         HBox.setHgrow(grid.card(), Priority.ALWAYS);
-        grid.card().setPrefWidth(594);
-        eventCard.setPrefWidth(440);
+        grid.card().setPrefWidth(554);
+        eventCard.setPrefWidth(480);
         eventCard.setMinWidth(240);
         grid.card().setMinWidth(450);
         row.setMinHeight(160);
@@ -247,14 +249,14 @@ public final class ClusterScreen implements Screen {
     }
 
     private void show(ClusterView view) {
-        long up = ShellModel.up(view);
+        String trouble = ShellModel.trouble(model.live().state());
         int all = view.nodes().size();
         head.title().setText(desk.session().local() ? t("cluster.title") : t("cluster.title.named", view.name()));
-        String facts = t("cluster.line", t("sync." + view.sync()), Figures.span(view.uptimeMillis()), view.version());
+        String facts = facts(view);
         String state = ShellModel.health(model.live().state());
         headDrawing.of(
-                List.of(up, all, state, facts),
-                () -> head.beside(healthPill(state, up, all), Labels.text(facts, "key-value")));
+                List.of(trouble, all, state, facts),
+                () -> head.beside(healthPill(state, trouble, all), Labels.text(facts, "key-value")));
         boolean current = ShellModel.isCurrent(model.live().state());
         banner(view);
         steps.show(all);
@@ -266,16 +268,31 @@ public final class ClusterScreen implements Screen {
                 .limit(1)
                 .toList();
         servicesDrawing.of(List.of(view.services(), doors, current), () -> services(view, current));
-        grid.show(view);
+        grid.show(view, state.equals("unknown"));
     }
 
-    private static Label healthPill(String state, long up, int all) {
-        if (state.equals("healthy")) {
-            return Labels.pill(Glyph.DOT, t("cluster.whole", all), "ok");
-        }
-        boolean showsCount = up < all && !state.equals("unknown");
-        return Labels.pill(
-                Glyph.TRIANGLE, showsCount ? t("cluster.part", up, all) : t("cluster.state." + state), "warn");
+    private static @Nullable Icon mark(EventView event) {
+        return switch (event.kind()) {
+            case NODE_DOWN, MESSAGES_LOST, QUORUM_LOST -> new Icon(Glyph.CROSS, 11, "tone-bad");
+            case NODE_DEGRADED -> new Icon(Glyph.TRIANGLE, 11, "tone-warn");
+            default -> null;
+        };
+    }
+
+    /// Omits what no node has reported.
+    private static String facts(ClusterView view) {
+        return Stream.of(
+                        t("sync." + view.sync()),
+                        view.uptimeMillis() == 0 ? "" : t("cluster.uptime", Figures.span(view.uptimeMillis())),
+                        t("cluster.version", view.version()))
+                .filter(fact -> !fact.isEmpty())
+                .collect(Collectors.joining(" · "));
+    }
+
+    private static Label healthPill(String state, String trouble, int all) {
+        return state.equals("healthy")
+                ? Labels.pill(Glyph.DOT, t("cluster.whole", all), "ok")
+                : Labels.pill(Glyph.TRIANGLE, trouble, "warn");
     }
 
     private void banner(ClusterView view) {
@@ -358,8 +375,14 @@ public final class ClusterScreen implements Screen {
             case KILL -> Action.NODE_KILL;
             case REPLACE -> Action.NODE_REPLACE;
         };
+        String consequence = switch (action) {
+            case START -> "";
+            case STOP, KILL ->
+                NodeOutage.describe(model.live().state(), node) + "\n\n" + known.text(".text", connections);
+            case REPLACE -> known.text(".text", connections);
+        };
         return Deed.of(known, List.of(String.valueOf(node)), () -> model.act(node, action))
-                .saying(action == NodeAction.START ? "" : known.text(".text", connections));
+                .saying(consequence);
     }
 
     private static String ports(List<Integer> ports) {

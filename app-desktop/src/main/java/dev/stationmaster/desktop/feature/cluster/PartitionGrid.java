@@ -8,10 +8,13 @@ import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Placement;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.input.MouseButton;
@@ -22,6 +25,7 @@ final class PartitionGrid {
     private final Label nothing = Labels.text("", "faint");
     private final Card card;
     private List<Integer> nodes = List.of();
+    private Set<Integer> silent = Set.of();
 
     PartitionGrid(Consumer<String> openStation) {
         card = Card.titled(
@@ -44,7 +48,16 @@ final class PartitionGrid {
         return card;
     }
 
-    void show(ClusterView view) {
+    /// @param isUnknown whether there is no current reading of the cluster
+    void show(ClusterView view, boolean isUnknown) {
+        Set<Integer> nowSilent = view.nodes().stream()
+                .filter(node -> isUnknown || node.state().equals("unknown"))
+                .map(ClusterView.Node::id)
+                .collect(Collectors.toSet());
+        if (!nowSilent.equals(silent)) {
+            silent = nowSilent;
+            table.refresh();
+        }
         List<Integer> ids = view.nodes().stream().map(ClusterView.Node::id).toList();
         if (!ids.equals(nodes)) {
             nodes = ids;
@@ -58,10 +71,12 @@ final class PartitionGrid {
     private void columns() {
         table.getColumns()
                 .setAll(List.of(Tables.text(
-                        t("cluster.column.partition"), 170, place -> place.station() + " / " + place.partition())));
+                        t("cluster.column.partition"),
+                        170,
+                        place -> StationName.of(place.station()) + " / " + place.partition())));
         for (int node : nodes) {
             table.getColumns().add(Tables.column(t("cluster.node", node), 86, (cell, place) -> {
-                ClusterModel.Copy copy = ClusterModel.copy(place, node);
+                ClusterModel.Copy copy = ClusterModel.copy(place, node, silent);
                 cell.setGraphic(mark(copy));
                 cell.setAccessibleText(t("cluster.copy." + copy));
             }));
@@ -76,6 +91,7 @@ final class PartitionGrid {
             case IN_STEP -> new Icon(Glyph.DOT, 13, "tone-text");
             case CATCHING_UP -> new Icon(Glyph.HALF, 13, "tone-warn");
             case ABSENT -> new Icon(Glyph.RING, 13, "tone-bad");
+            case UNKNOWN -> Labels.text(t("cluster.copy.UNKNOWN"), "faint");
             case NONE -> null;
         };
     }

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.contract.ConnectView;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -17,15 +18,25 @@ import java.util.stream.Stream;
 public final class ConnectModel extends LiveModel<ConnectView> {
     /// A snippet to copy.
     ///
-    /// @param install what has to be there first, `""` for nothing
+    /// @param install the commands to run first in an empty directory, `""` for none
+    /// @param file the name to save the code under; `""` if it is pasted into a shell or a configuration
+    /// @param run the command that runs that file
     /// @param isTried whether the tests run it
-    public record Snippet(String name, String install, String code, boolean isTried) {}
+    public record Snippet(String name, String install, String code, String file, String run, boolean isTried) {}
+
+    private static final String JNATS = "io.nats:jnats:2.26.2";
 
     private final Supplier<ConsoleLink> link;
+    private final FirstStationModel firstStation;
 
     public ConnectModel(Supplier<ConsoleLink> link, TaskRunner runner, Clock clock) {
         super(runner, clock);
         this.link = link;
+        firstStation = new FirstStationModel(link, runner, clock);
+    }
+
+    FirstStationModel firstStation() {
+        return firstStation;
     }
 
     @Override
@@ -60,21 +71,74 @@ public final class ConnectModel extends LiveModel<ConnectView> {
             values.put("key", tls.key());
         }
         return Stream.of(
-                        new Snippet("Node.js", "npm install memphis-dev", "node.cjs", true),
-                        new Snippet("Python", "pip install memphis-py", "python.py", true),
-                        new Snippet("Go", "go get github.com/memphisdev/memphis.go", "go.txt", false),
-                        new Snippet("Java", "io.nats:jnats", "java.txt", true),
-                        new Snippet(".NET", "dotnet add package Memphis.Client", "dotnet.txt", false),
-                        new Snippet("curl", "", "curl.sh", true),
-                        new Snippet("WebSocket", "npm install nats.ws", "websocket.txt", false),
-                        new Snippet("NATS", "", "nats.txt", false),
-                        new Snippet("Prometheus", "", "prometheus.yml", true))
+                        // One of the SDK's libraries needs underscore without declaring it.
+                        new Snippet(
+                                "Node.js",
+                                "npm install memphis-dev underscore",
+                                "node.cjs",
+                                "hello.cjs",
+                                "node hello.cjs",
+                                true),
+                        new Snippet(
+                                "Python",
+                                pythonInstall(),
+                                "python.py",
+                                "hello.py",
+                                venvProgram("python") + " hello.py",
+                                true),
+                        new Snippet(
+                                "Go",
+                                "go mod init hello\ngo get github.com/memphisdev/memphis.go",
+                                "go.txt",
+                                "main.go",
+                                "go run .",
+                                false),
+                        new Snippet(
+                                "Java",
+                                "mvn dependency:copy \"-Dartifact=" + JNATS + "\" -DoutputDirectory=lib",
+                                "java.txt",
+                                "Hello.java",
+                                "java -cp \"lib/*\" Hello.java",
+                                true),
+                        new Snippet(
+                                ".NET",
+                                "dotnet new console\ndotnet add package Memphis.Client",
+                                "dotnet.txt",
+                                "Program.cs",
+                                "dotnet run",
+                                false),
+                        new Snippet("curl", "", "curl.sh", "", "", true),
+                        new Snippet(
+                                "WebSocket",
+                                "npm install nats.ws",
+                                "websocket.txt",
+                                "hello.mjs",
+                                "node --experimental-websocket hello.mjs",
+                                true),
+                        new Snippet(
+                                "NATS", "go install github.com/nats-io/natscli/nats@latest", "nats.txt", "", "", false),
+                        new Snippet("Prometheus", "", "prometheus.yml", "", "", true))
                 .map(sketch -> new Snippet(
                         sketch.name(),
                         sketch.install(),
                         SnippetTemplate.fill(sketch.code(), values, tls != null),
+                        sketch.file(),
+                        sketch.run(),
                         sketch.isTried()))
                 .toList();
+    }
+
+    /// Many systems reject `pip install` outside a virtual environment.
+    private static String pythonInstall() {
+        return (isWindows() ? "py" : "python3") + " -m venv venv\n" + venvProgram("pip") + " install memphis-py";
+    }
+
+    private static String venvProgram(String name) {
+        return (isWindows() ? "venv\\Scripts\\" : "venv/bin/") + name;
+    }
+
+    private static boolean isWindows() {
+        return OperatingSystem.current() == OperatingSystem.WINDOWS;
     }
 
     private static boolean isBareIpv6(String host) {

@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.link.FirstStation;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
@@ -69,12 +70,30 @@ public final class ConnectScreen implements Screen {
         HBox both = new HBox(12, where, snippets);
         StatePane<ConnectView> states = new StatePane<>(life, both, model, Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);
-        root = new VBox(12, head, states);
+        root = new VBox(12, head, firstStationStrip(life), states);
         root.setId("screen-connect");
         arrival.setId("connect-arrival");
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
         arrived(events, sinceMillis);
         life.onChange(events, () -> arrived(events, sinceMillis));
+    }
+
+    private Node firstStationStrip(Lifetime life) {
+        Button create = Labels.button(
+                "act-create-first-station",
+                t("connect.station.create", FirstStation.NAME),
+                () -> model.firstStation().create(desk.notices()::failed));
+        HBox strip = Labels.row(
+                12, Labels.paragraph(t("connect.station.missing", FirstStation.NAME)), Labels.spring(), create);
+        strip.setId("connect-first-station");
+        strip.getStyleClass().addAll("strip", "strip-accent");
+        strip.managedProperty().bind(strip.visibleProperty());
+        boolean mayCreate = desk.session().rights().mayWrite(FirstStation.NAME)
+                && desk.session().rights().mayRead(FirstStation.NAME);
+        life.follow(
+                model.firstStation().stateProperty(),
+                _ -> strip.setVisible(mayCreate && model.firstStation().isMissing()));
+        return strip;
     }
 
     private void arrived(List<EventView> events, long sinceMillis) {
@@ -97,7 +116,7 @@ public final class ConnectScreen implements Screen {
 
     @Override
     public List<LiveModel<?>> live() {
-        return List.of(model);
+        return model.firstStation().exists() ? List.of(model) : List.of(model, model.firstStation());
     }
 
     private void show(ConnectView view) {
@@ -140,13 +159,17 @@ public final class ConnectScreen implements Screen {
     }
 
     private Node snippet(ConnectModel.Snippet copied, ConnectModel.Snippet masked) {
-        VBox box = new VBox(12);
+        VBox box = new VBox(8);
         box.getStyleClass().add("card-body");
         if (!copied.isTried()) {
             box.getChildren().add(Labels.text(t("connect.sketch"), "key-value"));
         }
         if (!copied.install().isEmpty()) {
-            box.getChildren().add(block(copied.install(), copied.install()));
+            box.getChildren()
+                    .addAll(Labels.text(t("connect.install"), "key-value"), block(copied.install(), copied.install()));
+        }
+        if (!copied.file().isEmpty()) {
+            box.getChildren().add(Labels.paragraph(t("connect.run", copied.file(), copied.run()), "key-value"));
         }
         box.getChildren().add(block(copied.code().stripTrailing(), masked.code().stripTrailing()));
         return new PlainScroll(box);

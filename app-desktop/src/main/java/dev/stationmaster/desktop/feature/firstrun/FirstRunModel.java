@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.firstrun;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.desktop.link.FirstStation;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.LocalCluster.Plan;
@@ -14,7 +15,6 @@ import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.gateway.contract.ProduceRequest;
-import dev.stationmaster.gateway.contract.StationRequest;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -47,8 +47,6 @@ public final class FirstRunModel {
         FREE,
         TAKEN
     }
-
-    private static final String FIRST_STATION = "hello";
 
     private final LocalCluster local;
     private final TaskRunner runner;
@@ -193,14 +191,10 @@ public final class FirstRunModel {
         }
         sending = true;
         runner.run(BackgroundTask.quiet("first message", progress -> {
-                    boolean there = link.stations().stations().stream()
-                            .anyMatch(row -> row.name().equals(FIRST_STATION));
-                    if (!there) {
-                        link.createStation(StationRequest.named(FIRST_STATION));
-                    }
-                    return link.produce(FIRST_STATION, new ProduceRequest(null, body, null, null));
+                    FirstStation.createIfMissing(link);
+                    return link.produce(FirstStation.NAME, new ProduceRequest(null, body, null, null));
                 })
-                .onSuccess(stored -> done.at(FIRST_STATION, stored.partition(), stored.sequence()))
+                .onSuccess(stored -> done.at(FirstStation.NAME, stored.partition(), stored.sequence()))
                 .onFailure(failed)
                 .onFinished(() -> sending = false));
     }

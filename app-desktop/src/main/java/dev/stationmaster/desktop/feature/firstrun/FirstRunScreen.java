@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.feature.firstrun;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
+import static dev.stationmaster.desktop.shell.Session.Discovery.SEARCHING;
 
 import dev.stationmaster.desktop.control.BrandMark;
 import dev.stationmaster.desktop.control.Glyph;
@@ -26,6 +27,8 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -63,6 +66,9 @@ public final class FirstRunScreen implements Screen {
         life.onChange(model.checks(), this::showPorts);
         life.onChange(model.steps(), this::showSteps);
         life.follow(model.phaseProperty(), this::show);
+        life.follow(
+                desk.session().discoveryProperty().map(SEARCHING::equals),
+                _ -> show(model.phaseProperty().get()));
         memory.setId("first-memory");
         disk.setId("first-disk");
         life.follow(model.machineProperty(), machine -> machine.ifPresent(this::showMachine));
@@ -91,6 +97,12 @@ public final class FirstRunScreen implements Screen {
     }
 
     private void show(FirstRunModel.Phase phase) {
+        if (desk.session().discoveryProperty().get() == SEARCHING) {
+            Label connecting = Labels.text(t("first.connecting"), "first-title");
+            connecting.setId("first-connecting");
+            card.getChildren().setAll(Labels.row(14, new BrandMark(), connecting));
+            return;
+        }
         HBox title = Labels.row(14, new BrandMark(), Labels.text(t("first.title." + phase), "first-title"));
         card.getChildren().setAll(title);
         switch (phase) {
@@ -117,12 +129,26 @@ public final class FirstRunScreen implements Screen {
         card.getChildren()
                 .addAll(
                         Labels.paragraph(t("first.sentence"), "muted"),
-                        section(t("first.nodes"), choices(), memory),
+                        section(t("first.nodes"), startsOnEnter(choices(), start), memory),
                         section(t("first.data"), folder(), disk),
-                        section(t("first.ports"), portBox()),
+                        section(t("first.ports"), startsOnEnter(portBox(), start)),
                         why,
                         Labels.row(14, start, Labels.text(t("first.hint"), "key-value")));
         Platform.runLater(start::requestFocus);
+    }
+
+    /// A focused toggle button or check box would consume Enter before the default button gets it.
+    private static Node startsOnEnter(Node fields, Button start) {
+        fields.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ENTER) {
+                event.consume();
+                if (event.getTarget() instanceof ToggleButton choice) {
+                    choice.setSelected(true);
+                }
+                start.fire();
+            }
+        });
+        return fields;
     }
 
     private static Node section(String title, Node content, Node... findings) {
@@ -173,9 +199,12 @@ public final class FirstRunScreen implements Screen {
             choice.setSelected(model.nodesProperty().get() == count);
             choice.setAccessibleText(t("first.count", count) + ", " + t("first.count." + count));
             choice.setDisable(stored > 0 && stored != count);
-            choice.setOnAction(event -> {
-                choice.setSelected(true);
-                model.nodesProperty().set(count);
+            choice.setOnAction(event -> choice.setSelected(true));
+            // Arrow keys select a choice without firing it.
+            life.follow(choice.selectedProperty(), isSelected -> {
+                if (isSelected) {
+                    model.nodesProperty().set(count);
+                }
             });
             choice.setPrefWidth(190);
             choice.setMaxWidth(Double.MAX_VALUE);

@@ -2,19 +2,20 @@ package dev.stationmaster.desktop.feature.station;
 
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.shell.Session;
+import dev.stationmaster.desktop.traffic.MessageDraft;
 import dev.stationmaster.gateway.Json;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /// Messages that the user keeps to send them to a station again, and the one that was sent last.
 final class SavedMessages {
     /// The preferences are a small file.
-    static final int LENGTH_MAX = 16 * 1024;
+    private static final int LENGTH_MAX = 16 * 1024;
 
     private static final int COUNT_MAX = 20;
     private static final Logger LOG = LoggerFactory.getLogger(SavedMessages.class);
@@ -22,48 +23,77 @@ final class SavedMessages {
     private final Preferences preferences;
     private final String keptKey;
     private final String lastKey;
+    /// Release 0.1.0 stored the payload of the last message under this key, as plain text.
+    private final String lastPayloadKey;
 
     SavedMessages(Preferences preferences, Session session, String station) {
         this.preferences = preferences;
         keptKey = "messages.kept." + session.keptAs() + "." + station;
-        lastKey = "messages.last." + session.keptAs() + "." + station;
+        lastKey = "messages.sent." + session.keptAs() + "." + station;
+        lastPayloadKey = "messages.last." + session.keptAs() + "." + station;
     }
 
-    Optional<String> last() {
-        return Optional.of(preferences.get(lastKey, "")).filter(text -> !text.isEmpty());
+    static boolean canSave(MessageDraft message) {
+        int attributes = message.attributes().mapToInt(String::length).sum();
+        int names = message.headers().keySet().stream().mapToInt(String::length).sum();
+        return message.text().length() + attributes + names <= LENGTH_MAX;
     }
 
-    void sent(String text) {
-        if (text.length() <= LENGTH_MAX) {
-            preferences.put(lastKey, text);
+    Optional<MessageDraft> last() {
+        return read(lastKey).stream()
+                .findFirst()
+                .or(() -> Optional.of(preferences.get(lastPayloadKey, ""))
+                        .filter(text -> !text.isEmpty())
+                        .map(MessageDraft::of));
+    }
+
+    void sent(MessageDraft message) {
+        if (canSave(message)) {
+            write(lastKey, List.of(message));
         }
     }
 
     /// The newest first.
-    List<String> kept() {
+    List<MessageDraft> kept() {
+        return read(keptKey);
+    }
+
+    /// The oldest goes when there are too many.
+    void keep(MessageDraft message) {
+        List<MessageDraft> next = new ArrayList<>(kept());
+        next.remove(message);
+        next.addFirst(message);
+        write(keptKey, next.subList(0, Math.min(next.size(), COUNT_MAX)));
+    }
+
+    void forget(MessageDraft message) {
+        List<MessageDraft> next = new ArrayList<>(kept());
+        next.remove(message);
+        write(keptKey, next);
+    }
+
+    private List<MessageDraft> read(String key) {
         try {
-            return Arrays.asList(Json.mapper().readValue(preferences.get(keptKey, "[]"), String[].class));
+            return Json.mapper()
+                    .readTree(preferences.get(key, "[]"))
+                    .valueStream()
+                    .filter(element -> !element.isNull())
+                    .map(SavedMessages::message)
+                    .toList();
         } catch (JacksonException damaged) {
-            LOG.warn("Ignoring preference {}, which is not a JSON array of strings: {}", keptKey, damaged.getMessage());
+            LOG.warn("Ignoring preference {}, which is not a JSON array of messages: {}", key, damaged.getMessage());
             return List.of();
         }
     }
 
-    /// The oldest goes when there are too many.
-    void keep(String text) {
-        List<String> next = new ArrayList<>(kept());
-        next.remove(text);
-        next.addFirst(text);
-        write(next.subList(0, Math.min(next.size(), COUNT_MAX)));
+    /// Release 0.1.0 saved a message as a string with its payload.
+    private static MessageDraft message(JsonNode element) {
+        return element.isString()
+                ? MessageDraft.of(element.asString())
+                : Json.mapper().treeToValue(element, MessageDraft.class);
     }
 
-    void forget(String text) {
-        List<String> next = new ArrayList<>(kept());
-        next.remove(text);
-        write(next);
-    }
-
-    private void write(List<String> texts) {
-        preferences.put(keptKey, Json.mapper().writeValueAsString(texts));
+    private void write(String key, List<MessageDraft> messages) {
+        preferences.put(key, Json.mapper().writeValueAsString(messages));
     }
 }

@@ -8,12 +8,14 @@ import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
+import dev.stationmaster.desktop.traffic.MessageDraft;
 import dev.stationmaster.desktop.traffic.Sending;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -22,19 +24,17 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 
-/// The producer: a text, how often it is sent, and the messages that are kept for this station.
+/// The producer: a message, how often it is sent, and the messages that are kept for this station.
 final class SendDialog {
     private static final int PREVIEW = 60;
 
     private final Desk desk;
     private final SavedMessages saved;
-    private final Map<String, String> headers;
     private final Consumer<Sending> typed;
-    private final TextArea body;
+    private final MessageFields fields;
     private final CheckBox template = new CheckBox(t("station.send.template"));
     private final TextField times = number("send-times", "1", t("station.send.times"));
     private final TextField perSecond = number("send-rate", "10", t("station.send.rate"));
@@ -42,32 +42,25 @@ final class SendDialog {
     private final Label refusal = Labels.paragraph("", "tone-text-bad");
     private final Button act;
 
-    /// @param headers of the message that is sent again; none for a new one
     /// @param typed hears what would be sent now, as often as that changes
     /// @param send what the user wants to be sent, and who hears that it failed
     SendDialog(
             Desk desk,
             Lifetime life,
             SavedMessages saved,
-            String text,
-            Map<String, String> headers,
+            MessageFields fields,
             Consumer<Sending> typed,
             BiConsumer<Sending, Consumer<Throwable>> send) {
         this.desk = desk;
         this.saved = saved;
-        this.headers = headers;
+        this.fields = fields;
         this.typed = typed;
-        body = new TextArea(text);
-        body.setId("send-body");
-        body.setPrefRowCount(8);
-        body.setPrefWidth(560);
-        body.setAccessibleText(t("station.send.body"));
         template.setId("send-template");
         problem.setId("send-problem");
         refusal.setId("send-refusal");
         refusal.managedProperty().bind(refusal.textProperty().isNotEmpty());
         act = Labels.button("dialog-act", t("station.send.act"), () -> send.accept(sending(), this::failed), "main");
-        life.follow(body.textProperty(), now -> check());
+        fields.onChange(life, this::check);
         life.follow(template.selectedProperty(), now -> check());
         life.follow(times.textProperty(), now -> check());
         life.follow(perSecond.textProperty(), now -> check());
@@ -82,15 +75,17 @@ final class SendDialog {
         VBox form = new VBox(
                 8,
                 Labels.row(8, Labels.text(t("station.send.body"), "strong"), Labels.spring(), kept),
-                body,
+                fields.body(),
+                fields.attributes(),
                 template,
                 Labels.row(
                         8, times, Labels.text(t("station.send.times")), perSecond, Labels.text(t("station.send.rate"))),
                 problem,
                 refusal,
                 note);
+        form.setPrefWidth(600);
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
-        desk.dialogs().show(title, form, body, cancel, act);
+        desk.dialogs().show(title, form, fields.body(), cancel, act);
     }
 
     private void failed(Throwable failure) {
@@ -102,24 +97,33 @@ final class SendDialog {
     }
 
     private Sending sending() {
-        return new Sending(body.getText(), headers, template.isSelected(), (int) count(times), (int) count(perSecond));
+        return new Sending(fields.draft(), template.isSelected(), (int) count(times), (int) count(perSecond));
     }
 
     /// A wrong number has to be set right first; text that is no JSON may be sent.
     private void check() {
         refusal.setText("");
-        String wrong = wrong(times, "station.send.times", Sending.TIMES_MAX);
-        if (wrong.isEmpty()) {
-            wrong = wrong(perSecond, "station.send.rate", Sending.PER_SECOND_MAX);
-        }
+        String wrong = Stream.of(
+                        fields.problem(),
+                        wrong(times, "station.send.times", Sending.TIMES_MAX),
+                        wrong(perSecond, "station.send.rate", Sending.PER_SECOND_MAX),
+                        repeatedId(sending()))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
         act.setDisable(!wrong.isEmpty());
         if (wrong.isEmpty()) {
             typed.accept(sending());
-            String message = sending().message(1, Clock.systemUTC());
+            String message = sending().message(1, Clock.systemUTC()).text();
             String json = Payload.looksLikeJson(message) ? Payload.problem(message) : "";
             wrong = json.isEmpty() ? "" : t("station.send.problem", json);
         }
         problem.setText(wrong);
+    }
+
+    private static String repeatedId(Sending sending) {
+        String id = sending.draft().messageId();
+        return sending.times() > 1 && !id.isEmpty() && !sending.expands(id) ? t("station.send.id.repeated") : "";
     }
 
     /// 0 when the text is not a whole number.
@@ -135,14 +139,14 @@ final class SendDialog {
 
     private ContextMenu menu() {
         ContextMenu menu = new ContextMenu();
-        List<String> all = saved.kept();
-        for (String text : all) {
-            menu.getItems().add(item(preview(text), () -> body.setText(text)));
+        List<MessageDraft> all = saved.kept();
+        for (MessageDraft message : all) {
+            menu.getItems().add(item(preview(message), () -> fields.set(message)));
         }
         if (!all.isEmpty()) {
             menu.getItems().add(new SeparatorMenuItem());
         }
-        String now = body.getText();
+        MessageDraft now = fields.draft();
         boolean isKept = all.contains(now);
         MenuItem change = item(t(isKept ? "station.send.forget" : "station.send.keep"), () -> {
             if (isKept) {
@@ -151,7 +155,9 @@ final class SendDialog {
                 saved.keep(now);
             }
         });
-        change.setDisable(now.isBlank() || now.length() > SavedMessages.LENGTH_MAX);
+        change.setDisable(now.equals(MessageDraft.of(""))
+                || !SavedMessages.canSave(now)
+                || !fields.problem().isEmpty());
         menu.getItems().add(change);
         return menu;
     }
@@ -163,8 +169,19 @@ final class SendDialog {
         return item;
     }
 
-    private static String preview(String text) {
-        String line = text.strip().replaceAll("\\s+", " ");
+    /// Starts with what distinguishes messages of the same payload.
+    private static String preview(MessageDraft message) {
+        String partition = message.partition() == 0 ? "" : t("station.send.kept.partition", message.partition());
+        String line = Stream.of(
+                        message.subject(),
+                        message.key(),
+                        partition,
+                        message.text(),
+                        HeaderLines.format(message.headers()),
+                        message.messageId())
+                .filter(part -> !part.isBlank())
+                .map(part -> part.strip().replaceAll("\\s+", " "))
+                .collect(Collectors.joining(" · "));
         return line.length() <= PREVIEW ? line : line.substring(0, PREVIEW) + "…";
     }
 

@@ -16,20 +16,12 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
-import dev.stationmaster.desktop.traffic.Sending;
-import dev.stationmaster.gateway.contract.MessagesView.Message;
-import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.StationView;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -44,15 +36,12 @@ import javafx.scene.layout.VBox;
 /// One station: its head and tabs, and below them the overview or its messages.
 public final class StationScreen implements Screen {
     private static final int HEAD_BEATS = 5;
-    private static final int COMMAND_MAX = 200;
 
     private final Desk desk;
-    private final Lifetime life;
     private final StationModel model;
     private final MessagesModel messages;
     private final Deed edit;
     private final boolean isReading;
-    /// Only its own clients know what to send to which subject.
     private final boolean isStream;
     private final PageHead head;
     private final Drawing headDrawing = new Drawing();
@@ -62,7 +51,6 @@ public final class StationScreen implements Screen {
     private final Runnable find;
     private final Supplier<List<Deed>> deeds;
     private final Deed send;
-    private final SavedMessages saved;
     private final VBox root;
     private int beats;
 
@@ -76,13 +64,12 @@ public final class StationScreen implements Screen {
             boolean isReading,
             Clock clock) {
         this.desk = desk;
-        this.life = life;
         this.model = model;
         this.messages = messages;
         this.edit = edit;
         this.isReading = isReading;
         isStream = StationName.isStream(model.name());
-        saved = new SavedMessages(desk.preferences(), desk.session(), model.name());
+        SendMessage sender = new SendMessage(desk, life, model, messages);
         head = new PageHead(
                 StationName.of(model.name()),
                 List.of(
@@ -92,23 +79,23 @@ public final class StationScreen implements Screen {
         Button connect = Labels.button(
                 "act-connect", t("station.connect"), () -> desk.navigator().go(new Place.Connect()));
         String sample = t("station.send.sample").strip().replaceAll("\\s+", " ");
-        send = Deed.of(Action.MESSAGE_SEND, List.of(model.name(), sample), this::askSend);
+        send = Deed.of(Action.MESSAGE_SEND, List.of(model.name(), sample), sender::compose);
         if (isStream) {
-            head.actions(connect);
+            head.actions(connect, desk.actions().button(send, "main"));
         } else {
             head.actions(connect, desk.actions().button(edit), desk.actions().button(send, "main"));
         }
         tabs();
         Node content;
         if (isReading) {
-            boolean onlyReads = isStream || !desk.actions().isOpen(Action.MESSAGE_SEND, model.name());
+            boolean onlyReads = !desk.actions().isOpen(Action.MESSAGE_SEND, model.name());
             MessagesPane browser = new MessagesPane(
-                    desk, life, model, messages, onlyReads ? Optional.empty() : Optional.of(this::again));
+                    desk, life, model, messages, onlyReads ? Optional.empty() : Optional.of(sender::resend));
             content = new StatePane<>(
                     life,
                     browser.node(),
                     messages,
-                    browser.offers(onlyReads ? Optional.empty() : Optional.of(this::askSend)));
+                    browser.offers(onlyReads ? Optional.empty() : Optional.of(sender::compose)));
             escape = browser::escape;
             find = browser::find;
             deeds = browser::deeds;
@@ -146,7 +133,7 @@ public final class StationScreen implements Screen {
 
     @Override
     public List<Deed> deeds() {
-        return Stream.concat(isStream ? Stream.empty() : Stream.of(send, edit), deeds.get().stream())
+        return Stream.concat(isStream ? Stream.of(send) : Stream.of(send, edit), deeds.get().stream())
                 .toList();
     }
 
@@ -232,71 +219,5 @@ public final class StationScreen implements Screen {
         return !isStream && settings.retentionType().equals("ack_based")
                 ? t("station.held", settings.retention())
                 : settings.retention();
-    }
-
-    private void askSend() {
-        Label command = Labels.text("", "mono", "tone-text-accent");
-        new SendDialog(
-                        desk,
-                        life,
-                        saved,
-                        saved.last().orElse(t("station.send.sample")),
-                        Map.of(),
-                        sending -> command.setText(command(sending)),
-                        this::sendNew)
-                .show(t("station.send.title", model.name()), true, command);
-    }
-
-    /// Offers what a message says to be changed and sent as a new one.
-    private void again(Message message) {
-        Map<String, String> headers = new LinkedHashMap<>();
-        message.headers().forEach(header -> headers.putIfAbsent(header.name(), header.value()));
-        String text = new String(Base64.getDecoder().decode(message.payload()), StandardCharsets.UTF_8);
-        Node note =
-                Labels.paragraph(headers.isEmpty() ? "" : t("station.again.headers", headers.toString()), "key-value");
-        new SendDialog(desk, life, saved, text, headers, sending -> {}, this::send)
-                .show(t("station.again.title", message.partition(), Figures.count(message.sequence())), false, note);
-    }
-
-    /// The same on the command line, where it is short enough to be read.
-    private String command(Sending sending) {
-        if (sending.text().length() > COMMAND_MAX) {
-            return "";
-        }
-        List<String> words = new ArrayList<>(List.of(model.name(), sending.text()));
-        if (sending.isTemplate()) {
-            words.add("--template");
-        }
-        if (sending.times() > 1) {
-            words.add("--count=" + sending.times());
-        }
-        return desk.actions()
-                .command(Deed.of(Action.MESSAGE_SEND, words, () -> {}))
-                .orElse("");
-    }
-
-    private void sendNew(Sending sending, Consumer<Throwable> failed) {
-        saved.sent(sending.text());
-        send(sending, failed);
-    }
-
-    private void send(Sending sending, Consumer<Throwable> failed) {
-        if (sending.times() == 1) {
-            model.send(sending, this::sent, failed);
-            return;
-        }
-        desk.dialogs().close();
-        desk.navigator().go(Place.Messages.newest(model.name()));
-        model.repeat(
-                sending,
-                last -> desk.notices().done(t("station.sent.all", sending.times(), model.name())),
-                desk.notices()::failed);
-    }
-
-    private void sent(ProduceRequest.Produced stored) {
-        desk.dialogs().close();
-        desk.notices().done(t("station.sent", model.name(), stored.partition(), Figures.count(stored.sequence())));
-        messages.showNewest(stored.partition(), stored.sequence());
-        desk.navigator().go(Place.Messages.newest(model.name()));
     }
 }

@@ -11,6 +11,7 @@ import dev.stationmaster.gateway.contract.ClusterView;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import javafx.collections.FXCollections;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,8 @@ class ClusterModelTest {
         assertThat(ClusterModel.copy(emails, 2)).isEqualTo(ClusterModel.Copy.CATCHING_UP);
         assertThat(ClusterModel.copy(emails, 3)).isEqualTo(ClusterModel.Copy.ABSENT);
         assertThat(ClusterModel.copy(emails, 4)).isEqualTo(ClusterModel.Copy.NONE);
+        assertThat(ClusterModel.copy(emails, 3, Set.of(3, 4))).isEqualTo(ClusterModel.Copy.UNKNOWN);
+        assertThat(ClusterModel.copy(emails, 4, Set.of(3, 4))).isEqualTo(ClusterModel.Copy.NONE);
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +42,8 @@ class ConnectScreenTest {
     Path folder;
 
     private final ObservableList<EventView> events = FXCollections.observableArrayList();
+
+    private final PreviewLink link = new PreviewLink();
 
     @BeforeAll
     static void toolkit() throws Exception {
@@ -74,6 +77,21 @@ class ConnectScreenTest {
         }
     }
 
+    @Test
+    void theStationOfTheSnippetsIsOfferedWhileItIsMissing() throws Exception {
+        link.isNew = true;
+        try (FxTaskRunner runner = new FxTaskRunner()) {
+            Region screen = Camera.onFx(() -> open(runner));
+            assertThat(Camera.onFx(() -> screen.lookup("#connect-first-station").isVisible()))
+                    .isTrue();
+            Camera.onFx(() -> {
+                ((Button) screen.lookup("#act-create-first-station")).fire();
+                return true;
+            });
+            assertThat(link.calls).contains("create hello");
+        }
+    }
+
     private Region open(FxTaskRunner runner) {
         Desk desk = new Desk(
                 new Session(),
@@ -83,10 +101,10 @@ class ConnectScreenTest {
                 new Theme(Tone.DARK),
                 runner,
                 Preferences.read(folder.resolve("preferences")));
-        PreviewLink link = new PreviewLink();
         ConnectModel model = new ConnectModel(() -> link, new DirectTaskRunner(), Clock.systemUTC());
         Region screen = new ConnectScreen(desk, new Lifetime(), model, events, OPENED).node();
         model.refresh();
+        model.firstStation().refresh();
         new Scene(screen);
         screen.applyCss();
         return screen;

@@ -9,11 +9,14 @@ import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.preview.PreviewCluster;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.task.DirectTaskRunner;
+import dev.stationmaster.gateway.contract.StationRequest;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FirstRunModelTest {
     private final DirectTaskRunner runner = new DirectTaskRunner();
@@ -69,6 +72,22 @@ class FirstRunModelTest {
         assertThat(model.problemProperty().get())
                 .hasValueSatisfying(problem -> assertThat(problem.code()).isEqualTo("SM-CANCELLED"));
         assertThat(ready).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "3, 3", "5, 3"})
+    void theFirstStationIsReplicatedWhereThereAreEnoughNodes(int nodeCount, int replicas) {
+        List<StationRequest> created = new ArrayList<>();
+        PreviewLink link = new PreviewLink() {
+            @Override
+            public void createStation(StationRequest request) {
+                created.add(request);
+            }
+        };
+        link.isNew = true;
+        link.nodes = nodeCount;
+        model.sendFirst(link, "{}", (_, _, _) -> {}, _ -> {});
+        assertThat(created).extracting(StationRequest::replicas).containsExactly(replicas);
     }
 
     @Test

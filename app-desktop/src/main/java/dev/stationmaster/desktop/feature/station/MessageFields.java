@@ -1,0 +1,123 @@
+package dev.stationmaster.desktop.feature.station;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.traffic.MessageDraft;
+import dev.stationmaster.gateway.contract.StationView;
+import java.util.List;
+import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Control;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/// The input fields of a message: payload, headers and ID, and key and partition for a station or the subject for a
+/// NATS stream.
+final class MessageFields {
+    private static final int AUTOMATIC = 0;
+
+    private final TextArea body = new TextArea();
+    private final TextArea headers = new TextArea();
+    private final TextField key = new TextField();
+    private final TextField messageId = new TextField();
+    private final TextField subject = new TextField();
+    private final ComboBox<Integer> partition = new ComboBox<>();
+    private final VBox attributes;
+
+    MessageFields(Lifetime life, StationModel station) {
+        body.setId("send-body");
+        body.setPrefRowCount(6);
+        body.setPrefWidth(600);
+        body.setAccessibleText(t("station.send.body"));
+        headers.setPrefRowCount(2);
+        headers.setPromptText(t("station.send.headers.prompt"));
+        key.setPromptText(t("station.send.optional"));
+        messageId.setPromptText(t("station.send.optional"));
+        subject.setPromptText(t("station.send.subject.prompt"));
+        partition.setConverter(Labels.choices(
+                number -> number == AUTOMATIC ? t("station.send.partition.auto") : String.valueOf(number)));
+        partition.getItems().add(AUTOMATIC);
+        partition.setValue(AUTOMATIC);
+        life.follow(station.stateProperty(), state -> state.best().ifPresent(this::offerPartitions));
+        life.follow(key.textProperty(), text -> {
+            // The key determines the partition.
+            partition.setDisable(!text.isEmpty());
+            if (!text.isEmpty()) {
+                partition.setValue(AUTOMATIC);
+            }
+        });
+        Node id = labeled("send-id", t("station.send.id"), messageId);
+        HBox row = StationName.isStream(station.name())
+                ? new HBox(10, labeled("send-subject", t("station.send.subject"), subject), id)
+                : new HBox(
+                        10,
+                        labeled("send-key", t("station.send.key"), key),
+                        labeled("send-partition", t("station.send.partition"), partition),
+                        id);
+        attributes = new VBox(8, labeled("send-headers", t("station.send.headers"), headers), row);
+    }
+
+    Node body() {
+        return body;
+    }
+
+    /// The fields below the payload.
+    Node attributes() {
+        return attributes;
+    }
+
+    void onChange(Lifetime life, Runnable changed) {
+        List.of(body, headers, key, messageId, subject)
+                .forEach(field -> life.follow(field.textProperty(), _ -> changed.run()));
+        life.follow(partition.valueProperty(), _ -> changed.run());
+    }
+
+    void set(MessageDraft message) {
+        body.setText(message.text());
+        headers.setText(HeaderLines.format(message.headers()));
+        partition.setValue(message.partition());
+        key.setText(message.key());
+        messageId.setText(message.messageId());
+        subject.setText(message.subject());
+    }
+
+    MessageDraft draft() {
+        return new MessageDraft(
+                body.getText(),
+                HeaderLines.parse(headers.getText()).headers(),
+                key.getText(),
+                messageId.getText().strip(),
+                partition.getValue(),
+                subject.getText().strip());
+    }
+
+    /// What is wrong with the headers; `""` if nothing is.
+    String problem() {
+        return HeaderLines.parse(headers.getText()).problem();
+    }
+
+    private void offerPartitions(StationView view) {
+        IntStream.rangeClosed(partition.getItems().size(), view.settings().partitions())
+                .forEach(partition.getItems()::add);
+    }
+
+    private static Node labeled(String id, String name, Control field) {
+        field.setId(id);
+        field.setAccessibleText(name);
+        field.setMaxWidth(Double.MAX_VALUE);
+        Label label = Labels.text(name, "strong");
+        label.setLabelFor(field);
+        VBox box = new VBox(4, label, field);
+        box.setPrefWidth(1);
+        HBox.setHgrow(box, Priority.ALWAYS);
+        return box;
+    }
+}

@@ -1,0 +1,146 @@
+package dev.stationmaster.desktop.feature.station;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.action.Action;
+import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.traffic.MessageDraft;
+import dev.stationmaster.desktop.traffic.Sending;
+import dev.stationmaster.gateway.contract.MessagesView.Message;
+import dev.stationmaster.gateway.contract.ProduceRequest.Produced;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.control.Label;
+
+/// Opens the send dialog of a station or NATS stream, sends what the user entered and reports the result.
+final class SendMessage {
+    private static final int COMMAND_LENGTH_MAX = 240;
+
+    private final Desk desk;
+    private final Lifetime life;
+    private final StationModel model;
+    private final MessagesModel messages;
+    private final SavedMessages saved;
+    private final boolean isStream;
+
+    SendMessage(Desk desk, Lifetime life, StationModel model, MessagesModel messages) {
+        this.desk = desk;
+        this.life = life;
+        this.model = model;
+        this.messages = messages;
+        saved = new SavedMessages(desk.preferences(), desk.session(), model.name());
+        isStream = StationName.isStream(model.name());
+    }
+
+    /// Starts from the message that was sent last.
+    void compose() {
+        Label command = Labels.paragraph("", "mono", "tone-text-accent");
+        command.setId("send-command");
+        MessageFields fields = fields(saved.last().orElseGet(() -> MessageDraft.of(t("station.send.sample"))));
+        new SendDialog(desk, life, saved, fields, sending -> command.setText(command(sending)), (sending, failed) -> {
+                    saved.sent(sending.draft());
+                    send(sending, failed);
+                })
+                .show(t("station.send.title", StationName.of(model.name())), true, command);
+    }
+
+    /// Starts from a stored message, without its ID: with that, the new message would be dropped as a duplicate.
+    void resend(Message message) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        message.headers().forEach(header -> headers.putIfAbsent(header.name(), header.value()));
+        boolean hadId = headers.keySet()
+                .removeIf(
+                        name -> name.equalsIgnoreCase("Nats-Msg-Id") || (!isStream && name.equalsIgnoreCase("msg-id")));
+        String text = new String(Base64.getDecoder().decode(message.payload()), StandardCharsets.UTF_8);
+        MessageDraft draft =
+                new MessageDraft(text, headers, "", "", isStream ? 0 : message.partition(), message.subject());
+        new SendDialog(desk, life, saved, fields(draft), _ -> {}, this::send)
+                .show(
+                        t("station.again.title", message.partition(), Figures.count(message.sequence())),
+                        false,
+                        Labels.paragraph(hadId ? t("station.again.id") : "", "key-value"));
+    }
+
+    private MessageFields fields(MessageDraft draft) {
+        MessageFields fields = new MessageFields(life, model);
+        fields.set(draft);
+        return fields;
+    }
+
+    private String command(Sending sending) {
+        return arguments(model.name(), sending)
+                .flatMap(arguments -> desk.actions().command(Deed.of(Action.MESSAGE_SEND, arguments, () -> {})))
+                .filter(command -> command.length() <= COMMAND_LENGTH_MAX
+                        && command.lines().count() <= 4)
+                .orElse("");
+    }
+
+    /// The arguments of the equivalent `produce` command. Empty where there is none: the command does not send to
+    /// streams, and expands placeholders only in the payload.
+    static Optional<List<String>> arguments(String station, Sending sending) {
+        MessageDraft draft = sending.draft();
+        if (StationName.isStream(station)
+                || draft.attributes().anyMatch(sending::expands)
+                || draft.headers().keySet().stream().anyMatch(name -> name.contains("="))) {
+            return Optional.empty();
+        }
+        List<String> arguments = new ArrayList<>(List.of(station, draft.text()));
+        draft.headers().forEach((name, value) -> arguments.add("--header=" + name + "=" + value));
+        if (!draft.messageId().isEmpty()) {
+            arguments.add("--header=msg-id=" + draft.messageId());
+        }
+        String key = draft.key().isEmpty() ? draft.messageId() : draft.key();
+        if (draft.partition() != 0) {
+            arguments.add("--partition=" + draft.partition());
+        } else if (!key.isEmpty()) {
+            arguments.add("--key=" + key);
+        }
+        if (sending.isTemplate()) {
+            arguments.add("--template");
+        }
+        if (sending.times() > 1) {
+            arguments.add("--count=" + sending.times());
+        }
+        return Optional.of(arguments);
+    }
+
+    private void send(Sending sending, Consumer<Throwable> failed) {
+        if (sending.times() == 1) {
+            model.send(sending, this::onSent, failed);
+            return;
+        }
+        desk.dialogs().close();
+        desk.navigator().go(Place.Messages.newest(model.name()));
+        model.repeat(
+                sending,
+                last -> desk.notices()
+                        .done(
+                                last.duplicate()
+                                        ? describe("station.sent.stopped", last)
+                                        : t("station.sent.all", sending.times(), StationName.of(model.name()))),
+                desk.notices()::failed);
+    }
+
+    private void onSent(Produced stored) {
+        desk.dialogs().close();
+        desk.notices().done(describe(stored.duplicate() ? "station.sent.duplicate" : "station.sent", stored));
+        messages.showNewest(stored.partition(), stored.sequence());
+        desk.navigator().go(Place.Messages.newest(model.name()));
+    }
+
+    private String describe(String key, Produced stored) {
+        return t(key, StationName.of(model.name()), stored.partition(), Figures.count(stored.sequence()));
+    }
+}

@@ -1,0 +1,37 @@
+package dev.stationmaster.desktop.feature.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.desktop.live.ViewState;
+import dev.stationmaster.desktop.preview.ClusterViews;
+import dev.stationmaster.gateway.contract.ClusterView;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class NodeOutageTest {
+    @Test
+    void aStationIsNamedForTheNodeOfItsOnlyReplica() {
+        ClusterView view = ClusterViews.edited(json -> json.withArray("/partitions/3/members")
+                .removeIf(member -> member.get("node").asInt() != 1));
+        assertThat(describe(view, 1))
+                .isEqualTo("This station becomes unavailable, in whole or in part, until the node is back: payments.");
+        assertThat(describe(view, 2)).isEqualTo("No station becomes unavailable.");
+    }
+
+    @Test
+    void aSecondFailureStopsEveryReplicatedStation() {
+        assertThat(describe(ClusterViews.inState("degraded", "killed"), 2))
+                .startsWith("These stations become unavailable")
+                .endsWith(": orders, payments, emails, audit, clicks.");
+    }
+
+    @Test
+    void nothingIsPromisedWithoutACurrentViewOfThePartitions() {
+        assertThat(describe(ClusterViews.inState("unknown"), 1)).contains("is unknown");
+        assertThat(describe(ClusterViews.inState("healthy").brief(), 1)).contains("is unknown");
+    }
+
+    private static String describe(ClusterView view, int node) {
+        return NodeOutage.describe(new ViewState.Fresh<>(view, Instant.EPOCH), node);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.stationmaster.gateway.message;
+
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.Outgoing;
+import dev.stationmaster.gateway.broker.PubAck;
+import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.sdk.Name;
+import dev.stationmaster.gateway.sdk.PartitionChoice;
+import dev.stationmaster.gateway.sdk.Retry;
+import dev.stationmaster.gateway.station.StationAdmin;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/// Publishes a message that a user entered in the console or the dashboard to a station or a NATS stream. Thread-safe.
+final class MessageSender {
+    private static final String PRODUCER = "console";
+    private static final Duration FAILOVER_TIME = Duration.ofSeconds(8);
+    private static final Duration ACK_TIMEOUT = Duration.ofSeconds(15);
+
+    private final BrokerLink link;
+    private final StationAdmin stations;
+    private final MessageSchemas schemas;
+    private final AtomicInteger turn = new AtomicInteger();
+
+    MessageSender(BrokerLink link, StationAdmin stations, MessageSchemas schemas) {
+        this.link = link;
+        this.stations = stations;
+        this.schemas = schemas;
+    }
+
+    ProduceRequest.Produced send(String name, ProduceRequest request, Rights rights) {
+        StationsReply.Station station = stations.get(name);
+        int partition = partition(station, request);
+        Outgoing message = StationsReply.isStream(station.name())
+                ? toStream(station, request, rights)
+                : toStation(station, partition, request);
+        PubAck ack = Retry.whileNothingHappened(FAILOVER_TIME, () -> publish(message));
+        return new ProduceRequest.Produced(partition, ack.sequence(), ack.duplicate());
+    }
+
+    private Outgoing toStation(StationsReply.Station station, int partition, ProduceRequest request) {
+        if (!orEmpty(request.subject()).isEmpty()) {
+            throw Refusal.invalid("'subject' applies only to NATS streams, and " + station.name() + " is a station");
+        }
+        List<Map.Entry<String, String>> headers = headers(request, "msg-id");
+        headers.add(Map.entry("$memphis_producedBy", PRODUCER));
+        headers.add(Map.entry("$memphis_connectionId", link.connectionId()));
+        Outgoing message = new Outgoing(Name.ofStation(station.name()).subject(partition), headers, payload(request));
+        schemas.check(station, message.payload());
+        return message;
+    }
+
+    private Outgoing toStream(StationsReply.Station stream, ProduceRequest request, Rights rights) {
+        String name = stream.name().substring(StationsReply.STREAM.length());
+        if (!orEmpty(request.key()).isEmpty()) {
+            throw Refusal.invalid("'key' applies only to stations, and " + name + " is a NATS stream; use 'subject'");
+        }
+        String subject =
+                new StreamSubjects(name, stations.subjects(stream)).resolve(orEmpty(request.subject()), rights);
+        return new Outgoing(subject, headers(request, "Nats-Msg-Id"), payload(request));
+    }
+
+    private int partition(StationsReply.Station station, ProduceRequest request) {
+        List<Integer> partitions = station.partitionList().stream()
+                .map(StationsReply.Partition::partition)
+                .sorted()
+                .toList();
+        int requested = Objects.requireNonNullElse(request.partition(), 0);
+        String key = orEmpty(request.key());
+        if (requested == 0) {
+            // Duplicates are detected per partition, so equal IDs must go to the same one.
+            String hashed = key.isEmpty() ? orEmpty(request.messageId()) : key;
+            PartitionChoice choice =
+                    hashed.isEmpty() ? new PartitionChoice.RoundRobin() : new PartitionChoice.Key(hashed);
+            return choice.of(partitions, turn);
+        }
+        if (!key.isEmpty()) {
+            throw Refusal.invalid("'key' and 'partition' cannot be combined");
+        }
+        if (!partitions.contains(requested)) {
+            throw Refusal.invalid("Partition " + requested + " does not exist; valid partitions are " + partitions);
+        }
+        return requested;
+    }
+
+    private PubAck publish(Outgoing message) {
+        try {
+            return link.publish(message, ACK_TIMEOUT).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RuntimeException cause) {
+                throw cause;
+            }
+            throw e;
+        }
+    }
+
+    private static List<Map.Entry<String, String>> headers(ProduceRequest request, String idHeader) {
+        String id = orEmpty(request.messageId());
+        List<Map.Entry<String, String>> headers = new ArrayList<>();
+        Map<String, String> given = request.headers() == null ? Map.of() : request.headers();
+        given.forEach((name, value) -> {
+            Outgoing.checkHeaderName(name);
+            if (value == null) {
+                throw Refusal.invalid("Header " + name + " has no value (expected: a single line of text)");
+            }
+            if (!id.isEmpty() && name.equalsIgnoreCase(idHeader)) {
+                throw Refusal.invalid("A message ID and the header " + name + " cannot be combined");
+            }
+            headers.add(Map.entry(name, value));
+        });
+        if (!id.isEmpty()) {
+            headers.add(Map.entry(idHeader, id));
+        }
+        return headers;
+    }
+
+    private static byte[] payload(ProduceRequest request) {
+        String text = request.text();
+        if (text != null) {
+            return text.getBytes(StandardCharsets.UTF_8);
+        }
+        try {
+            return Base64.getDecoder().decode(orEmpty(request.payload()));
+        } catch (IllegalArgumentException _) {
+            throw Refusal.invalid("'payload' is not valid base64; use 'text' for a plain-text payload");
+        }
+    }
+
+    private static String orEmpty(@Nullable String text) {
+        return text == null ? "" : text;
+    }
+}
