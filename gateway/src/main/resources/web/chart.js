@@ -1,6 +1,7 @@
 // Lines over time, as SVG.
 import { html, nothing, svg } from './lit-html.js';
-import { count, minute, time } from './figures.js';
+import { clock, count, minute, span } from './figures.js';
+import { t } from './texts.js';
 
 /** A path through the known values; a gap is a gap. */
 export function path(values, width, height, max, left = 0, top = 0) {
@@ -25,7 +26,7 @@ export const spark = (values, tone, label = '') => html`
   <svg class="spark ${tone}" viewBox="0 0 220 34" preserveAspectRatio="none" role=${label ? 'img' : 'presentation'}
     aria-label=${label || nothing}><path d=${path(values, 220, 30, Math.max(10, highest(values) * 1.05), 0, 2)}/></svg>`;
 
-const LEFT = 56;
+const LEFT = 72;
 const TOP = 20;
 const HEIGHT = 120;
 /** Spans below this are labelled with seconds. */
@@ -50,7 +51,7 @@ export function thin(values, points) {
  * @param width in pixels
  * @param label what it shows, in words
  */
-export function chart(lines, { from, to, ticks = [], width, label }) {
+function chart(lines, { from, to, ticks = [], width, label }) {
   const inner = width - LEFT - 12;
   const top = ceiling(Math.max(10, ...lines.map(line => highest(line.values))));
   const x = at => LEFT + (inner * (at - from)) / Math.max(1, to - from);
@@ -63,6 +64,26 @@ export function chart(lines, { from, to, ticks = [], width, label }) {
       <text class="said" x=${x(tick.at) + (x(tick.at) > width / 2 ? -6 : 6)} y=${TOP + 12 + row * 14}
         text-anchor=${x(tick.at) > width / 2 ? 'end' : 'start'}>${tick.text}</text>`)}
     ${[0, 1, 2, 3].map(part => svg`<text class="mono" x=${LEFT + (inner * part) / 3} y=${TOP + HEIGHT + 22}
-      text-anchor=${['start', 'middle', 'middle', 'end'][part]}>${(to - from < SHORT_MILLIS ? time : minute)(from + ((to - from) * part) / 3)}</text>`)}
+      text-anchor=${['start', 'middle', 'middle', 'end'][part]}>${(to - from < SHORT_MILLIS ? clock : minute)(from + ((to - from) * part) / 3)}</text>`)}
   </svg>`;
+}
+
+const MARKED_EVENTS = new Set(['leader', 'quorum-lost', 'quorum-back']);
+
+const lag = ({ undelivered, ackPending }) =>
+  undelivered.map((value, at) => (value === null || ackPending[at] === null ? null : value + ackPending[at]));
+
+/**
+ * The lag of some groups of a station, with its changes of leader.
+ *
+ * @param groups `{name, tone}`
+ */
+export function lagChart(history, groups, width, label) {
+  const lines = groups.map(group => ({ ...group, values: Object.hasOwn(history.groups, group.name) ? lag(history.groups[group.name]) : [] }));
+  const from = history.endMillis - (Math.max(1, ...lines.map(line => line.values.length)) - 1) * history.stepMillis;
+  const ticks = history.events.filter(event => MARKED_EVENTS.has(event.kind)).map(event => ({
+    at: event.atMillis,
+    text: t.station.happened[event.kind] + (event.durationMillis ? `, ${span(event.durationMillis)}` : ''),
+  }));
+  return chart(lines, { from, to: history.endMillis, ticks, width, label });
 }

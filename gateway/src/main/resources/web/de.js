@@ -6,17 +6,26 @@ const list = names => (names.length < 2 ? names.join('') : `${names.slice(0, -1)
 const nodes = numbers => list(numbers.map(number => `Knoten ${number}`));
 const stations = trouble => trouble.stations.join(', ') + (trouble.more ? ` und ${trouble.more} weitere` : '');
 
+function newLeader({ node, raftGroup }, durationMillis, partitions) {
+  const names = partitions.filter(one => one.group === raftGroup).map(one => `${one.station}/${one.partition}`);
+  const led = raftGroup === 'meta' ? 'der Metadaten' : `von ${names.length > 2 ? `${names[0]} und ${names.length - 1} weiteren Partitionen` : list(names) || raftGroup}`;
+  return `Knoten ${node} wurde zum Leader ${led} gewählt${durationMillis ? ` (${span(durationMillis)} ohne Leader)` : ''}.`;
+}
+
 export const de = {
   skip: 'Zum Inhalt',
   places: { overview: 'Übersicht', stations: 'Stationen', groups: 'Gruppen', letters: 'Dead Letters', cluster: 'Cluster' },
   navigation: 'Hauptnavigation',
   account: user => `Angemeldet als ${user}`,
   signOut: 'Abmelden',
-  rest: 'Suche, Reihenfolge, Übungen und Einstellungen sind in der Konsole auf dem Rechner, auf dem dies läuft:',
+  rest: 'Nachrichtensuche, Reihenfolge, Schemas und Benutzer gibt es in der Desktop-Konsole:',
   lost: at => `Das Gateway antwortet nicht. Dies sind die Zahlen von ${at}.`,
   lostNow: 'Das Gateway antwortet nicht. Neuer Versuch läuft…',
   unknownPage: 'Diese Seite gibt es nicht.',
   unknownPageText: 'Bitte die URL prüfen.',
+  consoleOnly: 'Diese Seite gibt es nur in der Desktop-Konsole.',
+  missing: names => `Keine Antwort von ${names}. Die Zahlen können unvollständig sein.`,
+  outdated: why => `Dies sind die zuletzt bekannten Daten. ${why}`,
   toOverview: 'Zur Übersicht',
   loading: 'Wird geladen…',
   close: 'Schließen',
@@ -32,7 +41,7 @@ export const de = {
 
   signIn: {
     title: 'Anmelden',
-    nodes: (up, all) => (up === all ? (all === 1 ? 'Der Knoten läuft.' : `Alle ${all} Knoten laufen.`) : `${up} von ${all} Knoten laufen.`),
+    nodes: (up, all) => (up === all ? (all === 1 ? 'Der Knoten läuft.' : `Alle ${all} Knoten laufen.`) : `${up} von ${all} Knoten antworten.`),
     none: 'Kein Broker antwortet.',
     user: 'Benutzername',
     password: 'Passwort',
@@ -44,6 +53,8 @@ export const de = {
   overview: {
     healthy: number => (number === 1 ? 'Der Knoten ist gesund.' : `Alle ${number} Knoten sind gesund.`),
     degraded: (up, all) => (up === all ? 'Der Cluster ist beeinträchtigt.' : `${up} von ${all} Knoten laufen.`),
+    responding: (up, all) => `${up} von ${all} Knoten antworten.`,
+    incomplete: 'Einige Zahlen sind nicht verfügbar.',
     down: () => 'Der Cluster läuft nicht.',
     unknown: () => 'Der Zustand des Clusters ist unbekannt.',
     nothing: 'Keine Probleme.',
@@ -64,7 +75,7 @@ export const de = {
     station: 'Station', group: 'Gruppe', in: 'ein / s', out: 'aus / s', waiting: 'Lag', dead: 'Dead Letters',
     recent: 'letzte 15 min', messages: 'Nachrichten', members: 'Mitglieder', state: 'Status', health: 'Zustand',
     behind: 'Verzögerung', node: 'Knoten', cpu: 'CPU', memory: 'Speicher', disk: 'Platte frei', connections: 'Clients', leads: 'Leader von',
-    time: 'Zeit', event: 'Ereignis', stored: 'gespeichert', sequence: 'Sequenz', value: 'Payload',
+    ports: 'Ports', time: 'Zeit', event: 'Ereignis', stored: 'gespeichert', sequence: 'Sequenz', value: 'Payload',
   },
 
   stations: {
@@ -86,7 +97,9 @@ export const de = {
 
   station: {
     keepsUp: name => `Die Consumer von ${name} halten Schritt.`,
-    unread: name => `${name} hat noch keine Consumer.`,
+    unread: name => `Mit ${name} ist kein Consumer verbunden.`,
+    incomplete: name => `Der Zustand von ${name} ist nicht vollständig bekannt.`,
+    messagesUnavailable: 'Nachrichten können gerade nicht gelesen werden.',
     behind: name => `${name} füllt sich schneller, als gelesen wird.`,
     empty: name => `${name} wartet auf die erste Nachricht.`,
     reads: (groups, millis) => `${list(groups)} ${groups.length === 1 ? 'liest' : 'lesen'} innerhalb von ${span(Math.max(100, millis))}.`,
@@ -116,6 +129,48 @@ export const de = {
     deadLetters: number => some(number, 'Dead Letter', 'Dead Letters'),
     map: (name, producers, groups) => `${name}: ${producers}; ${groups}`,
     removed: name => `Eine Station ${name} gibt es nicht.`,
+  },
+
+  send: {
+    headers: 'Header',
+    headersHint: 'Name: Wert, einer je Zeile',
+    invalidHeader: line => `Header-Zeile ${line} ist ungültig: erwartet wird „Name: Wert“, jeder Name nur einmal.`,
+    key: 'Partitionsschlüssel',
+    partition: 'Partition',
+    automatic: 'automatisch',
+    messageId: 'Nachrichten-ID',
+    subject: 'Subject',
+    duplicate: (partition, sequence) => `Nicht gespeichert: Partition ${partition} hat diese Nachrichten-ID bereits bei Sequenz ${count(sequence)}.`,
+  },
+
+  message: {
+    title: (partition, sequence) => `Partition ${partition}, Sequenz ${count(sequence)}`,
+    size: 'Größe',
+    producer: 'Producer',
+    empty: 'Die Payload ist leer.',
+    noHeaders: 'Keine Header.',
+    states: { settled: 'erledigt', inflight: 'zugestellt', waiting: 'noch nicht zugestellt', dead: 'Dead Letter' },
+  },
+
+  group: {
+    settings: ({ ackWaitMillis, maxDeliver }) => `Ack-Wartezeit: ${span(ackWaitMillis)}. Maximale Zustellungen: ${maxDeliver > 0 ? count(maxDeliver) : 'unbegrenzt'}.`,
+    acksPerSecond: 'Acks / s',
+    catchUp: 'Zeit zum Aufholen',
+    notAtThisRate: 'nicht bei dieser Rate',
+    partition: 'Partition',
+    unacknowledged: 'unbestätigt',
+    ackFloor: 'bestätigt bis',
+    lastSequence: 'letzte Sequenz',
+    members: 'Mitglieder',
+    member: 'Mitglied',
+    unnamed: 'Client ohne Namen',
+    disconnected: 'getrennt',
+    ackTime: 'Ack-Dauer',
+    lastPull: 'seit letztem Abruf',
+    oldestUnacknowledged: 'Älteste unbestätigte Nachrichten',
+    message: 'Nachricht',
+    deliveries: 'Zustellungen',
+    heldFor: 'seit Zustellung',
   },
 
   groups: {
@@ -155,7 +210,7 @@ export const de = {
 
   letters: {
     title: number => (number === 0 ? 'Keine Dead Letters.' : `${some(number, 'Nachricht', 'Nachrichten')} konnte${number === 1 ? '' : 'n'} nicht verarbeitet werden.`),
-    none: 'Jede Nachricht wurde verarbeitet oder ist noch unterwegs.',
+    none: 'Hier erscheinen Nachrichten, die zu oft zugestellt oder von einem Schema abgelehnt wurden.',
     causes: (number, kept) => `${number === 1 ? 'Eine Ursache.' : `${count(number)} Ursachen.`} Aufgehoben für ${kept}.`,
     days: hours => (hours % 24 === 0 ? some(hours / 24, 'Tag', 'Tage') : some(hours, 'Stunde', 'Stunden')),
     past: deliveries => (deliveries === null ? 'nach der letzten Zustellung' : deliveries === 1 ? 'nach der einzigen Zustellung' : `nach ${deliveries} Zustellungen`),
@@ -176,7 +231,7 @@ export const de = {
     unchanged: 'Unverändert senden',
     againTo: (groups, station) => (groups.length === 0 ? `Sie gehen als neue Nachrichten an ${station}.` : `Sie gehen nur an ${list(groups)}, nach neueren Nachrichten.`),
     dropTitle: number => `${count(number)} Dead Letters verwerfen?`,
-    dropText: 'Das lässt sich eine Stunde lang rückgängig machen.',
+    dropText: 'Das lässt sich direkt danach rückgängig machen.',
     drop: number => `${count(number)} verwerfen`,
     dropped: number => (number === 1 ? 'Eine Nachricht ist verworfen.' : `${count(number)} Nachrichten sind verworfen.`),
     sending: (done, all) => `${count(done)} von ${count(all)} gesendet.`,
@@ -223,10 +278,11 @@ export const de = {
     }
   },
   /** An event in German; null for those whose English text says more than its parts. */
-  event({ kind, about, durationMillis }) {
+  event({ kind, about, durationMillis }, partitions) {
     const lasted = durationMillis ? ` nach ${span(durationMillis)}` : '';
     switch (kind) {
-      case 'node-down': return about.node ? `Knoten ${about.node} ist ausgefallen` : null;
+      case 'leader': return about.node ? newLeader(about, durationMillis, partitions) : null;
+      case 'node-down': return about.node ? `Knoten ${about.node} ist nicht erreichbar` : null;
       case 'node-up': return about.node ? `Knoten ${about.node} läuft` : null;
       case 'node-recovered': return `Knoten ${about.node} ist wieder gesund${lasted}`;
       case 'station-created': return `Station ${about.station} angelegt`;

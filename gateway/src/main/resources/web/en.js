@@ -10,11 +10,14 @@ export const en = {
   navigation: 'Main navigation',
   account: user => `Logged in as ${user}`,
   signOut: 'Log out',
-  rest: 'For message search, ordering analysis, failover tests and settings, open the desktop console on the cluster host:',
+  rest: 'For message search, ordering, schemas and users, open the desktop console:',
   lost: at => `The gateway is not responding. Showing data from ${at}.`,
   lostNow: 'The gateway is not responding. Retrying…',
   unknownPage: 'Page not found.',
   unknownPageText: 'Check the URL.',
+  consoleOnly: 'This page is available only in the desktop console.',
+  missing: names => `No response from ${names}. Figures may be incomplete.`,
+  outdated: why => `Showing the last known data. ${why}`,
   toOverview: 'Go to overview',
   loading: 'Loading…',
   close: 'Close',
@@ -30,7 +33,7 @@ export const en = {
 
   signIn: {
     title: 'Log in',
-    nodes: (up, all) => (up === all ? (all === 1 ? 'The node is running.' : `All ${all} nodes are running.`) : `${up} of ${all} nodes are running.`),
+    nodes: (up, all) => (up === all ? (all === 1 ? 'The node is running.' : `All ${all} nodes are running.`) : `${up} of ${all} nodes are responding.`),
     none: 'No broker is responding.',
     user: 'Username',
     password: 'Password',
@@ -42,6 +45,8 @@ export const en = {
   overview: {
     healthy: nodes => (nodes === 1 ? 'The node is healthy.' : `All ${nodes} nodes are healthy.`),
     degraded: (up, all) => (up === all ? 'The cluster is degraded.' : `${up} of ${all} nodes are running.`),
+    responding: (up, all) => `${up} of ${all} nodes are responding.`,
+    incomplete: 'Some figures are not available.',
     down: () => 'The cluster is down.',
     unknown: () => 'The state of the cluster is unknown.',
     nothing: 'Nothing needs attention.',
@@ -62,7 +67,7 @@ export const en = {
     station: 'station', group: 'group', in: 'in / s', out: 'out / s', waiting: 'lag', dead: 'dead letters',
     recent: 'last 15 min', messages: 'messages', members: 'members', state: 'status', health: 'state',
     behind: 'time lag', node: 'node', cpu: 'CPU', memory: 'memory', disk: 'disk free', connections: 'clients', leads: 'leader of',
-    time: 'time', event: 'event', stored: 'stored', sequence: 'sequence', value: 'payload',
+    ports: 'ports', time: 'time', event: 'event', stored: 'stored', sequence: 'sequence', value: 'payload',
   },
 
   stations: {
@@ -84,7 +89,9 @@ export const en = {
 
   station: {
     keepsUp: name => `Consumers of ${name} are keeping up.`,
-    unread: name => `${name} has no consumers yet.`,
+    unread: name => `${name} has no connected consumers.`,
+    incomplete: name => `The state of ${name} is not fully known.`,
+    messagesUnavailable: 'Messages cannot be read at the moment.',
     behind: name => `Consumers of ${name} are falling behind.`,
     empty: name => `${name} has no messages yet.`,
     reads: (groups, millis) => `${list(groups)} ${groups.length === 1 ? 'is' : 'are'} at most ${span(Math.max(100, millis))} behind.`,
@@ -114,6 +121,48 @@ export const en = {
     deadLetters: number => some(number, 'dead letter', 'dead letters'),
     map: (name, producers, groups) => `${name}: ${producers}; ${groups}`,
     removed: name => `Station ${name} not found.`,
+  },
+
+  send: {
+    headers: 'Headers',
+    headersHint: 'name: value, one per line',
+    invalidHeader: line => `Header line ${line} is not valid: expected "name: value", with each name only once.`,
+    key: 'Partition key',
+    partition: 'Partition',
+    automatic: 'automatic',
+    messageId: 'Message ID',
+    subject: 'Subject',
+    duplicate: (partition, sequence) => `Not stored: partition ${partition} already has this message ID at sequence ${count(sequence)}.`,
+  },
+
+  message: {
+    title: (partition, sequence) => `Partition ${partition}, sequence ${count(sequence)}`,
+    size: 'size',
+    producer: 'producer',
+    empty: 'The payload is empty.',
+    noHeaders: 'No headers.',
+    states: { settled: 'done', inflight: 'delivered', waiting: 'not delivered yet', dead: 'dead letter' },
+  },
+
+  group: {
+    settings: ({ ackWaitMillis, maxDeliver }) => `Ack wait: ${span(ackWaitMillis)}. Max deliveries: ${maxDeliver > 0 ? count(maxDeliver) : 'unlimited'}.`,
+    acksPerSecond: 'acks / s',
+    catchUp: 'time to catch up',
+    notAtThisRate: 'not at this rate',
+    partition: 'partition',
+    unacknowledged: 'unacked',
+    ackFloor: 'ack floor',
+    lastSequence: 'last sequence',
+    members: 'Members',
+    member: 'member',
+    unnamed: 'unnamed client',
+    disconnected: 'disconnected',
+    ackTime: 'ack time',
+    lastPull: 'since last pull',
+    oldestUnacknowledged: 'Oldest unacknowledged messages',
+    message: 'message',
+    deliveries: 'deliveries',
+    heldFor: 'since delivery',
   },
 
   groups: {
@@ -175,7 +224,7 @@ export const en = {
     unchanged: 'Resend unchanged',
     againTo: (groups, station) => (groups.length === 0 ? `They will be produced to ${station} as new messages.` : `They will be delivered only to ${list(groups)}, out of their original order.`),
     dropTitle: number => `Drop ${some(number, 'dead letter', 'dead letters')}?`,
-    dropText: 'You can undo this for one hour.',
+    dropText: 'You can undo this right afterward.',
     drop: number => `Drop ${count(number)}`,
     dropped: number => `Dropped ${some(number, 'dead letter', 'dead letters')}.`,
     sending: (done, all) => `Resent ${count(done)} of ${count(all)}.`,

@@ -53,16 +53,22 @@ export function span(millis) {
 const two = number => String(number).padStart(2, '0');
 
 /** `14:02:09` in the browser's zone */
-export function time(millis) {
+export function clock(millis) {
   const at = new Date(millis);
   return `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
 }
 
 /** `14:02` */
-export const minute = millis => time(millis).slice(0, 5);
+export const minute = millis => clock(millis).slice(0, 5);
+
+/** `2026-03-02` */
+export function date(millis) {
+  const at = new Date(millis);
+  return `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
+}
 
 /** `2026-03-02 14:02` */
-export function day(millis) {
-  const at = new Date(millis);
-  return `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())} ${minute(millis)}`;
-}
+export const day = millis => `${date(millis)} ${minute(millis)}`;
+
+/** `14:02:09` for today, `2026-03-02 14:02:09` for any other day */
+export const time = millis => (date(millis) === date(Date.now()) ? clock(millis) : `${date(millis)} ${clock(millis)}`);

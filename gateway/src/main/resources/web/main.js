@@ -1,12 +1,15 @@
 // Finds the page of an address, keeps its figures fresh as long as somebody can see them, and draws it.
 import { html, nothing, render } from './lit-html.js';
+import { pageId } from './addresses.js';
 import { ROOT, Refused, SignedOut, Unreachable, get, now, readRights, user } from './api.js';
 import { cluster, outdated } from './cluster.js';
 import { follow } from './events.js';
+import { group } from './group.js';
 import { groups } from './groups.js';
 import { letters } from './letters.js';
+import { message } from './message.js';
 import { overview } from './overview.js';
-import { drawnBy, head } from './parts.js';
+import { banner, drawnBy, head } from './parts.js';
 import { shell, signInPage, strangerView } from './shell.js';
 import { station } from './station.js';
 import { stations } from './stations.js';
@@ -16,8 +19,9 @@ import { t } from './texts.js';
  * A page has `read(place)`, which gets its figures, `view(figures, place, width)`, which shows them and `title(place)`.
  * Addresses are those of the console.
  */
-const PAGES = { '': overview, stations, station, groups, 'dead-letters': letters, cluster };
-const IDS = new Map([[overview, 'overview'], [stations, 'stations'], [station, 'stations'], [groups, 'groups'], [letters, 'letters'], [cluster, 'cluster']]);
+const PAGES = { '': overview, stations, station, message, groups, group, 'dead-letters': letters, cluster };
+const IDS = new Map([[overview, 'overview'], [stations, 'stations'], [station, 'stations'], [message, 'stations'], [groups, 'groups'], [group, 'groups'], [letters, 'letters'], [cluster, 'cluster']]);
+const CONSOLE_ONLY = new Set(['schemas', 'connect', 'activity', 'users', 'settings']);
 const EVERY_MILLIS = 1000;
 /** An event often comes with others. */
 const EVENT_PAUSE_MILLIS = 100;
@@ -37,9 +41,9 @@ let turn = 0;
 let watching = null;
 
 function placeOf({ pathname, search }) {
-  const [first, ...names] = pathname.slice(ROOT.length).split('/').filter(Boolean).map(decodeURIComponent);
-  // What is said of a group is said on the page of its station.
-  const id = first === undefined ? '' : (first === 'stations' || first === 'groups') && names.length > 0 ? 'station' : first;
+  const segments = pathname.slice(ROOT.length).split('/').filter(Boolean).map(decodeURIComponent);
+  const id = pageId(segments);
+  const names = segments.slice(1);
   return { id, page: Object.hasOwn(PAGES, id) ? PAGES[id] : null, names, query: new URLSearchParams(search) };
 }
 
@@ -61,12 +65,25 @@ const elsewhere = (title, text) => html`${head(title, text)}<a class="btn main" 
 
 function inside(width) {
   if (place.page === null) {
-    return elsewhere(t.unknownPage, t.unknownPageText);
+    return elsewhere(t.unknownPage, CONSOLE_ONLY.has(place.id) ? t.consoleOnly : t.unknownPageText);
   }
-  if (refusal !== null) {
-    return elsewhere(refusal, '');
+  if (refusal !== null && !isLost) {
+    return refusal.status < 500 || figures === null ? elsewhere(refusal.message, '')
+      : html`${banner(t.outdated(refusal.message))}<div class="old">${place.page.view(outdated(figures), place, width)}</div>`;
   }
   return figures === null ? (isLost ? nothing : html`<p class="muted loading">${t.loading}</p>`) : place.page.view(isLost ? outdated(figures) : figures, place, width);
+}
+
+/** An error that the gateway reports for the page is a result, because the frame is still current. */
+async function readPage(asked) {
+  try {
+    return { read: await asked.page?.read(asked) ?? null, error: null };
+  } catch (error) {
+    if (error instanceof Refused && (error.status < 500 || error.code !== '')) {
+      return { read: null, error };
+    }
+    throw error;
+  }
 }
 
 /** Reads the page's figures anew, and again after a while; while the page is hidden nothing is asked for. */
@@ -79,12 +96,12 @@ async function refresh() {
   const asked = place;
   try {
     // The frame and the page tell of the same moment.
-    const [read, frame] = await Promise.all([asked.page?.read(asked) ?? null, asked.page === overview ? null : get('overview'), readRights()]);
+    const [{ read, error }, frame] = await Promise.all([readPage(asked), asked.page === overview ? null : get('overview'), readRights()]);
     if (own !== turn) {
       return;
     }
-    figures = read;
-    refusal = null;
+    figures = error ? figures : read;
+    refusal = error;
     whole = frame ?? read;
     isLost = false;
     readAt = now();
@@ -96,8 +113,10 @@ async function refresh() {
       leave();
       return;
     }
-    if (e instanceof Refused && e.status < 500) {
-      refusal = e.message;
+    if (e instanceof Refused && (e.status < 500 || e.code !== '')) {
+      refusal = e;
+      whole = outdated(whole);
+      isLost = false;
     } else if (e instanceof Refused || e instanceof Unreachable) {
       isLost = true;
     } else {

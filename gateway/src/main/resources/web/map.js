@@ -15,8 +15,8 @@ const thickness = perSecond => 3 + Math.min(4, Math.log10(1 + (perSecond ?? 0)))
 const stop = (x, y, tone) => svg`<circle class="stop ${tone}" cx=${x} cy=${y} r="9"/>`;
 const track = (d, tone, perSecond) =>
   svg`<path class="track ${tone} ${perSecond ? '' : 'still'}" d=${d} stroke-width=${thickness(perSecond)}/>`;
-const words = (x, y, name, what, anchor = 'start', tone = '') => svg`
-  <text class="name ${tone}" x=${x} y=${y - 2} text-anchor=${anchor}><title>${name}</title>${cut(name, NAME_MAX)}</text>
+const words = (x, y, name, what, anchor = 'start', tone = '', max = NAME_MAX) => svg`
+  <text class="name ${tone}" x=${x} y=${y - 2} text-anchor=${anchor}><title>${name}</title>${cut(name, max)}</text>
   <text class="what" x=${x} y=${y + 14} text-anchor=${anchor}>${what}</text>`;
 
 const some = (all, nobody, none) => {
@@ -30,20 +30,21 @@ const senders = view => some(view.producers
   .toSorted((one, other) => (other.perSecond ?? 0) - (one.perSecond ?? 0) || other.lastSeenMillis - one.lastSeenMillis)
   .map(producer => ({
     name: producer.name,
-    what: producer.perSecond ? t.station.perSecond(rate(producer.perSecond)) : t.station.idle(span(now() - producer.lastSeenMillis)),
+    what: producer.perSecond ? t.station.perSecond(rate(producer.perSecond)) : producer.perSecond === null && producer.active ? t.unknown
+      : t.station.idle(span(now() - producer.lastSeenMillis)),
     tone: producer.perSecond ? 'accent' : 'idle',
     rate: producer.perSecond,
-  })), t.station.noProducers, '');
+  })), view.missing.length > 0 ? t.unknown : t.station.noProducers, '');
 
 const readers = view => some(view.groups.map((group, at) => ({
   name: group.name,
-  what: group.members === 0 ? t.station.nobody : t.station.members(group.members),
+  what: group.members === null ? t.unknown : group.members === 0 ? t.station.nobody : t.station.members(group.members),
   tone: groupColour(at),
   rate: group.members === 0 ? 0 : Math.max(group.outPerSecond ?? 0, 0.1),
   lag: count(group.lag),
   behind: group.oldestUnsettledMillis === null || group.lag === 0 ? '' : t.station.behindBy(span(now() - group.oldestUnsettledMillis)),
   isWarned: group.members === 0 && group.lag > 0,
-})), t.station.noGroups, '');
+})), view.missing.length > 0 ? t.unknown : t.station.noGroups, '');
 
 /** Where each group stands within a partition. */
 function strip(partition, groups, x, y, width) {
@@ -71,19 +72,22 @@ function wide(view, from, to, width, label) {
   const boxWidth = Math.min(250, width * 0.26);
   const left = width / 2 - boxWidth / 2;
   const right = left + boxWidth;
-  const end = width - 208;
+  const isRoomy = width >= 900;
+  const start = isRoomy ? 184 : 140;
+  const end = width - (isRoomy ? 290 : 208);
+  const nameMax = isRoomy ? NAME_MAX : 12;
   const place = (at, all, gap) => middle + (at - (all - 1) / 2) * gap;
   const gate = (at, all) => place(at, all, Math.min(36, (boxHeight - 20) / all));
   return html`<svg class="map" width=${width} height=${height} role="img" aria-label=${label}>
     ${from.map((one, at) => {
       const y = place(at, from.length, 70);
-      return svg`${track(`M140 ${y}C${(140 + left) / 2} ${y} ${(140 + left) / 2} ${gate(at, from.length)} ${left} ${gate(at, from.length)}`, one.tone, one.rate)}
-        ${stop(140, y, one.tone)}${words(118, y, one.name, one.what, 'end')}`;
+      return svg`${track(`M${start} ${y}C${(start + left) / 2} ${y} ${(start + left) / 2} ${gate(at, from.length)} ${left} ${gate(at, from.length)}`, one.tone, one.rate)}
+        ${stop(start, y, one.tone)}${words(start - 22, y, one.name, one.what, 'end', '', nameMax)}`;
     })}
     ${to.map((one, at) => {
       const y = place(at, to.length, 70);
       return svg`${track(`M${right} ${gate(at, to.length)}C${(right + end) / 2} ${gate(at, to.length)} ${(right + end) / 2} ${y} ${end} ${y}`, one.tone, one.rate)}
-        ${stop(end, y, one.tone)}${words(end + 24, y, one.name, one.what)}
+        ${stop(end, y, one.tone)}${words(end + 24, y, one.name, one.what, 'start', '', nameMax)}
         ${one.lag === undefined ? nothing : words(width - 16, y, one.lag, one.behind, 'end', one.isWarned ? 'warn' : '')}`;
     })}
     <rect class="box" x=${left} y=${middle - boxHeight / 2} width=${boxWidth} height=${boxHeight} rx="10"/>
@@ -103,16 +107,17 @@ function tall(view, from, to, width, label) {
   const ends = from.slice(0, 2);
   const strips = view.partitions.slice(0, STRIPS_MAX);
   const gap = (width - 56) / strips.length;
-  const messages = view.partitions.reduce((all, partition) => all + (partition.messages ?? 0), 0);
+  const messages = view.partitions.some(partition => partition.messages === null) ? null
+    : view.partitions.reduce((all, partition) => all + partition.messages, 0);
   return html`<svg class="map" width=${width} height=${204 + to.length * 60} role="img" aria-label=${label}>
     ${ends.map((one, at) => {
       const x = 30 + at * (width / 2 - 8);
-      return svg`${track(`M${x} 30V112`, one.tone, one.rate)}${stop(x, 30, one.tone)}${words(x + 20, 30, cut(one.name, 13), one.what)}`;
+      return svg`${track(`M${x} 30V112`, one.tone, one.rate)}${stop(x, 30, one.tone)}${words(x + 20, 30, one.name, one.what, 'start', '', 13)}`;
     })}
     ${to.map((one, at) => {
       const y = 234 + at * 60;
       const x = 30 + at * 18;
-      return svg`${track(`M${x} 184V${y}`, one.tone, one.rate)}${stop(x, y, one.tone)}${words(52 + to.length * 18, y, cut(one.name, 14), one.what)}
+      return svg`${track(`M${x} 184V${y}`, one.tone, one.rate)}${stop(x, y, one.tone)}${words(52 + to.length * 18, y, one.name, one.what, 'start', '', 14)}
         ${one.lag === undefined ? nothing : words(width - 16, y, one.lag, one.behind, 'end', one.isWarned ? 'warn' : '')}`;
     })}
     <rect class="box" x="14" y="112" width=${width - 28} height="72" rx="10"/>

@@ -24,8 +24,19 @@ export const logo = html`<svg width="22" height="22" viewBox="0 0 22 22" aria-hi
   <circle class="ring" cx="11" cy="11" r="7.5"/><path class="bar" d="M0 11h22"/></svg>`;
 
 /** Pages begin with a sentence on how things are, and what follows from it. */
-export const head = (title, say, act = nothing, crumb = nothing) => html`
+export const head = (title, say, /** @type {unknown} */ act = nothing, /** @type {unknown} */ crumb = nothing) => html`
   <div class="head"><div>${crumb}<h1 tabindex="-1">${title}</h1><p class="say">${say}</p></div>${act}</div>`;
+
+export const banner = text => html`<p class="card pad banner" role="status">${mark('warn')}${text}</p>`;
+
+const NAMED_MAX = 4;
+
+/** Names the partitions that did not respond, if there are any. */
+export const missingBanner = missing => (!missing?.length ? nothing
+  : banner(t.missing(missing.slice(0, NAMED_MAX).join(', ') + (missing.length > NAMED_MAX ? ` ${t.station.moreOf(missing.length - NAMED_MAX)}` : ''))));
+
+/** Replaces a list that is empty only because no broker has reported yet. */
+export const notKnownYet = () => head(t.overview.unknown(), t.signIn.none);
 
 export const nothingHere = (title, text, act = nothing) =>
   html`<div class="card empty"><h2>${title}</h2><p>${text}</p>${act}</div>`;

@@ -53,7 +53,7 @@ export function payload(base64, marks = new Map(), fields = null) {
   const whole = fields?.json ?? text(base64);
   if (whole === null) {
     const head = Array.from(raw(base64).slice(0, HEX_MAX), byte => byte.toString(16).padStart(2, '0')).join(' ');
-    return html`<p class="pad muted">${t.letters.binary(bytes(raw(base64).length))}</p><pre class="pad mono fold">${head}</pre>`;
+    return html`<p class="pad muted">${t.letters.binary(bytes(raw(base64).length))}</p><pre class="pad mono fold">${head}${raw(base64).length > HEX_MAX ? ` ${t.letters.rest}` : ''}</pre>`;
   }
   let value;
   try {
@@ -62,9 +62,12 @@ export function payload(base64, marks = new Map(), fields = null) {
     value = undefined;
   }
   if (value === undefined) {
-    return html`<pre class="pad mono fold">${whole}</pre>`;
+    return html`<pre class="pad mono fold" tabindex="0">${whole}</pre>`;
   }
   const all = lines(value);
+  if (all.length > LINES_MAX && marks.size === 0) {
+    return html`<pre class="pad mono fold" tabindex="0">${JSON.stringify(value, null, 2)}</pre>`;
+  }
   const absent = [...marks].filter(([path]) => !all.some(line => line.path === path));
   return html`<div class="json" tabindex="0" role="group" aria-label=${t.columns.value}>${all.slice(0, LINES_MAX).map(line => html`<div
       class=${line.path !== null && marks.has(line.path) ? 'wrong' : ''}>${line.before}<span class=${line.isValue ? 'value' : ''}>${line.text}</span>${line.after}${

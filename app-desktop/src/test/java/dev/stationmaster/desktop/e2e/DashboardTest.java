@@ -3,8 +3,8 @@ package dev.stationmaster.desktop.e2e;
 import static dev.stationmaster.desktop.e2e.NpmClient.passes;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
-import dev.stationmaster.testing.TestRun;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 /// The dashboard on port 9000 in a real browser; skipped with its reason where there is no Chromium. It has a
 /// cluster of its own, because the pages summarize all stations and dead letters.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@LongRunOnly
 @NeedsPosix
 @StartsProcesses
 class DashboardTest {
@@ -57,17 +58,17 @@ class DashboardTest {
     @Test
     @Order(1)
     void aWideWindowShowsAndDoesWhatCannotWait() {
-        passesFlow("", 3, true);
+        passesFlow("", 3);
     }
 
     @Test
     @Order(2)
     void soDoesAPhone() {
-        passesFlow("-phone", 2, TestRun.isLong());
+        passesFlow("-phone", 2);
     }
 
-    /// @param node is killed on the way, and so is the gateway, if `withOutages`
-    private static void passesFlow(String size, int node, boolean withOutages) {
+    /// @param node is killed on the way, and so is the gateway
+    private static void passesFlow(String size, int node) {
         JsonNode status = cluster.status();
         passes(
                 "dashboard-flow.mjs",
@@ -80,8 +81,6 @@ class DashboardTest {
                         node,
                         "gatewayPid",
                         status.get("gateway").get("pid"),
-                        "withOutages",
-                        withOutages,
                         "size",
                         size)));
     }
@@ -89,12 +88,13 @@ class DashboardTest {
     @Test
     @Order(3)
     void everyPageIsForEverybody() {
-        String api = cluster.ready().get("api").asString();
-        if (TestRun.isLong()) {
-            passes("dashboard-look.mjs", api);
-        } else {
-            passes("dashboard-look.mjs", api, "--sample");
-        }
+        passes("dashboard-look.mjs", cluster.ready().get("api").asString());
+    }
+
+    @Test
+    @Order(5)
+    void messagesAndGroupsHavePagesAndUnknownFiguresAreMarked() {
+        passes("dashboard-details.mjs", cluster.ready().get("api").asString());
     }
 
     @Test

@@ -1,0 +1,25 @@
+// Checks that the German texts of the dashboard have every key of the English ones, and that each key which a page
+// uses exists.
+//
+// node dashboard-texts.mjs WEB_DIRECTORY EMPTY_DIRECTORY
+import assert from 'node:assert/strict';
+import { copyFileSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+
+const [web, scratch] = process.argv.slice(2);
+// Node.js reads .js files as modules only in a package of that type.
+writeFileSync(join(scratch, 'package.json'), '{"type":"module"}');
+['en.js', 'de.js', 'figures.js'].forEach(file => copyFileSync(join(web, file), join(scratch, file)));
+const { en } = await import(pathToFileURL(join(scratch, 'en.js')));
+const { de } = await import(pathToFileURL(join(scratch, 'de.js')));
+
+const keys = texts => Object.entries(texts).flatMap(([key, value]) =>
+  (typeof value === 'object' ? keys(value).map(inner => `${key}.${inner}`) : [key]));
+const has = (texts, key) => key.split('.').reduce((value, part) => value?.[part], texts) !== undefined;
+
+assert.deepEqual(keys(en).filter(key => !has(de, key)), [], 'missing in German');
+const used = readdirSync(web).filter(file => file.endsWith('.js'))
+  .flatMap(file => [...readFileSync(join(web, file), 'utf8').matchAll(/(?<![\w.])t\.(\w+(?:\.\w+)*)/g)].map(match => match[1]));
+assert.ok(used.length > 100);
+assert.deepEqual(used.filter(key => !has(de, key)), [], 'used, but not defined');

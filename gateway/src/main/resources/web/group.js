@@ -1,0 +1,79 @@
+// One consumer group: its diagnosis, its lag over time, its partitions and members, and the messages that they hold.
+import { html, nothing } from './lit-html.js';
+import { messageAddress, stationAddress } from './addresses.js';
+import { ROOT, get, now, part } from './api.js';
+import { lagChart } from './chart.js';
+import { UNKNOWN, count, rate, span } from './figures.js';
+import { head, mark, missingBanner, shownName } from './parts.js';
+import { t } from './texts.js';
+
+const HISTORY_SECONDS = 900;
+const UNACKNOWLEDGED_SHOWN = 10;
+
+export const group = {
+  async read({ names: [station, name] }) {
+    const [details, history] = await Promise.all([
+      get(`groups/${part(station)}/${part(name)}`),
+      get(`history/stations/${part(station)}?seconds=${HISTORY_SECONDS}`),
+    ]);
+    return { ...details, history };
+  },
+  title: ({ names: [, name] }) => name,
+  view,
+};
+
+const age = millis => (millis ? span(now() - millis) : UNKNOWN);
+const figure = (name, value) => html`<div><b>${value}</b><span class="muted small">${name}</span></div>`;
+
+/** The first cell of a row is its heading; the others are figures. */
+const table = (title, columns, rows, none) => html`<section class="card"><h2>${title}</h2>${rows.length === 0 ? html`<p class="pad muted">${none}</p>`
+  : html`<div class="scroll" tabindex="0" role="group" aria-label=${title}><table>
+    <thead><tr>${columns.map((column, index) => html`<th class=${index === 0 ? '' : 'num'}>${column}</th>`)}</tr></thead>
+    <tbody>${rows.map(([first, ...rest]) => html`<tr><th scope="row">${first}</th>${rest.map(cell => html`<td class="num">${cell}</td>`)}</tr>`)}</tbody></table></div>`}</section>`;
+
+function partitionTable({ partitions, missing }) {
+  const known = partitions.filter(one => !missing.includes(one.partition)).map(one =>
+    [one.partition, count(one.inHand + one.undelivered), count(one.inHand), count(one.settledTo), count(one.lastSequence)]);
+  const silent = missing.map(partition => [partition, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN]);
+  return table(t.stations.partitions, [t.group.partition, t.columns.waiting, t.group.unacknowledged, t.group.ackFloor, t.group.lastSequence],
+    [...known, ...silent].toSorted((one, other) => one[0] - other[0]), t.unknown);
+}
+
+function memberTable({ members, missing }) {
+  const rows = members.map(member => [
+    html`${member.names || member.client || t.group.unnamed}${member.active ? nothing : html` <span class="muted small">${t.group.disconnected}</span>`}`,
+    count(member.inHand), span(member.ackMillis), age(member.lastPullMillis),
+  ]);
+  return table(t.group.members, [t.group.member, t.group.unacknowledged, t.group.ackTime, t.group.lastPull], rows,
+    missing.length === 0 ? t.station.nobody : t.unknown);
+}
+
+function unacknowledgedTable({ inHand, summary }) {
+  const rows = inHand.slice(0, UNACKNOWLEDGED_SHOWN).map(one => [
+    html`<a href=${messageAddress(summary.station, one)}>${t.message.title(one.partition, one.sequence)}</a>
+      <span class="muted small">${one.member}</span>`,
+    count(one.deliveries), age(one.sinceMillis),
+  ]);
+  return rows.length === 0 ? nothing : table(t.group.oldestUnacknowledged, [t.group.message, t.group.deliveries, t.group.heldFor], rows, '');
+}
+
+function view(figures, _place, width) {
+  const { summary, settings, missing, history } = figures;
+  const isPartial = missing.length > 0;
+  const lag = `${isPartial ? '≥\u00a0' : ''}${count(summary.lag)}`;
+  const crumb = html`<span class="crumb"><a class="crumb" href="${ROOT}/groups">${t.places.groups}</a> ·
+    <a class="crumb" href=${stationAddress(summary.station)}>${shownName(summary.station)}</a></span>`;
+  return html`${head(`${summary.group}: ${t.diagnosis(summary.diagnosis, now())}`, t.group.settings(settings), nothing, crumb)}
+    ${missingBanner(missing.map(partition => `${shownName(summary.station)}/${partition}`))}
+    ${summary.deadLetters ? html`<ul class="card wants"><li>${mark('bad')}<span><b>${t.station.deadLetters(summary.deadLetters)}</b></span>
+      <a href="${ROOT}/dead-letters?station=${part(summary.station)}">${t.look}</a></li></ul>` : nothing}
+    <div class="card figures">
+      ${figure(t.columns.waiting, lag)}
+      ${figure(t.columns.behind, age(summary.oldestMillis))}
+      ${figure(t.group.acksPerSecond, rate(summary.settledPerSecond))}
+      ${figure(t.group.catchUp, summary.catchUp?.state === 'NOT_AT_THIS_RATE' ? t.group.notAtThisRate : span(summary.caughtUpInMillis))}
+    </div>
+    <section class="card"><h2>${t.station.waiting}</h2>
+      ${lagChart(history, [{ name: summary.group, tone: 'g1' }], width, `${t.station.waiting}: ${lag}`)}</section>
+    ${partitionTable(figures)}${memberTable(figures)}${unacknowledgedTable(figures)}`;
+}
