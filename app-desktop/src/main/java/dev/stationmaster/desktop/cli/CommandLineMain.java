@@ -13,6 +13,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 import tools.jackson.databind.json.JsonMapper;
@@ -72,7 +73,7 @@ public final class CommandLineMain extends CommandGroup {
         if (Arrays.stream(words).anyMatch(CommandLineMain::isDamaged)) {
             return fail(unknownLetters(), json, out, err);
         }
-        CommandLine line = commandLine();
+        CommandLine line = commandLineFor(words);
         line.setOut(new PrintWriter(out, true, out.charset()));
         line.setErr(new PrintWriter(err, true, err.charset()));
 
@@ -83,8 +84,24 @@ public final class CommandLineMain extends CommandGroup {
 
     /// All commands, configured for parsing.
     static CommandLine commandLine() {
-        CommandLine line = new CommandLine(new CommandLineMain())
-                .setExpandAtFiles(false)
+        return configure(new CommandLine(new CommandLineMain()));
+    }
+
+    /// Only the command that the first argument names, if any. Picocli builds the options of every subcommand up
+    /// front, which takes longer than most commands run.
+    private static CommandLine commandLineFor(String[] arguments) {
+        Command root = CommandLineMain.class.getAnnotation(Command.class);
+        for (Class<?> command : root.subcommands()) {
+            if (arguments.length > 0
+                    && command.getAnnotation(Command.class).name().equals(arguments[0])) {
+                return configure(new CommandLine(CommandSpec.create().name(root.name())).addSubcommand(command));
+            }
+        }
+        return commandLine();
+    }
+
+    private static CommandLine configure(CommandLine line) {
+        line.setExpandAtFiles(false)
                 .setPosixClusteredShortOptionsAllowed(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Path.class, new PathWord());
