@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// show what it is made of, or hang; what is refused is refused in the form that the document says.
 @IntegrationTest
 class ApiFuzzTest {
-    private static final int REQUESTS = TestRun.repetitions(1_000, 40_000);
+    private static final int REQUESTS = TestRun.repetitions(400, 40_000);
     private static final int ROUND = 2000;
     private static final long SEED = TestRun.seed();
     private static final List<String> INSIDES =

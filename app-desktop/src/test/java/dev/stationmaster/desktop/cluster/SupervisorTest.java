@@ -10,6 +10,7 @@ import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.PasswordHash;
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestDirectories;
 import dev.stationmaster.testing.TestPorts;
@@ -404,6 +405,7 @@ class SupervisorTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files that are open cannot be replaced")
+    @LongRunOnly
     void afterAnUpgradeNodesStayTheirReleaseUntilTheyAreRestartedOneByOne() throws IOException {
         forgetNodeCount();
         Path jar = InstallationTest.install(directory.resolve("release.jar"), "1.0.0");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.testing.StartsProcesses;
+import dev.stationmaster.testing.TestRun;
 import io.nats.client.Message;
 import io.nats.client.Options;
 import io.nats.client.impl.Headers;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -32,8 +34,15 @@ class StoredDataTest {
     private static final Path LAUNCHER = Path.of(System.getProperty("stationmaster.command", "../stationmaster"))
             .toAbsolutePath();
 
+    /// The long run opens all four fixtures of each release.
+    private static final Set<String> FIXTURES_OF_EVERY_RUN = Set.of("one-node-stopped", "three-nodes-killed");
+
     static List<DataFixture> fixtures() throws IOException {
-        return DataFixture.findAll(FIXTURES);
+        return DataFixture.findAll(FIXTURES).stream()
+                .filter(fixture -> TestRun.isLong()
+                        || FIXTURES_OF_EVERY_RUN.contains(
+                                fixture.directory().getFileName().toString()))
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}")

@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.traffic.SampleTraffic;
 import dev.stationmaster.gateway.contract.StationView;
+import dev.stationmaster.testing.LongRunOnly;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,6 +114,7 @@ class CommandsTest {
     }
 
     @Test
+    @LongRunOnly
     void aChangedStationStaysChangedWhenItsNodeStartsAnew() {
         produce("kept", IntStream.rangeClosed(1, 9).mapToObj(Integer::toString));
         assertThat(run("station edit kept --retention messages=3 --dry-run")).isEqualTo("Would delete 6 messages.");
@@ -186,6 +188,7 @@ class CommandsTest {
     }
 
     @Test
+    @LongRunOnly
     void aCopiedSnippetRunsAsItIs() throws Exception {
         CopiedSnippets.run(URI.create(cluster.ready().get("api").asString()), data);
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.TestRun;
 import io.nats.client.Connection;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 /// and starts again. In the first round the old ports are taken, so the nodes find each other on new ones.
 @NeedsPosix
 @UsesSharedClusters
+@LongRunOnly
 class ConsumerRoundsTest {
     private static final String STATION = "rounds";
     private static final String STREAM = STATION + "$1";

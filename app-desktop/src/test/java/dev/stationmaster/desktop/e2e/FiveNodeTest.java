@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestRun;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 @NeedsPosix
 @StartsProcesses
+@LongRunOnly
 class FiveNodeTest {
     private static final int COUNT = TestRun.repetitions(200, 2_000);
 

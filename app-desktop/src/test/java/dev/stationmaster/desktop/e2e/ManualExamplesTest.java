@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NeedsPosix
 @UsesSharedClusters
 class ManualExamplesTest {
-    private static final Set<String> PAGES_OF_EVERY_RUN = Set.of("README.md", "clients.md");
+    private static final Set<String> PAGES_OF_EVERY_RUN = Set.of("README.md");
     private static final Pattern FILE_NAME = Pattern.compile("(?://|#) ([\\w-]+\\.\\w+)\n");
     private static final Pattern PORT = Pattern.compile("(?<=:|port: |port=)(6666|4444|9000|7777)\\b");
     private static final String END_OF_BLOCK = "--- end of block ---";

@@ -17,6 +17,7 @@ import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
@@ -125,6 +126,7 @@ class OneClickTest {
     }
 
     @Test
+    @LongRunOnly
     void aCancelledStartLeavesNoProcessAndSaysSo(FxRobot robot) {
         Path data = folder.resolve("cancelled");
         seen(robot, "#act-start", 60);

@@ -8,6 +8,7 @@ import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.NewDeadLetter;
+import dev.stationmaster.testing.LongRunOnly;
 import io.nats.client.Connection;
 import io.nats.client.Dispatcher;
 import io.nats.client.JetStreamApiException;
@@ -41,6 +42,7 @@ class ResendTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @Test
+    @LongRunOnly
     void eachLetterArrivesOnceThoughTheGatewayIsKilledInTheMiddle() throws Exception {
         RunningCluster cluster = SharedClusters.singleNode();
         ProcessHandle gateway = cluster.gateway();

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.TestRun;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +82,7 @@ class ThreeNodeTest {
 
     @Test
     @Order(4)
+    @LongRunOnly
     void aRestartNodeByNodeLosesNothing() throws InterruptedException {
         NpmClient.run("station", Map.of("port", cluster.clientPort(1), "station", "restarts", "replicas", 3));
         List<Integer> ports =
@@ -100,6 +102,7 @@ class ThreeNodeTest {
 
     @Test
     @Order(5)
+    @LongRunOnly
     void aCheckLosesNothingWhileTheLeaderIsKilled() {
         Product.Result check = cluster.run("check", "--order", "--members", "2", "--messages", "4000", "--kill-leader");
         System.out.println(check.out());

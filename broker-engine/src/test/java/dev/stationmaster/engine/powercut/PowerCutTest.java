@@ -3,6 +3,7 @@ package dev.stationmaster.engine.powercut;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestRun;
 import java.io.IOException;
@@ -61,6 +62,7 @@ class PowerCutTest {
     }
 
     @Test
+    @LongRunOnly
     void withSyncIntervalNothingAcknowledgedBeforeAPeriodicFlushIsMissing() throws Exception {
         PowerCuts cuts =
                 new PowerCuts(folder, Server.stationmaster("interval"), seed, millis(300, 1_500), millis(800, 4_000));

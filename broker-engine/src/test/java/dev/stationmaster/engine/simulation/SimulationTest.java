@@ -79,7 +79,7 @@ class SimulationTest {
     private record Trace(long fingerprint, long steps, List<String> lines) {}
 
     private static List<Trace> traces() {
-        return LongStream.range(0, TestRun.repetitions(8, 200))
+        return LongStream.range(0, TestRun.repetitions(3, 200))
                 .mapToObj(i -> Simulation.run(TestRun.seed() + i, Seams.UNCHANGED).timeline)
                 .map(timeline -> new Trace(timeline.fingerprint(), timeline.steps(), timeline.trace()))
                 .toList();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.TestRun;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -183,19 +184,21 @@ class SegmentLogTest {
         Level before = reports.getLevel();
         reports.setLevel(Level.OFF);
         try {
-            flipEveryByte();
+            flipBytes();
         } finally {
             reports.setLevel(before);
         }
     }
 
-    private void flipEveryByte() throws IOException {
+    /// Every fifth byte, from a seeded offset; every byte in the long run.
+    private void flipBytes() throws IOException {
+        int step = TestRun.isLong() ? 1 : 5;
         appendMessages(9);
         byte[] image = image();
         log.close();
         for (Path file : files()) {
             byte[] content = Files.readAllBytes(file);
-            for (int at = 0; at < content.length; at++) {
+            for (int at = Math.floorMod(TestRun.seed(), step); at < content.length; at += step) {
                 byte[] damaged = content.clone();
                 damaged[at] ^= (byte) (1 << (at % 8));
                 Files.write(file, damaged);
