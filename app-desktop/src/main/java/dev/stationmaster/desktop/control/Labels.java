@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.control;
 
+import dev.stationmaster.desktop.i18n.Figures;
 import java.util.function.Function;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -12,6 +13,12 @@ import javafx.util.StringConverter;
 
 /// The small pieces every screen is set from, so that they look alike everywhere.
 public final class Labels {
+    /// Text is not truncated to less than this.
+    static final double READABLE_WIDTH = 56;
+
+    /// Buttons up to this width are not truncated.
+    private static final double BUTTON_WIDTH_MIN = 130;
+
     private Labels() {}
 
     public static Label text(String text, String... styles) {
@@ -40,7 +47,12 @@ public final class Labels {
     }
 
     public static Button button(String id, String text, Runnable action, String... styles) {
-        Button button = new Button(VisibleText.line(text));
+        Button button = new Button(VisibleText.line(text)) {
+            @Override
+            protected double computeMinWidth(double height) {
+                return Math.min(computePrefWidth(height), BUTTON_WIDTH_MIN);
+            }
+        };
         // An underscore in a name is not a mnemonic.
         button.setMnemonicParsing(false);
         button.setId(id);
@@ -89,8 +101,25 @@ public final class Labels {
     }
 
     private static Label label(String text, String... styles) {
-        Label label = new Label(text);
+        Label label = new ReadableLabel(text);
         label.getStyleClass().addAll(styles);
         return label;
+    }
+
+    /// Shrinks to a readable width at most, and not at all while it shows a figure.
+    private static final class ReadableLabel extends Label {
+        ReadableLabel(String text) {
+            super(text);
+        }
+
+        @Override
+        protected double computeMinWidth(double height) {
+            if (isWrapText() || getText() == null) {
+                return super.computeMinWidth(height);
+            }
+            double whole = computePrefWidth(height);
+            double readable = snappedLeftInset() + READABLE_WIDTH + snappedRightInset();
+            return Figures.isFigure(getText()) ? whole : Math.min(whole, readable);
+        }
     }
 }

@@ -3,27 +3,26 @@ package dev.stationmaster.desktop.control;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import java.util.List;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TreeItem;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.BreadCrumbBar;
 
 /// The top of a screen: where we are, its title with marks beside it, its actions at the right.
-public final class PageHead extends HBox {
+public final class PageHead extends VBox {
     /// One step of the way here; the last one is the screen itself.
     public record Crumb(String text, Runnable open) {}
 
-    /// Names up to this length are never cut.
-    private static final int WHOLE_TITLE = 20;
+    private static final double CRUMB_WIDTH_MAX = 300;
 
-    private static final double LONG_TITLE_WIDTH = 180;
-
-    private final HBox beside = Labels.row(10);
+    private final WrappingRow beside = new WrappingRow(10);
     private final HBox actions = Labels.row(10);
     private final Label title;
 
@@ -31,21 +30,19 @@ public final class PageHead extends HBox {
         getStyleClass().add("page-head");
         title = Labels.text(titleText, "page-title");
         title.setId("page-title");
-        title.textProperty()
-                .subscribe(text ->
-                        title.setMinWidth(text.length() <= WHOLE_TITLE ? Region.USE_PREF_SIZE : LONG_TITLE_WIDTH));
         beside.getChildren().add(title);
-        VBox left = new VBox(2, crumbBar(crumbs), beside);
-        actions.setAlignment(Pos.CENTER_RIGHT);
-        getChildren().addAll(left, Labels.spring(), actions);
-        setAlignment(Pos.BOTTOM_LEFT);
+        actions.setAlignment(Pos.TOP_RIGHT);
+        actions.setMinWidth(Region.USE_PREF_SIZE);
+        HBox.setHgrow(beside, Priority.ALWAYS);
+        HBox.setMargin(beside, new Insets(2, 0, 0, 0));
+        getChildren().addAll(crumbBar(crumbs), new HBox(10, beside, actions));
     }
 
     public Label title() {
         return title;
     }
 
-    /// Puts marks beside the title.
+    /// Puts marks beside the title; those without room go below it.
     public void beside(Node... marks) {
         beside.getChildren().setAll(title);
         beside.getChildren().addAll(marks);
@@ -64,10 +61,16 @@ public final class PageHead extends HBox {
         BreadCrumbBar<Crumb> bar = new BreadCrumbBar<>();
         bar.setAccessibleText(t("crumbs"));
         bar.getStyleClass().add("crumbs");
+        bar.setMinWidth(0);
         bar.setAutoNavigationEnabled(false);
         TreeItem<Crumb> last = BreadCrumbBar.buildTreeModel(crumbs.toArray(Crumb[]::new));
         bar.setCrumbFactory(item -> {
-            Button button = new Button(VisibleText.line(item.getValue().text()));
+            Button button = new Button(VisibleText.line(item.getValue().text())) {
+                @Override
+                protected double computePrefWidth(double height) {
+                    return Math.min(super.computePrefWidth(height), CRUMB_WIDTH_MAX);
+                }
+            };
             button.setMnemonicParsing(false);
             button.getStyleClass().add("crumb");
             button.setFocusTraversable(!item.isLeaf());

@@ -78,6 +78,7 @@ public final class PayloadView extends VBox {
     public PayloadView(TaskRunner runner) {
         this.runner = runner;
         form.setId("payload-form");
+        form.setMinWidth(USE_PREF_SIZE);
         form.setAccessibleText(t("payload.form"));
         form.setConverter(Labels.choices(one -> t("payload." + one)));
         form.setOnAction(event -> {

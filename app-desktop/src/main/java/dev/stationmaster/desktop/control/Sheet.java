@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.control;
 
+import java.util.ArrayList;
+import java.util.List;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.transform.Scale;
@@ -7,6 +9,7 @@ import javafx.scene.transform.Scale;
 /// A canvas that has as many pixels as it covers once the window has magnified it.
 final class Sheet extends Canvas {
     private final Scale back = new Scale();
+    private final List<CanvasText> texts = new ArrayList<>();
 
     Sheet() {
         setManaged(false);
@@ -15,6 +18,7 @@ final class Sheet extends Canvas {
 
     /// Makes it empty and so large.
     GraphicsContext begin(double width, double height, double scale) {
+        texts.clear();
         setWidth(width * scale);
         setHeight(height * scale);
         back.setX(1 / scale);
@@ -24,5 +28,10 @@ final class Sheet extends Canvas {
         graphics.clearRect(0, 0, getWidth(), getHeight());
         graphics.scale(scale, scale);
         return graphics;
+    }
+
+    /// The texts drawn since [#begin].
+    List<CanvasText> texts() {
+        return texts;
     }
 }

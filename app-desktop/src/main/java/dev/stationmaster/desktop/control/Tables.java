@@ -9,7 +9,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
@@ -19,36 +18,26 @@ import org.jspecify.annotations.Nullable;
 public final class Tables {
     public static final double ROW = 32;
 
-    /// Columns can be this much narrower than they would be, and are still readable.
-    private static final double TIGHT = 0.9;
-
     /// Where more rows differ, all are replaced at once: each one alone has the table look at itself again.
     private static final int IN_PLACE_MAX = 100;
 
     private Tables() {}
 
     public static <T> TableView<T> table(String id) {
-        TableView<T> table = new TableView<>();
+        TableView<T> table = new DataTable<>();
         table.setId(id);
         table.setAccessibleText(Texts.t("table." + id));
         table.setFixedCellSize(ROW);
-        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         table.setPlaceholder(Labels.text(""));
         return table;
     }
 
     /// A column whose cell is drawn by `draw` from the row; the cell arrives without text and graphic.
+    ///
+    /// @param width the preferred width; the actual one follows the content, and never truncates a figure
     public static <T> TableColumn<T, T> column(
             String title, double width, BiConsumer<TableCell<T, T>, T> draw, String... styles) {
-        TableColumn<T, T> column = new TableColumn<>(title);
-        column.setPrefWidth(width);
-        column.setMinWidth(Math.min(width, 48));
-        column.getStyleClass().addAll(styles);
-        column.setSortable(false);
-        column.setReorderable(false);
-        column.setCellValueFactory(row -> new ReadOnlyObjectWrapper<>(row.getValue()));
-        column.setCellFactory(_ -> new DrawnCell<>(draw, styles));
-        return column;
+        return new DataColumn<>(title, width, draw, styles);
     }
 
     /// A column of text.
@@ -60,17 +49,7 @@ public final class Tables {
     ///
     /// @param leaving the first to go first
     public static <T> void makeRoom(TableView<T> table, List<TableColumn<T, T>> leaving) {
-        double wanted = table.getColumns().stream()
-                .mapToDouble(TableColumn::getPrefWidth)
-                .sum();
-        List<Double> widths = leaving.stream().map(TableColumn::getPrefWidth).toList();
-        table.widthProperty().subscribe(width -> {
-            double missing = wanted * TIGHT - width.doubleValue();
-            for (int i = 0; i < leaving.size(); i++) {
-                leaving.get(i).setVisible(missing <= 0 || width.doubleValue() == 0);
-                missing -= widths.get(i);
-            }
-        });
+        ((DataTable<T>) table).sizer().hideWhenNarrow(leaving);
     }
 
     /// Shows new rows with as little change as possible, and keeps the selected one by its key.
@@ -125,29 +104,5 @@ public final class Tables {
             }
         }
         table.getSelectionModel().clearSelection();
-    }
-
-    private static final class DrawnCell<T> extends TableCell<T, T> {
-        private final BiConsumer<TableCell<T, T>, T> draw;
-
-        DrawnCell(BiConsumer<TableCell<T, T>, T> draw, String... styles) {
-            this.draw = draw;
-            getStyleClass().addAll(styles);
-        }
-
-        @Override
-        protected void updateItem(@Nullable T row, boolean empty) {
-            super.updateItem(row, empty);
-            setText(null);
-            setGraphic(null);
-            if (!empty && row != null) {
-                draw.accept(this, row);
-                if (getText() != null) {
-                    setText(VisibleText.line(getText()));
-                }
-            } else {
-                setTooltip(null);
-            }
-        }
     }
 }

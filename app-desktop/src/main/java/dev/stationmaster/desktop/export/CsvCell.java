@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 ///
 /// A value that would start a formula gets a leading apostrophe, unless it is a number. So does one that already has
 /// apostrophes there, which keeps the change reversible.
-final class CsvCell {
+public final class CsvCell {
     /// Spreadsheets skip leading blanks, and East Asian versions accept the full-width forms.
     private static final Pattern FORMULA = Pattern.compile("'*+(?:[\\t\\r\\n]|[\\p{Z}\\p{Cc}\\p{Cf}]*+[=+\\-@＝＋－＠])");
 
@@ -16,7 +16,7 @@ final class CsvCell {
 
     private CsvCell() {}
 
-    static String of(String value) {
+    public static String of(String value) {
         boolean isFormula =
                 FORMULA.matcher(value).lookingAt() && !NUMBER.matcher(value).matches();
         String text = isFormula ? "'" + value : value;

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// How the console writes numbers, sizes, spans and times; what is unknown is a dash, never a zero.
@@ -22,7 +23,28 @@ public final class Figures {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 
+    private static final int FIGURE_CHARACTERS_MAX = 48;
+    private static final int FIGURE_LETTERS_MAX = 16;
+    /// A digit that starts a word, unlike that of `worker-1`.
+    private static final Pattern NUMBER = Pattern.compile("(?:^|[\\s(≈≥≤<>#])[+−-]?\\d");
+
+    private static final Pattern GROUPED_DIGITS = Pattern.compile("−?\\d{1,3}(?:" + THOUSANDS + "\\d{3})*");
+
     private Figures() {}
+
+    /// Whether a text is a number or time with at most a unit and a word or two, such as `lag 2 314`.
+    public static boolean isFigure(String text) {
+        return text.length() <= FIGURE_CHARACTERS_MAX
+                && text.chars().filter(Character::isLetter).count() <= FIGURE_LETTERS_MAX
+                && NUMBER.matcher(text).find();
+    }
+
+    /// A count as spreadsheets read it, `12401` for `12 401`; any other text is unchanged.
+    public static String plain(String text) {
+        return GROUPED_DIGITS.matcher(text).matches()
+                ? text.replace(String.valueOf(THOUSANDS), "").replace('−', '-')
+                : text;
+    }
 
     /// `12 401`, or a dash.
     public static String count(@Nullable Long value) {
@@ -107,7 +129,7 @@ public final class Figures {
         return at(epochMillis, isToday(epochMillis, clock) ? CLOCK : DAY_SECONDS);
     }
 
-    public static boolean isToday(long epochMillis, Clock clock) {
+    private static boolean isToday(long epochMillis, Clock clock) {
         ZoneId zone = ZoneId.systemDefault();
         return LocalDate.ofInstant(Instant.ofEpochMilli(epochMillis), zone)
                 .equals(LocalDate.ofInstant(clock.instant(), zone));

@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
@@ -100,7 +101,15 @@ public final class Actions {
     /// The menu of a right click: what can be done, and how it is said on the command line.
     public void menu(Control owner, Supplier<List<Deed>> deeds) {
         ContextMenu menu = new ContextMenu();
-        menu.setOnShowing(event -> menu.getItems().setAll(items(deeds.get())));
+        menu.setOnShowing(event -> {
+            menu.getItems().setAll(items(deeds.get()));
+            if (owner instanceof DataTable<?> table) {
+                if (!menu.getItems().isEmpty()) {
+                    menu.getItems().add(new SeparatorMenuItem());
+                }
+                menu.getItems().addAll(table.menuItems());
+            }
+        });
         // Without an item it would not open, and so never ask for them.
         menu.getItems().add(new MenuItem());
         owner.setContextMenu(menu);

@@ -8,10 +8,12 @@ import dev.stationmaster.desktop.control.Labels;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
+import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
@@ -44,10 +46,14 @@ final class CommandPalette {
     private final ListView<Command> list = new ListView<>();
     private final Supplier<List<Command>> commands;
     private final Function<String, Optional<Command>> address;
+    private final Consumer<Runnable> load;
     private List<Command> offered = List.of();
 
     /// @param address what an address leads to, if the typed text is one
-    CommandPalette(Supplier<List<Command>> commands, Function<String, Optional<Command>> address) {
+    /// @param load loads further commands when the palette opens, and then calls its argument
+    CommandPalette(
+            Supplier<List<Command>> commands, Function<String, Optional<Command>> address, Consumer<Runnable> load) {
+        this.load = load;
         this.commands = commands;
         this.address = address;
         field.setId("palette-field");
@@ -92,6 +98,20 @@ final class CommandPalette {
         layer.setVisible(true);
         field.requestFocus();
         field.selectAll();
+        load.accept(this::reload);
+    }
+
+    /// Keeps the selection, so that Enter runs what the user chose before the list grew.
+    private void reload() {
+        if (!isOpen()) {
+            return;
+        }
+        Command selected = list.getSelectionModel().getSelectedItem();
+        offered = commands.get();
+        filter(field.getText());
+        if (selected != null) {
+            choose(list.getItems().stream().map(Command::text).toList().indexOf(selected.text()));
+        }
     }
 
     void close() {
@@ -147,12 +167,16 @@ final class CommandPalette {
                 setGraphic(null);
                 return;
             }
+            Label kind = Labels.text(command.kind(), "faint", "small");
+            kind.setMinWidth(Region.USE_PREF_SIZE);
+            // The cell is as wide as the list, so a long name is truncated instead of scrolled.
+            setPrefWidth(0);
             setGraphic(Labels.row(
                     10,
                     new Icon(command.glyph(), 14, "tone-muted"),
                     Labels.text(command.text()),
                     Labels.spring(),
-                    Labels.text(command.kind(), "faint", "small")));
+                    kind));
         }
     }
 }

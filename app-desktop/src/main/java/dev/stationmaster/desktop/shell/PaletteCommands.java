@@ -3,23 +3,39 @@ package dev.stationmaster.desktop.shell;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Glyph;
+import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.CommandPalette.Command;
+import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.gateway.contract.GroupsView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// What the palette offers: the places, every station, what can be done from everywhere, and any address.
+/// What the palette offers: the places, every station and consumer group, what can be done from everywhere, and any
+/// address.
 final class PaletteCommands {
     private final Desk desk;
     private final Supplier<List<String>> stationNames;
     private final Runnable refresh;
     private final Supplier<List<Deed>> deeds;
+    private final Supplier<List<DataTable<?>>> tables;
+    private List<GroupsView.Row> groups = List.of();
+    private boolean isLoading;
 
     /// @param deeds what can be done at the place where the user is
-    PaletteCommands(Desk desk, Supplier<List<String>> stationNames, Runnable refresh, Supplier<List<Deed>> deeds) {
+    /// @param tables the tables on the screen
+    PaletteCommands(
+            Desk desk,
+            Supplier<List<String>> stationNames,
+            Runnable refresh,
+            Supplier<List<Deed>> deeds,
+            Supplier<List<DataTable<?>>> tables) {
+        this.tables = tables;
         this.desk = desk;
         this.stationNames = stationNames;
         this.refresh = refresh;
@@ -35,6 +51,10 @@ final class PaletteCommands {
             for (String name : stationNames.get()) {
                 all.add(to(Glyph.STATIONS, name, t("palette.station"), new Place.Station(name)));
             }
+            for (GroupsView.Row group : groups) {
+                String name = group.group() + " · " + StationName.of(group.station());
+                all.add(to(Glyph.GROUPS, name, t("palette.group"), new Place.Group(group.station(), group.group())));
+            }
             for (String name : stationNames.get()) {
                 all.add(to(
                         Glyph.TABLE, t("palette.messages", name), t("palette.station"), Place.Messages.newest(name)));
@@ -42,6 +62,11 @@ final class PaletteCommands {
             deeds.get().stream().filter(desk.actions()::isPossible).forEach(deed -> addTo(all, deed));
             addTo(all, desk.actions().open(desk.navigator().place()));
             all.add(act(Glyph.COPY, t("act.copy.address"), this::copyAddress));
+            for (DataTable<?> table : tables.get()) {
+                String name = t("table." + table.getId());
+                all.add(act(Glyph.COPY, t("palette.table.copy", name), table::copyAll));
+                all.add(act(Glyph.TABLE, t("palette.table.save", name), table::saveAll));
+            }
         }
         all.add(act(
                 Glyph.TONE,
@@ -49,6 +74,24 @@ final class PaletteCommands {
                 () -> desk.theme().toneProperty().set(desk.theme().tone().other())));
         all.add(act(Glyph.LIVE, t("act.refresh"), refresh));
         return all;
+    }
+
+    /// Reads the consumer groups in the background, and calls `onLoaded` when [#all] has them.
+    void load(Runnable onLoaded) {
+        if (isLoading || !desk.session().connected()) {
+            return;
+        }
+        isLoading = true;
+        ConsoleLink link = desk.session().link();
+        desk.runner()
+                .run(BackgroundTask.quiet("list the groups", _ -> link.groups())
+                        .onSuccess(view -> {
+                            groups = view.groups();
+                            onLoaded.run();
+                        })
+                        // The last list stays; the status bar reports a cluster that does not respond.
+                        .onFailure(_ -> {})
+                        .onFinished(() -> isLoading = false));
     }
 
     /// Goes to an address that was typed or pasted. Single words find places by their names.

@@ -4,13 +4,16 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.CanvasControl;
+import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Inspected;
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.OverflowTooltip;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Navigator;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.task.BackgroundTask;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -61,10 +64,13 @@ public final class ShellView extends StackPane {
         this.model = model;
         this.rights = new RightsModel(desk.session(), desk.runner());
         this.screens = screens;
-        PaletteCommands commands = new PaletteCommands(desk, stationNames, this::refreshAll, this::offered);
-        this.palette = new CommandPalette(commands::all, commands::address);
+        PaletteCommands commands =
+                new PaletteCommands(desk, stationNames, this::refreshAll, this::offered, this::tables);
+        this.palette = new CommandPalette(commands::all, commands::address, commands::load);
         getStyleClass().add("shell");
         middle.getStyleClass().add("page");
+        // A screen that needs more room must not push the sidebar and the status bar out of the window.
+        middle.setMinSize(0, 0);
         BorderPane center = new BorderPane(middle);
         center.setTop(pausedBanner());
         // In the order of Tab.
@@ -80,6 +86,8 @@ public final class ShellView extends StackPane {
                         desk.theme(),
                         new StackPane(
                                 frame, desk.dialogs().node(), desk.notices().node(), palette.node())));
+        OverflowTooltip.install(this);
+        new TableExport(desk, name -> TableExport.showSaveDialog(this, name)).install(this);
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::mouse);
         desk.navigator().openWith(this::open);
@@ -172,6 +180,14 @@ public final class ShellView extends StackPane {
     /// What the palette has: the deeds of this place and those of every place.
     private List<Deed> offered() {
         return Stream.concat(deeds().stream(), Stream.of(everywhere.apply(life)))
+                .toList();
+    }
+
+    private List<DataTable<?>> tables() {
+        return middle.lookupAll(".table-view").stream()
+                .filter(DataTable.class::isInstance)
+                .<DataTable<?>>map(table -> (DataTable<?>) table)
+                .sorted(Comparator.comparing(Node::getId))
                 .toList();
     }
 

@@ -20,12 +20,21 @@ public final class FxTaskRunner implements TaskRunner, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FxTaskRunner.class);
     private static final int AT_ONCE = 16;
 
-    private final ExecutorService workers = Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("console-task-", 0).factory());
+    private final ExecutorService workers;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("console-clock").factory());
     private final Semaphore permits = new Semaphore(AT_ONCE);
     private final ObservableList<BackgroundTask<?>> shown = FXCollections.observableArrayList();
+
+    public FxTaskRunner() {
+        this(Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("console-task-", 0).factory()));
+    }
+
+    /// @param workers must start each task at once; shut down by [#close]
+    public FxTaskRunner(ExecutorService workers) {
+        this.workers = workers;
+    }
 
     /// The running tasks that the status bar lists; confined to the FX thread.
     public ObservableList<BackgroundTask<?>> shown() {

@@ -59,7 +59,6 @@ public final class ClusterScreen implements Screen {
     private static final int ASKING_BEATS = 5;
     private static final double SERVICES_ROOM = 240;
     private static final double TIME_WIDTH = 86;
-    private static final double DATE_WIDTH = 166;
 
     private final Desk desk;
     private final ClusterModel model;
@@ -130,7 +129,7 @@ public final class ClusterScreen implements Screen {
                         Step.KILL,
                         this::killOne));
         grid = new PartitionGrid(station -> desk.navigator().go(new Place.Station(station)));
-        VBox content = new VBox(12, banner, nodes(), lower(life));
+        VBox content = new VBox(12, banner, nodes(), lower());
         if (isLocal && samples) {
             content.getChildren().add(1, steps.node());
         }
@@ -222,18 +221,11 @@ public final class ClusterScreen implements Screen {
         }
     }
 
-    private Region lower(Lifetime life) {
+    private Region lower() {
         TableColumn<EventView, EventView> time = Tables.text(
                 t("cluster.column.time"), TIME_WIDTH, event -> Figures.time(event.atMillis()), "mono", "faint");
         events.getColumns().add(time);
         WrappedColumn.addTo(events, t("cluster.column.event"), 300, EventView::text, ClusterScreen::mark);
-        // Events of other days have a date.
-        life.follow(model.live().stateProperty(), _ -> {
-            boolean hasDate = !events.getItems().isEmpty()
-                    && !Figures.isToday(events.getItems().getLast().atMillis(), clock);
-            time.setMinWidth(hasDate ? DATE_WIDTH : TIME_WIDTH);
-            time.setMaxWidth(hasDate ? DATE_WIDTH : TIME_WIDTH);
-        });
         events.getStyleClass().add("headless");
         events.setPlaceholder(Labels.text(t("cluster.no.events"), "faint"));
         events.setItems(model.events().filtered(event -> event.about().station() == null));

@@ -60,7 +60,7 @@ final class MessageDeeds {
         delete.setMinWidth(Region.USE_PREF_SIZE);
         delete.managedProperty().bind(delete.visibleProperty());
         desk.actions().menu(table, this::all);
-        table.addEventHandler(KeyEvent.KEY_PRESSED, this::key);
+        table.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         life.follow(model.marks().markedProperty(), marked -> {
             table.refresh();
             show();

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.control.Inspected;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.MessageQuery;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
@@ -73,6 +75,7 @@ final class MessagesPane {
     private final MessageInspector inspector;
     private final SearchBar search;
     private final MessageDeeds deeds;
+    private final ColumnChooser chooser;
     private final VBox root;
     private List<String> fields = List.of();
     /// A time without a day is one of today.
@@ -103,6 +106,7 @@ final class MessagesPane {
                 life, model, new SavedFilters(desk.preferences(), desk.session()), this::ask, this::total);
         follow = new FollowLine(model, this::goOn);
         deeds = new MessageDeeds(desk, life, model, table);
+        chooser = new ColumnChooser(desk, model.station(), table::getItems, this::columns);
         columns();
         table.getStyleClass().add("tight");
         Label order = Labels.text(t("messages.order"), "key-value");
@@ -110,7 +114,7 @@ final class MessagesPane {
         order.setTooltip(new Tooltip(t("messages.order.why")));
         order.setGraphic(new Icon(Glyph.RIGHT, 11, "tone-faint"));
         more.setMinWidth(Region.USE_PREF_SIZE);
-        FlowPane foot = new FlowPane(12, 4, follow.node(), deeds.take(), deeds.delete(), more, order);
+        FlowPane foot = new FlowPane(12, 4, follow.node(), chooser.button(), deeds.take(), deeds.delete(), more, order);
         foot.getStyleClass().add("flowing-foot");
         VBox.setVgrow(table, Priority.ALWAYS);
         Card rows = new Card(table, foot);
@@ -340,41 +344,39 @@ final class MessagesPane {
         return all;
     }
 
-    /// In a search, the fields that it names stand in the place of the preview.
+    /// In a search, the fields that it names replace the preview. The inspector shows what a narrow table leaves out.
     private void columns() {
+        TableColumn<Message, Message> source = isStream
+                ? Tables.text(t("messages.subject"), 100, Message::subject, "mono")
+                : Tables.text(t("messages.producer"), 78, Message::producer);
+        TableColumn<Message, Message> size =
+                Tables.text(t("messages.size"), 60, row -> Figures.bytes(row.size()), "figure", "muted");
+        TableColumn<Message, Message> delivery = Tables.column(t("messages.delivery"), 66, MessagesPane::delivery);
+        TableColumn<Message, Message> preview =
+                Tables.text(t("messages.preview"), 160, MessagesPane::preview, "mono", "muted");
         List<TableColumn<Message, Message>> columns = new ArrayList<>(List.of(
+                deeds.column(),
                 Tables.text(t("messages.part"), 46, row -> String.valueOf(row.partition()), "figure"),
                 Tables.text(t("messages.sequence"), 70, row -> Figures.count(row.sequence()), "figure", "mono"),
                 Tables.text(t("messages.stored"), showsDays ? 190 : 112, this::stored, "mono", "muted"),
-                isStream
-                        ? Tables.text(t("messages.subject"), 100, Message::subject, "mono")
-                        : Tables.text(t("messages.producer"), 78, Message::producer),
-                Tables.text(t("messages.size"), 60, row -> Figures.bytes(row.size()), "figure", "muted"),
-                Tables.column(t("messages.delivery"), 66, MessagesPane::delivery)));
-        fields.stream().limit(FIELDS_MAX).forEach(name -> columns.add(field(name)));
+                source,
+                size,
+                delivery));
+        List<String> chosen = chooser.chosen();
+        Stream.concat(chosen.stream(), fields.stream().limit(FIELDS_MAX))
+                .distinct()
+                .forEach(name -> FieldColumns.reader(name)
+                        .ifPresent(read -> columns.add(Tables.text(VisibleText.line(name), 90, read, "mono"))));
         if (fields.isEmpty()) {
-            columns.add(Tables.text(t("messages.preview"), 160, MessagesPane::preview, "mono", "muted"));
+            columns.add(preview);
         }
-        columns.addFirst(deeds.column());
-        columns.forEach(column -> column.setMinWidth(column.getPrefWidth()));
         table.getColumns().setAll(columns);
+        Tables.makeRoom(
+                table, chosen.isEmpty() ? List.of(size, source, delivery) : List.of(size, preview, source, delivery));
     }
 
     private String stored(Message message) {
         return showsDays ? Figures.dayMillis(message.storedMillis()) : Figures.timeMillis(message.storedMillis());
-    }
-
-    private static TableColumn<Message, Message> field(String name) {
-        MessageFilter there = MessageFilter.parse(name + " exists", ZoneId.systemDefault());
-        return Tables.text(
-                name,
-                90,
-                row -> row.truncated()
-                        ? "…"
-                        : String.join(
-                                ", ",
-                                there.explain(new ViewedMessage(row)).getFirst().values()),
-                "mono");
     }
 
     private static void delivery(TableCell<Message, Message> cell, Message message) {

@@ -128,7 +128,7 @@ final class OverviewPane {
         }
         StationView.Group group = view.groups().get(chosen);
         lagTitle.setText(t("overview.lag.of", group.name()));
-        lagFigures.setText(Figures.count(group.lag()) + " · " + StationMap.trend(group));
+        lagFigures.setText(Figures.count(group.lag()));
     }
 
     /// @param group the chosen one, `""` where there is none

@@ -21,7 +21,6 @@ import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
 /// The columns of the stations table and how each of them sorts.
@@ -80,9 +79,7 @@ final class StationColumns {
 
     private static TableColumn<Row, Row> figure(
             String key, double width, Comparator<Row> order, java.util.function.Function<Row, String> text) {
-        TableColumn<Row, Row> column = Tables.text(key, width, text, "figure");
-        column.setMinWidth(width);
-        return sorted(column, order);
+        return sorted(Tables.text(key, width, text, "figure"), order);
     }
 
     private static TableColumn<Row, Row> sorted(TableColumn<Row, Row> column, Comparator<Row> order) {
@@ -101,10 +98,6 @@ final class StationColumns {
         cell.setGraphicTextGap(8);
         // Long names mostly differ at their end.
         cell.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
-        if (cell.getTooltip() == null) {
-            cell.setTooltip(new Tooltip());
-        }
-        cell.getTooltip().setText(cell.getText());
     }
 
     private static void lag(TableCell<Row, Row> cell, Row row) {

@@ -120,12 +120,14 @@ public final class UsersScreen implements Screen {
                         140,
                         user -> user.loginMillis() == null ? "–" : Figures.day(user.loginMillis()),
                         "figure"));
+        var client = Tables.text(t("users.column.client"), 90, UsersView.Connection::client, "muted");
         connections
                 .getColumns()
                 .setAll(List.of(
                         Tables.text(t("users.column.from"), 150, UsersView.Connection::address, "mono"),
-                        Tables.text(t("users.column.client"), 90, UsersView.Connection::client, "muted"),
+                        client,
                         Tables.text(t("users.column.since"), 90, open -> Figures.time(open.sinceMillis()), "figure")));
+        Tables.makeRoom(connections, List.of(client));
         applications.setPlaceholder(Labels.text(t("users.applications.none"), "faint"));
         connections.setPlaceholder(Labels.text(t("users.connections.none"), "faint"));
     }
