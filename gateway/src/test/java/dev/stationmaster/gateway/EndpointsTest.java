@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.api.CompatSchemaEndpoints;
 import dev.stationmaster.gateway.api.CompatStationEndpoints;
 import dev.stationmaster.gateway.api.GroupEndpoints;
+import dev.stationmaster.gateway.api.InventoryEndpoints;
 import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.api.MessageEndpoints;
 import dev.stationmaster.gateway.api.SchemaEndpoints;
@@ -58,6 +59,7 @@ class EndpointsTest {
             send(root, StationEndpoints.CREATE.call().body(StationRequest.named(station)));
             send(root, SchemaEndpoints.ATTACH.call(station).body(new StationSchema(VISIBLE, null)));
             gateway.brokers.group(station, VISIBLE);
+            CompatClient.addClients(gateway.metadata, station, "c1", true);
             gateway.metadata
                     .deadLetters()
                     .add(new NewDeadLetter(
@@ -135,6 +137,9 @@ class EndpointsTest {
                         JobEndpoints.LIST,
                         SchemaEndpoints.GET,
                         CompatStationEndpoints.LIST,
+                        InventoryEndpoints.LIST_PRODUCERS,
+                        InventoryEndpoints.LIST_CONSUMERS,
+                        InventoryEndpoints.GET_GRAPH,
                         CompatSchemaEndpoints.GET_OF_STATION);
     }
 

@@ -2,9 +2,15 @@ package dev.stationmaster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.api.CompatStationEndpoints;
+import dev.stationmaster.gateway.api.CompatUserEndpoints;
+import dev.stationmaster.gateway.api.IntegrationEndpoints;
+import dev.stationmaster.gateway.api.SessionEndpoints;
+import dev.stationmaster.gateway.api.SettingsEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
+import dev.stationmaster.gateway.notify.ChatServer;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.Job;
@@ -271,15 +277,43 @@ class EveryChangeIsToldTest {
                 "/api/stations/dropDlsMessages",
                 "{\"station_name\":\"told\",\"dls_type\":\"poison\",\"dls_message_ids\":[{letter}]}",
                 "Dropped 1 dead letters of station told");
+        example(
+                CompatStationEndpoints.PRODUCE,
+                "{\"station_name\":\"told\",\"message_payload\":\"secret\"}",
+                "Produced messages to station told");
+        example(
+                CompatStationEndpoints.DELETE_MESSAGES,
+                "{\"station_name\":\"told\",\"messages\":[{\"message_seq\":1}]}",
+                "Deleted 1 messages from station told");
+        example(CompatUserEndpoints.SET_AVATAR, "{\"avatar_id\":3}", "Selected avatar 3");
+        example(CompatUserEndpoints.SKIP_GET_STARTED, "", "Skipped the introduction");
+        example(
+                SettingsEndpoints.SET_CONFIG,
+                CompatClient.CONFIG,
+                "Updated the cluster configuration: dead letters 5 h, logs 2 d, disconnected clients 6 h");
+        example(SettingsEndpoints.SET_ANALYTICS, "{\"send_analytics\":true}", "Set send_analytics to true");
+        example(SettingsEndpoints.SET_LOGO, CompatClient.multipart("logo.png", "image"), "Uploaded the company logo");
+        example(SettingsEndpoints.DELETE_LOGO, "", "Deleted the company logo");
+        example(IntegrationEndpoints.CREATE, CompatClient.slack("{chat}", "xoxb-1"), "Connected integration slack");
+        example(IntegrationEndpoints.UPDATE, CompatClient.slack("{chat}", ""), "Updated integration slack");
+        example(IntegrationEndpoints.DISCONNECT, "{\"name\":\"slack\"}", "Disconnected integration slack");
+        example(IntegrationEndpoints.SUGGEST, "{\"request_content\":\"Kafka\"}", "Requested an integration: Kafka");
+    }
+
+    private static void example(ApiEndpoint<?, ?> endpoint, String body, String message) {
+        example(endpoint.toString(), endpoint.path(), body, message);
     }
 
     private ServerSocketChannel supervisor;
+    private ChatServer chat;
     private RunningGateway gateway;
 
     @BeforeEach
     void start() throws IOException {
         Path socket = Files.createTempDirectory("sm").resolve("s");
         supervisor = obedientSupervisor(socket);
+        chat = new ChatServer();
+        chat.answer = "{\"ok\":true}";
         ObjectNode config = Json.mapper().valueToTree(RunningGateway.config());
         config.put("supervisorSocket", socket.toString());
         gateway = new RunningGateway(new FakeBrokers(), Json.mapper().treeToValue(config, GatewayConfig.class));
@@ -288,6 +322,7 @@ class EveryChangeIsToldTest {
     @AfterEach
     void stop() throws IOException {
         gateway.close();
+        chat.close();
         supervisor.close();
     }
 
@@ -311,7 +346,8 @@ class EveryChangeIsToldTest {
     void everyCallThatChangesSomethingLeavesARow() {
         String token = "Bearer " + gateway.adminToken();
         for (ApiEndpoint<?, ?> route : gateway.gateway.apiEndpoints()) {
-            if (route.audit().equals(AuditEvent.NONE)) {
+            // Sign-up is closed once root has logged in; CompatApiTest checks its entry.
+            if (route.audit().equals(AuditEvent.NONE) || route.equals(SessionEndpoints.SIGN_UP)) {
                 continue;
             }
             String call = route.toString();
@@ -319,7 +355,13 @@ class EveryChangeIsToldTest {
             Example example = filled(EXAMPLES.get(call));
             long before = newest();
             HttpResponse<String> answer = RunningGateway.call(
-                    route.method(), gateway.api() + example.path(), example.body(), "Authorization", token);
+                    route.method(),
+                    gateway.api() + example.path(),
+                    example.body().replace("{chat}", chat.url("/api")),
+                    "Authorization",
+                    token,
+                    "Content-Type",
+                    route.request().mediaType().equals(ApiEndpoint.JSON) ? ApiEndpoint.JSON : CompatClient.MULTIPART);
             assertThat(answer.statusCode()).as(call + ": " + answer.body()).isEqualTo(200);
             List<AuditEntry> rows = gateway.metadata.audit().list(Long.MAX_VALUE, 10).stream()
                     .filter(entry -> entry.id() > before)

@@ -78,6 +78,11 @@ public final class FakeBrokers implements Brokers {
     /// Requests for the list of all stations time out, as on an overloaded node. Lookups by name still succeed.
     volatile boolean stationListTimesOut;
 
+    /// How many more requests to resend dead letters succeed before the broker is unavailable for them.
+    final AtomicInteger resendsBeforeOutage = new AtomicInteger(Integer.MAX_VALUE);
+    /// IDs of the dead letters that were resent.
+    final List<Long> resent = new CopyOnWriteArrayList<>();
+
     volatile boolean diskFull;
     /// Schema of each station that has one, by internal name.
     final Map<String, String> schemas = new ConcurrentHashMap<>();
@@ -262,8 +267,14 @@ public final class FakeBrokers implements Brokers {
                     yield Map.of("error", "");
                 }
                 case "$memphis_schema_attachments", "$memphis_schema_detachments" -> schemaCall(body);
-                case "$SM.API.DLS.RESEND" ->
-                    Map.of("sent", body.path("ids").size(), "noMember", List.of(), "error", "");
+                case "$SM.API.DLS.RESEND" -> {
+                    if (resendsBeforeOutage.getAndDecrement() <= 0) {
+                        throw new BrokerException(Kind.UNAVAILABLE, "no broker can be reached");
+                    }
+                    resent.addAll(
+                            body.path("ids").valueStream().map(JsonNode::asLong).toList());
+                    yield Map.of("sent", body.path("ids").size(), "noMember", List.of(), "error", "");
+                }
                 default -> throw new BrokerException(Kind.NO_RESPONDERS, "nats: no responders available for request");
             };
         }

@@ -121,12 +121,10 @@ class ManagementTest {
     }
 
     @Test
-    void answersUnknownAndUnbuiltCallsClearly() {
+    void answersUnknownAndUnavailableCallsClearly() {
         assertThat(get(gateway.api() + "/api/nothing", "Authorization", token).statusCode())
                 .isEqualTo(404);
-        HttpResponse<String> later = get(gateway.api() + "/api/functions/getAllFunctions", "Authorization", token);
-        assertThat(later.statusCode()).isEqualTo(501);
-        assertThat(json(later).path("message").asString()).contains("not implemented");
+
         assertThat(json(console("GET", "nothing", "")).path("code").asString()).isEqualTo("SM-ROUTE-UNKNOWN");
         assertThat(json(console("POST", "nodes/1/kill", "")).path("code").asString())
                 .isEqualTo("SM-SUPERVISOR-NONE");

@@ -71,8 +71,7 @@ class OpenApiTest {
                     assertThat(operation.getValue().path("summary").asString())
                             .as(call)
                             .isNotBlank();
-                    assertThat(operation.getValue().path("responses").has("200")
-                                    || operation.getValue().path("responses").has("501"))
+                    assertThat(operation.getValue().path("responses").has("200"))
                             .as("what " + call + " answers")
                             .isTrue();
                 }));

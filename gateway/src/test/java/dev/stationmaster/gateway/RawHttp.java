@@ -51,6 +51,20 @@ final class RawHttp implements AutoCloseable {
         return answer;
     }
 
+    /// Sends each piece of the body as one chunk, and keeps the connection whatever the server asks for.
+    Answer sendChunked(String method, String target, String headers, String... pieces) throws IOException {
+        StringBuilder request = new StringBuilder(method + " " + target + " HTTP/1.1\r\nHost: 127.0.0.1:" + port
+                + "\r\n" + headers + "Transfer-Encoding: chunked\r\n\r\n");
+        for (String piece : pieces) {
+            request.append(Integer.toHexString(piece.length()))
+                    .append("\r\n")
+                    .append(piece)
+                    .append("\r\n");
+        }
+        socket.getOutputStream().write(request.append("0\r\n\r\n").toString().getBytes(StandardCharsets.ISO_8859_1));
+        return read(false);
+    }
+
     private Answer read(boolean isHead) throws IOException {
         String head = until("\r\n\r\n");
         int status = Integer.parseInt(head.substring(9, 12));

@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,20 +52,24 @@ final class RunningGateway implements AutoCloseable {
     }
 
     RunningGateway(FakeBrokers brokers, GatewayConfig config) throws IOException {
-        this(brokers, config, Map.of());
+        this(brokers, config, Map.of(), Clock.systemUTC());
+    }
+
+    RunningGateway(GatewayConfig config, Clock clock) throws IOException {
+        this(new FakeBrokers(), config, Map.of(), clock);
     }
 
     /// @param environment variables that its process would have
     RunningGateway(Map<String, String> environment) throws IOException {
-        this(new FakeBrokers(), config(null), environment);
+        this(new FakeBrokers(), config(null), environment, Clock.systemUTC());
     }
 
-    private RunningGateway(FakeBrokers brokers, GatewayConfig config, Map<String, String> environment)
+    private RunningGateway(FakeBrokers brokers, GatewayConfig config, Map<String, String> environment, Clock clock)
             throws IOException {
         this.brokers = brokers;
         metadata.users().create(User.create("root", User.UserType.ROOT, PASSWORD_HASH));
         metadata.users().create(User.create("app", User.UserType.APPLICATION, PASSWORD_HASH));
-        gateway = Gateway.start(config, RestSettings.of(new Environment(environment)), brokers, metadata);
+        gateway = Gateway.start(config, RestSettings.of(new Environment(environment)), brokers, metadata, clock);
         DOCUMENTS.put(URI.create(rest()).getPort(), ApiDocument.of(gateway.restRoutes()));
         DOCUMENTS.put(URI.create(api()).getPort(), ApiDocument.of(gateway.apiRoutes()));
     }

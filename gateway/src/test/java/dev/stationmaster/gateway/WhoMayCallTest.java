@@ -39,6 +39,7 @@ class WhoMayCallTest {
             "POST /api/usermgmt/login",
             "POST /api/usermgmt/refreshToken",
             "GET /api/usermgmt/getSignUpFlag",
+            "POST /api/usermgmt/addUserSignUp",
             "GET /api/status",
             "GET /api/monitoring/getClusterInfo",
             "GET /",

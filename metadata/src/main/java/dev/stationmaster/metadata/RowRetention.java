@@ -15,8 +15,12 @@ public record RowRetention(
     /// Setting: how many hours dead letters are kept.
     public static final String DEAD_LETTER_HOURS = "dls_retention_hours";
 
-    private static final long DEAD_LETTER_HOURS_DEFAULT = 72;
-    private static final long CLIENT_HOURS = 3;
+    /// Setting: how many hours the rows of disconnected clients are kept.
+    public static final String CLIENT_HOURS = "gc_producer_consumer_retention_hours";
+
+    public static final long DEAD_LETTER_HOURS_DEFAULT = 72;
+    public static final long CLIENT_HOURS_DEFAULT = 3;
+
     private static final Duration AUDIT = Duration.ofDays(3);
     private static final Duration ENDED_JOBS = Duration.ofDays(7);
     private static final Duration UNDOS = Duration.ofHours(1);
@@ -25,7 +29,7 @@ public record RowRetention(
     public static RowRetention of(SettingsStore settings) {
         return new RowRetention(
                 hours(settings, DEAD_LETTER_HOURS, DEAD_LETTER_HOURS_DEFAULT),
-                hours(settings, "gc_producer_consumer_retention_hours", CLIENT_HOURS),
+                hours(settings, CLIENT_HOURS, CLIENT_HOURS_DEFAULT),
                 AUDIT,
                 ENDED_JOBS,
                 UNDOS);

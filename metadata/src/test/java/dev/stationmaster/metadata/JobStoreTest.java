@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,5 +143,13 @@ class JobStoreTest {
         assertThat(jobs.removeEndedBefore(Instant.now().plus(LONG))).isEqualTo(1);
         assertThat(jobs.outcomes(job.id(), Optional.empty(), 0, 9)).isEmpty();
         assertThat(jobs.list(Long.MAX_VALUE, 9)).hasSize(1);
+    }
+
+    @Test
+    void theJobsOfOneUserArePagedWithoutThoseOfOthers() {
+        List<Job> created = Stream.of("ann", "ann", "bob", "ann")
+                .map(user -> stores.jobs().create(new JobStore.NewJob("resend", "orders", "", 0, 1, user)))
+                .toList();
+        assertThat(stores.jobs().listOfUser("ann", created.getLast().id(), 1)).containsExactly(created.get(1));
     }
 }

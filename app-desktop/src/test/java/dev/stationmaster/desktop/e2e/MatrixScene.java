@@ -5,17 +5,22 @@ import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationRequest;
+import dev.stationmaster.metadata.Client;
+import dev.stationmaster.metadata.ClientType;
+import dev.stationmaster.metadata.ConsumerMember;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.JobStore;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.Permissions;
+import dev.stationmaster.metadata.Producer;
 import dev.stationmaster.metadata.RowRetention;
 import dev.stationmaster.metadata.SchemaVersion;
 import dev.stationmaster.metadata.TagStore;
 import dev.stationmaster.metadata.User;
 import io.nats.client.Connection;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -105,6 +110,23 @@ final class MatrixScene {
     private void makeNamed(String word) {
         switch (word) {
             case "new" -> {}
+            case "served" -> {
+                Client client = new Client(
+                        get("station"),
+                        "served",
+                        ClientType.APPLICATION,
+                        name,
+                        name,
+                        "go",
+                        4,
+                        1,
+                        false,
+                        List.of(1),
+                        Instant.now(),
+                        Instant.now());
+                stores.producers().add(Producer.of(client));
+                stores.consumers().add(new ConsumerMember(0, client, "billing", 30_000, 10, 1, -1));
+            }
             case "station" -> {
                 post("stations", StationRequest.named(name));
                 post("stations/" + name + "/messages", Map.of("text", TEXT));

@@ -112,7 +112,7 @@ class UsersTest {
         CompletableFuture<List<HttpLogin>> adding =
                 CompletableFuture.supplyAsync(() -> addAll(UserKind.APPLICATION), threads);
         MatrixScene scene = new MatrixScene(tools);
-        List.of("letter", "checked", "tag", "notified", "user", "job").forEach(scene::get);
+        List.of("letter", "checked", "tag", "notified", "user", "job", "served").forEach(scene::get);
         List<HttpLogin> people = new ArrayList<>(addAll(UserKind.MANAGEMENT));
         List<HttpLogin> programs = new ArrayList<>(adding.join());
         people.add(1, programs.getFirst());

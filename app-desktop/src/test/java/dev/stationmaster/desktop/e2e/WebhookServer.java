@@ -5,6 +5,7 @@ import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 
 /// A target for notifications that accepts every request.
 final class WebhookServer implements AutoCloseable {
@@ -13,7 +14,10 @@ final class WebhookServer implements AutoCloseable {
     WebhookServer() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.next()), 0);
         server.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(200, -1);
+            // As the Slack Web API does.
+            byte[] ok = "{\"ok\":true}".getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, ok.length);
+            exchange.getResponseBody().write(ok);
             exchange.close();
         });
         server.start();

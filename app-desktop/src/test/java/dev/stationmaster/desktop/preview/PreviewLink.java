@@ -974,7 +974,7 @@ public class PreviewLink implements ConsoleLink {
     private static NotificationsView.Target target(
             String name, String address, String form, @Nullable Long worked, String failure, int waiting) {
         List<NoticeKind> kinds = Stream.of(NoticeKind.values())
-                .filter(kind -> kind != NoticeKind.TEST)
+                .filter(NoticeKind::isSelectable)
                 .limit(form.equals("slack") ? 5 : 2)
                 .toList();
         return new NotificationsView.Target(

@@ -149,5 +149,27 @@ public final class CompatStationEndpoints {
             .returns(AnswerForms.Done.class)
             .errors(400);
 
+    public static final ApiEndpoint<RequestForms.RemoveMessages, AnswerForms.Done> DELETE_MESSAGES = ApiEndpoint.delete(
+                    "/api/stations/removeMessages",
+                    new Write(body("station_name")),
+                    AuditEvent.ofStation(
+                            "message-delete",
+                            "Deleted {#messages} messages from station {station_name}",
+                            "station_name"))
+            .summary("Delete individual messages from a station; missing ones are ignored")
+            .accepts(RequestForms.RemoveMessages.class)
+            .returns(AnswerForms.Done.class)
+            .errors(400, 406);
+
+    public static final ApiEndpoint<RequestForms.ProduceMessage, AnswerForms.Done> PRODUCE = ApiEndpoint.post(
+                    "/api/stations/produce",
+                    new Write(body("station_name")),
+                    AuditEvent.ofStation(
+                            "message-produce", "Produced messages to station {station_name}", "station_name"))
+            .summary("Produce up to 1,000 copies of a message to a station")
+            .acceptsPayload(RequestForms.ProduceMessage.class)
+            .returns(AnswerForms.Done.class)
+            .errors(400, 406);
+
     private CompatStationEndpoints() {}
 }

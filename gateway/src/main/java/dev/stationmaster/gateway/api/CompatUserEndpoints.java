@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.api;
 
+import static dev.stationmaster.gateway.endpoint.Permission.Global.AUTHENTICATED;
 import static dev.stationmaster.gateway.endpoint.Permission.Global.MANAGE;
 import static dev.stationmaster.gateway.endpoint.RequestField.body;
 
@@ -55,6 +56,27 @@ public final class CompatUserEndpoints {
             .accepts(UserForm.Update.class)
             .returns(AnswerForms.Done.class)
             .errors(400, 406);
+
+    public static final ApiEndpoint<RequestForms.Avatar, UserForm> SET_AVATAR = ApiEndpoint.put(
+                    "/api/usermgmt/editAvatar",
+                    AUTHENTICATED,
+                    AuditEvent.of("user-avatar", "Selected avatar {avatar_id}", ""))
+            .summary("Set the avatar of the current user")
+            .accepts(RequestForms.Avatar.class)
+            .returns(UserForm.class)
+            .errors(400, 406);
+
+    public static final ApiEndpoint<Void, AnswerForms.Done> SKIP_GET_STARTED = ApiEndpoint.post(
+                    "/api/usermgmt/skipGetStarted",
+                    AUTHENTICATED,
+                    AuditEvent.of("user-get-started", "Skipped the introduction", ""))
+            .summary("Stop showing the introduction to the current user")
+            .returns(AnswerForms.Done.class);
+
+    public static final ApiEndpoint<Void, AnswerForms.Done> FINISH_NEXT_STEPS = ApiEndpoint.post(
+                    "/api/usermgmt/doneNextSteps", AUTHENTICATED, AuditEvent.NONE)
+            .summary("Acknowledge the end of the introduction; changes nothing")
+            .returns(AnswerForms.Done.class);
 
     private CompatUserEndpoints() {}
 }

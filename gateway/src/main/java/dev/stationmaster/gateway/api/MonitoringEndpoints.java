@@ -1,11 +1,13 @@
 package dev.stationmaster.gateway.api;
 
 import static dev.stationmaster.gateway.endpoint.Permission.Global.AUTHENTICATED;
+import static dev.stationmaster.gateway.endpoint.Permission.Global.MANAGE;
 import static dev.stationmaster.gateway.endpoint.Permission.Global.PUBLIC;
 import static dev.stationmaster.gateway.endpoint.Permission.Global.READ_ALL;
 import static dev.stationmaster.gateway.endpoint.RequestField.query;
 
 import dev.stationmaster.gateway.compat.AnswerForms;
+import dev.stationmaster.gateway.compat.LogsForm;
 import dev.stationmaster.gateway.compat.MainOverview;
 import dev.stationmaster.gateway.compat.OverviewForm;
 import dev.stationmaster.gateway.compat.TaskForm;
@@ -15,6 +17,14 @@ import dev.stationmaster.gateway.endpoint.Permission.Read;
 
 /// Monitoring in the Memphis.dev API.
 public final class MonitoringEndpoints {
+    public static final Parameter.Text LOG_TYPE = Parameter.text("log_type")
+            .means(
+                    "`err`, `warn`, `info`, `external` (all three) or `sys` (debug output); any other value disables both filters");
+    public static final Parameter.Text LOG_SOURCE =
+            Parameter.text("log_source").or("empty").means("A node name, `rest-gateway`, or `empty` for all");
+    public static final Parameter.Text LOG_START = Parameter.text("start_index")
+            .or("-1")
+            .means("Highest `message_seq` to return; -1 or a non-numeric value selects the latest entries");
     public static final Parameter.Text STATION = Parameter.text("station_name").required();
     public static final Parameter.Text PARTITION = Parameter.text("partition_number")
             .or("-1")
@@ -50,6 +60,16 @@ public final class MonitoringEndpoints {
                     "/api/monitoring/getAvailableReplicas", AUTHENTICATED)
             .summary("Get the maximum number of replicas for a station")
             .returns(AnswerForms.AvailableReplicas.class);
+
+    public static final ApiEndpoint<Void, LogsForm> LIST_LOGS = ApiEndpoint.get("/api/monitoring/getSystemLogs", MANAGE)
+            .summary("List up to 100 log entries of the nodes and the gateway, newest first")
+            .parameters(LOG_TYPE, LOG_SOURCE, LOG_START)
+            .returns(LogsForm.class);
+
+    public static final ApiEndpoint<Void, Void> DOWNLOAD_LOGS = ApiEndpoint.get(
+                    "/api/monitoring/downloadSystemLogs", MANAGE)
+            .summary("Download the logs of the nodes and the gateway, oldest first")
+            .produces("text/plain");
 
     private MonitoringEndpoints() {}
 }

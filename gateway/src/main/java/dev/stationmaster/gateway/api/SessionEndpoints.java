@@ -40,6 +40,15 @@ public final class SessionEndpoints {
             .summary("Check whether sign-up is enabled")
             .returns(AnswerForms.SignUpFlag.class);
 
+    public static final ApiEndpoint<RequestForms.SignUp, SessionView> SIGN_UP = ApiEndpoint.post(
+                    "/api/usermgmt/addUserSignUp",
+                    LOGIN,
+                    AuditEvent.of("user-add", "User {username} signed up", "username"))
+            .summary("Create the first management user and log in, while sign-up is enabled")
+            .accepts(RequestForms.SignUp.class)
+            .returns(SessionView.class)
+            .errors(400, 406);
+
     public static final ApiEndpoint<Void, AnswerForms.Done> SEND_TRACE = ApiEndpoint.post(
                     "/api/usermgmt/sendTrace", AUTHENTICATED, AuditEvent.NONE)
             .summary("Accept and discard usage analytics from older clients")

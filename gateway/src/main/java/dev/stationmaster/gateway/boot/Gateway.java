@@ -97,6 +97,13 @@ public final class Gateway implements AutoCloseable {
         return new Gateway(config, settings, brokers, metadata, Clock.systemUTC());
     }
 
+    /// The same with a clock for tokens and the audit log, for tests.
+    public static Gateway start(
+            GatewayConfig config, RestSettings settings, Brokers brokers, MetadataStores metadata, Clock clock)
+            throws IOException {
+        return new Gateway(config, settings, brokers, metadata, clock);
+    }
+
     private Gateway(GatewayConfig config, RestSettings settings, Brokers brokers, MetadataStores metadata, Clock clock)
             throws IOException {
         this.brokers = brokers;

@@ -12,6 +12,9 @@ import dev.stationmaster.gateway.broker.Brokers;
 import dev.stationmaster.gateway.cluster.ClusterQuery;
 import dev.stationmaster.gateway.cluster.NodesHistoryQuery;
 import dev.stationmaster.gateway.cluster.OverviewQuery;
+import dev.stationmaster.gateway.compat.ClientsQuery;
+import dev.stationmaster.gateway.compat.ClusterSettings;
+import dev.stationmaster.gateway.compat.CompanyLogo;
 import dev.stationmaster.gateway.compat.LetterForms;
 import dev.stationmaster.gateway.compat.SchemaForms;
 import dev.stationmaster.gateway.compat.SessionView;
@@ -26,9 +29,10 @@ import dev.stationmaster.gateway.group.GroupsQuery;
 import dev.stationmaster.gateway.group.JourneyQuery;
 import dev.stationmaster.gateway.group.OrderQuery;
 import dev.stationmaster.gateway.jobs.Jobs;
-import dev.stationmaster.gateway.management.AbsentRoutes;
+import dev.stationmaster.gateway.logs.SystemLogs;
 import dev.stationmaster.gateway.management.Caller;
 import dev.stationmaster.gateway.management.ClusterRoutes;
+import dev.stationmaster.gateway.management.CompatMessageRoutes;
 import dev.stationmaster.gateway.management.CompatSchemaRoutes;
 import dev.stationmaster.gateway.management.CompatStationRoutes;
 import dev.stationmaster.gateway.management.CompatUserRoutes;
@@ -37,13 +41,17 @@ import dev.stationmaster.gateway.management.DeadLetterRoutes;
 import dev.stationmaster.gateway.management.EventRoutes;
 import dev.stationmaster.gateway.management.GroupRoutes;
 import dev.stationmaster.gateway.management.HistoryRoutes;
+import dev.stationmaster.gateway.management.IntegrationRoutes;
+import dev.stationmaster.gateway.management.InventoryRoutes;
 import dev.stationmaster.gateway.management.JobRoutes;
+import dev.stationmaster.gateway.management.LogRoutes;
 import dev.stationmaster.gateway.management.ManagementSite;
 import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
 import dev.stationmaster.gateway.management.SchemaRoutes;
 import dev.stationmaster.gateway.management.SessionRoutes;
+import dev.stationmaster.gateway.management.SettingsRoutes;
 import dev.stationmaster.gateway.management.StationRoutes;
 import dev.stationmaster.gateway.management.TagRoutes;
 import dev.stationmaster.gateway.management.UserRoutes;
@@ -65,6 +73,7 @@ import dev.stationmaster.gateway.station.StationHistoryQuery;
 import dev.stationmaster.gateway.station.StationQuery;
 import dev.stationmaster.gateway.station.StationsQuery;
 import dev.stationmaster.gateway.undo.Undos;
+import dev.stationmaster.gateway.user.SignUp;
 import dev.stationmaster.gateway.user.UserAdmin;
 import dev.stationmaster.gateway.user.UserNews;
 import dev.stationmaster.gateway.user.UsersQuery;
@@ -132,7 +141,13 @@ final class Sites {
         MessageBrowser browser = new MessageBrowser(brokers.internal(), shelf);
         StationForms forms = new StationForms(watch, metadata, deadLetters);
         StationOverview overview = new StationOverview(stations, browser, watch, metadata, deadLetters);
-        SessionRoutes users = new SessionRoutes(login, this::endpoints);
+        ClusterSettings settings = new ClusterSettings(metadata.settings(), config.host(), brokers::maxPayload);
+        SystemLogs logs = new SystemLogs(
+                Optional.ofNullable(config.dataDirectory()).map(data -> Path.of(data, "logs")),
+                () -> settings.oldestLogEntry(clock.instant()));
+        SchemaForms schemaForms = new SchemaForms(metadata, stationSchemas);
+        MessageRemoval removal = new MessageRemoval(brokers.internal(), stations);
+        SessionRoutes users = new SessionRoutes(login, new SignUp(userAdmin), settings, this::endpoints);
         CompatStationRoutes compatStations = new CompatStationRoutes(
                 stations, stationSchemas, forms, deadLetters, browser, new LetterForms(watch, metadata));
         MonitoringRoutes monitoring = new MonitoringRoutes(watch, forms, overview, deadLetters, VERSION);
@@ -153,11 +168,7 @@ final class Sites {
                 .with(monitoring::addTo)
                 .with(new ClusterRoutes(cluster, supervisor(), this::connect)::addTo)
                 .with(stationRoutes(list, stations, deadLetters)::addTo)
-                .with(
-                        new MessageRoutes(
-                                messages,
-                                new ExportQuery(stations, browser),
-                                new MessageRemoval(brokers.internal(), stations))::addTo)
+                .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
                 .with(
                         new DeadLetterRoutes(
                                         deadLetters,
@@ -170,17 +181,16 @@ final class Sites {
                 .with(new EventRoutes(watching.events(), Caller::rights)::addTo)
                 .with(new JobRoutes(jobs, audit)::addTo)
                 .with(schemaRoutes(stations, browser)::addTo)
-                .with(
-                        new CompatSchemaRoutes(
-                                metadata,
-                                schemaAdmin,
-                                new SchemaForms(metadata, stationSchemas),
-                                stations,
-                                stationSchemas)::addTo)
+                .with(new CompatSchemaRoutes(metadata, schemaAdmin, schemaForms, stations, stationSchemas)::addTo)
                 .with(new NotificationRoutes(watching.notifier())::addTo)
                 .with(dashboard::addTo)
                 .showing(DashboardEndpoints.GET_FALLBACK_PAGE, dashboard::page)
-                .with(AbsentRoutes::addTo)
+                .with(new CompatMessageRoutes(messages, removal)::addTo)
+                .with(new InventoryRoutes(
+                        watch, stations, forms, schemaForms, new ClientsQuery(metadata, forms), userAdmin, logs)::addTo)
+                .with(new LogRoutes(logs)::addTo)
+                .with(new SettingsRoutes(settings, new CompanyLogo(metadata.settings()))::addTo)
+                .with(new IntegrationRoutes(watching.notifier().slack())::addTo)
                 .withOpenApi(VERSION);
     }
 
@@ -240,7 +250,6 @@ final class Sites {
                 portOf(clients().getFirst()),
                 ports.rest,
                 websocketPort(),
-                brokers.maxPayload(),
                 config.tls() != null);
     }
 

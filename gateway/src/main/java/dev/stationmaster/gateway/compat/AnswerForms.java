@@ -47,4 +47,14 @@ public final class AnswerForms {
     /// @param data hexadecimal digits, in overviews of the first bytes alone
     @JsonNaming(SnakeCaseStrategy.class)
     public record MessageBody(String timeSent, long size, String data, Map<String, String> headers) {}
+
+    /// @param image a data URI, or `""`
+    public record Logo(String image) {}
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record GeneralInfo(int totalAmountBrokers, int totalStations, int totalUsers, int totalSchemas) {}
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record Functions(
+            boolean scmIntegrated, List<Object> other, List<Object> installed, List<Object> connectedRepos) {}
 }

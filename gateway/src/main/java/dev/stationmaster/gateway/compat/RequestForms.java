@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.compat;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import tools.jackson.databind.annotation.JsonNaming;
@@ -103,4 +104,37 @@ public final class RequestForms {
     @JsonNaming(SnakeCaseStrategy.class)
     public record Drop(
             String stationName, String dlsType, @Nullable List<Long> dlsMessageIds) {}
+
+    /// @param username an email address
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record SignUp(
+            String username, String password, @Nullable String fullName) {}
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record Avatar(int avatarId) {}
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record Analytics(boolean sendAnalytics) {}
+
+    /// @param file a PNG or JPEG image
+    public record LogoUpload(String file) {}
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record RemoveMessages(String stationName, List<MessageId> messages) {}
+
+    /// @param partitionNumber the first partition if it is omitted or less than 1
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record MessageId(long messageSeq, @Nullable Integer partitionNumber) {}
+
+    /// @param partitionNumber any partition if it is omitted or less than 1
+    /// @param amount number of copies, 1 by default
+    /// @param bypassSchema true by default
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record ProduceMessage(
+            String stationName,
+            @Nullable Integer partitionNumber,
+            String messagePayload,
+            @Nullable Map<String, String> messageHeaders,
+            @Nullable Integer amount,
+            @Nullable Boolean bypassSchema) {}
 }

@@ -43,16 +43,12 @@ public record SessionView(
         @JsonProperty("dark_icon") String darkIcon,
         @JsonProperty("brand_colors") List<String> brandColors) {
 
-    private static final int DLS_HOURS = 72;
-    private static final int LOGS_DAYS = 3;
-    private static final int TIERED_SECONDS = 8;
-
     /// Where clients find the services.
-    public record Endpoints(
-            String host, int api, int clients, int rest, int websocket, int maxPayload, boolean hasTls) {}
+    public record Endpoints(String host, int api, int clients, int rest, int websocket, boolean hasTls) {}
 
-    public static SessionView of(UserLogin.LoggedIn login, Endpoints at) {
+    public static SessionView of(UserLogin.LoggedIn login, ClusterSettings.ForSession settings, Endpoints at) {
         User user = login.user();
+        ClusterConfigForm config = settings.config();
         return new SessionView(
                 login.token(),
                 AdminTokens.LIFETIME.toMillis(),
@@ -65,12 +61,12 @@ public record SessionView(
                 user.avatarId(),
                 user.profile().fullName(),
                 user.skipGetStarted(),
-                false,
+                settings.sendAnalytics(),
                 "docker",
                 "",
-                at.host,
-                at.host,
-                at.host,
+                config.brokerHost(),
+                config.restGwHost(),
+                config.uiHost(),
                 at.api,
                 at.clients,
                 at.rest,
@@ -79,10 +75,10 @@ public record SessionView(
                 1,
                 at.host + ":" + at.websocket,
                 "",
-                DLS_HOURS,
-                LOGS_DAYS,
-                TIERED_SECONDS,
-                Math.max(1, at.maxPayload / (1024 * 1024)),
+                Math.toIntExact(config.dlsRetention()),
+                config.logsRetention(),
+                config.tieredStorageTimeSec(),
+                config.maxMsgSizeMb(),
                 "",
                 "",
                 List.of());

@@ -43,9 +43,10 @@ public final class StationForms {
         Map<String, Long> dead = deadLetters.counts().orElse(Map.of());
         Set<String> active = activeStations();
         Map<String, List<Tag>> tags = tags();
+        StationRows rows = StationRows.ofAll(metadata);
         return new StationForm.All(newestFirst(watch.look(), rights).stream()
                 .map(station -> new StationForm.Row(
-                        form(station.facts(), "disk"),
+                        form(station.facts(), "disk", rows),
                         orZero(station.messages()),
                         dead.getOrDefault(station.name(), 0L),
                         tagForms(tags.getOrDefault(station.name(), List.of())),
@@ -59,9 +60,10 @@ public final class StationForms {
         Map<String, Long> dead = deadLetters.counts().orElse(Map.of());
         Set<String> active = activeStations();
         Map<String, List<Tag>> tags = tags();
+        StationRows rows = StationRows.ofAll(metadata);
         return newestFirst(watch.look(), rights).stream()
                 .map(station -> new StationForm.Light(
-                        form(station.facts(), "file"),
+                        form(station.facts(), "file", rows),
                         orZero(station.messages()),
                         tagForms(tags.getOrDefault(station.name(), List.of())),
                         dead.getOrDefault(station.name(), 0L) > 0,
@@ -72,7 +74,7 @@ public final class StationForms {
     /// `getStation`.
     public StationForm.Details details(StationsReply.Station station) {
         return new StationForm.Details(
-                form(station, "disk"),
+                form(station, "disk", StationRows.of(metadata, station.name())),
                 time(station.createdInstant()),
                 tagForms(tags().getOrDefault(station.name(), List.of())),
                 new AnswerForms.DlsSwitches(station.dlsPoison(), station.dlsSchemaverse()),
@@ -81,10 +83,11 @@ public final class StationForms {
 
     /// `createStation`.
     public StationForm.Created created(StationsReply.Station station) {
-        return new StationForm.Created(form(station, "disk"), time(station.createdInstant()), 0);
+        return new StationForm.Created(
+                form(station, "disk", StationRows.of(metadata, station.name())), time(station.createdInstant()), 0);
     }
 
-    private static StationForm form(StationsReply.Station station, String fileName) {
+    private static StationForm form(StationsReply.Station station, String fileName, StationRows rows) {
         return new StationForm(
                 Integer.toUnsignedLong(station.internalName().hashCode()),
                 station.name(),
@@ -93,7 +96,7 @@ public final class StationForms {
                 orEmpty(station.storage()).equals("file") ? fileName : orEmpty(station.storage()),
                 station.replicas(),
                 0,
-                orEmpty(station.createdBy()),
+                rows.creator(station),
                 time(station.createdInstant()),
                 time(station.createdInstant()),
                 false,
@@ -105,7 +108,7 @@ public final class StationForms {
                 station.dlsSchemaverse(),
                 false,
                 "$memphis",
-                false,
+                rows.isResending(station),
                 station.partitionList().stream()
                         .map(StationsReply.Partition::partition)
                         .toList(),

@@ -184,15 +184,16 @@ public final class StationOverview {
         return node == 0 ? "" : "memphis-" + (node - 1);
     }
 
-    private static OverviewForm.Settings settings(StationsReply.Station station) {
+    private OverviewForm.Settings settings(StationsReply.Station station) {
+        StationRows rows = StationRows.of(metadata, station.name());
         return new OverviewForm.Settings(
                 Map.of(),
                 station.idempotencyWindowMs(),
                 station.dlsPoison(),
                 station.dlsSchemaverse(),
                 false,
-                station.createdBy() == null ? "" : station.createdBy(),
-                false,
+                rows.creator(station),
+                rows.isResending(station),
                 true,
                 -1,
                 List.of(),

@@ -17,7 +17,9 @@ public enum NoticeKind {
     /// Some partitions have no quorum of in-sync replicas, and have one again.
     MAJORITY("majority"),
     /// Somebody wanted to know whether a target works. Nobody chooses it.
-    TEST("test");
+    TEST("test"),
+    /// Producers or consumers lost their connection. Only the Slack integration sends it.
+    DISCONNECTIONS("disconnections");
 
     private final String word;
 
@@ -30,10 +32,15 @@ public enum NoticeKind {
         return word;
     }
 
+    /// Whether a webhook can subscribe to it.
+    public boolean isSelectable() {
+        return this != TEST && this != DISCONNECTIONS;
+    }
+
     /// One that a target can have.
     public static Optional<NoticeKind> of(String word) {
         return Arrays.stream(values())
-                .filter(kind -> kind != TEST && kind.word.equals(word))
+                .filter(kind -> kind.isSelectable() && kind.word.equals(word))
                 .findFirst();
     }
 }

@@ -8,12 +8,14 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
+import io.netty.handler.codec.http.multipart.FileUpload;
 import io.netty.handler.codec.http.multipart.HttpData;
 import io.netty.handler.codec.http.multipart.HttpPostMultipartRequestDecoder;
 import io.netty.handler.codec.http.multipart.InterfaceHttpData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,10 +26,40 @@ public final class MultipartForm {
     private static final ByteBufAllocator HEAP =
             new UnpooledByteBufAllocator(/* preferDirect= */ false, /* disableLeakDetector= */ true);
 
+    public record Upload(String filename, byte[] content) {}
+
+    private interface PartsReader<T> {
+        Optional<T> read(List<InterfaceHttpData> parts) throws IOException;
+    }
+
     private MultipartForm() {}
 
     /// The text of each part by its name; of parts with the same name, the last. Empty for a malformed body.
     public static Optional<Map<String, String>> decode(String contentType, byte[] body) {
+        return decode(contentType, body, parts -> {
+            Map<String, String> texts = new LinkedHashMap<>();
+            for (InterfaceHttpData part : parts) {
+                if (part instanceof HttpData data) {
+                    texts.put(data.getName(), data.getString(StandardCharsets.UTF_8));
+                }
+            }
+            return Optional.of(texts);
+        });
+    }
+
+    /// The first file in the part of this name. Empty if there is none, and for a malformed body.
+    public static Optional<Upload> file(String contentType, byte[] body, String name) {
+        return decode(contentType, body, parts -> {
+            for (InterfaceHttpData part : parts) {
+                if (part instanceof FileUpload file && file.getName().equals(name)) {
+                    return Optional.of(new Upload(file.getFilename(), file.get()));
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    private static <T> Optional<T> decode(String contentType, byte[] body, PartsReader<T> reader) {
         FullHttpRequest request = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1,
                 HttpMethod.POST,
@@ -35,7 +67,7 @@ public final class MultipartForm {
                 HEAP.heapBuffer(body.length).writeBytes(body));
         try {
             request.headers().set(HttpHeaderNames.CONTENT_TYPE, contentType);
-            return Optional.of(parts(request));
+            return read(request, reader);
         } catch (IOException | RuntimeException _) {
             // Besides its own exceptions, the decoder throws several of the JDK's on malformed headers.
             return Optional.empty();
@@ -44,17 +76,11 @@ public final class MultipartForm {
         }
     }
 
-    private static Map<String, String> parts(FullHttpRequest request) throws IOException {
+    private static <T> Optional<T> read(FullHttpRequest request, PartsReader<T> reader) throws IOException {
         HttpPostMultipartRequestDecoder decoder =
                 new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), request, StandardCharsets.UTF_8);
         try {
-            Map<String, String> parts = new LinkedHashMap<>();
-            for (InterfaceHttpData part : decoder.getBodyHttpDatas()) {
-                if (part instanceof HttpData data) {
-                    parts.put(data.getName(), data.getString(StandardCharsets.UTF_8));
-                }
-            }
-            return parts;
+            return reader.read(decoder.getBodyHttpDatas());
         } finally {
             decoder.destroy();
         }

@@ -38,12 +38,18 @@ public final class ApiRequest<B> implements ParameterSource {
 
     /// The body as a tree, for the Memphis.dev API, whose clients expect its error texts and defaults.
     ///
-    /// @param required fields that must not be absent, null or an empty string
+    /// @param required fields that must not be absent, null, an empty string or zero
     /// @throws FieldValidationException if one of them is
     ObjectNode json(String... required) {
         ObjectNode body = Bodies.object(http);
         FieldValidationException.require(body, required);
         return body;
+    }
+
+    /// [#body], with the errors of [#json] for a malformed body and missing fields.
+    B compatBody(String... required) {
+        json(required);
+        return body();
     }
 
     String user() {

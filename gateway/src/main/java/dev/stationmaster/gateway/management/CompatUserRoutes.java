@@ -35,6 +35,19 @@ public final class CompatUserRoutes {
         router.add(CompatUserEndpoints.DELETE, this::remove);
         router.add(CompatUserEndpoints.SET_PASSWORD, this::setPassword);
         router.add(CompatUserEndpoints.SET_ROLE, this::setRole);
+        router.add(CompatUserEndpoints.SET_AVATAR, this::setAvatar);
+        router.add(CompatUserEndpoints.SKIP_GET_STARTED, this::skipGetStarted);
+        router.add(CompatUserEndpoints.FINISH_NEXT_STEPS, _ -> new AnswerForms.Done());
+    }
+
+    private UserForm setAvatar(ApiRequest<RequestForms.Avatar> request) {
+        return UserForm.of(
+                admin.setAvatar(request.user(), request.compatBody("avatar_id").avatarId()), "");
+    }
+
+    private AnswerForms.Done skipGetStarted(ApiRequest<Void> request) {
+        admin.skipGetStarted(request.user());
+        return new AnswerForms.Done();
     }
 
     private UserForm.All all() {

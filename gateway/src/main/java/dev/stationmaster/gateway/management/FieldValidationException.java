@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.http.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Invalid fields of a request to the Memphis.dev API, which reports them as an array with status 400.
@@ -21,16 +22,22 @@ final class FieldValidationException extends RuntimeException {
         this.violations = List.copyOf(violations);
     }
 
-    /// Throws if any of the fields is absent, null or an empty string.
+    /// Throws if any of the fields is absent, null, an empty string or zero.
     static void require(ObjectNode body, String... fields) {
         List<Violation> missing = Stream.of(fields)
-                .filter(field ->
-                        !body.hasNonNull(field) || "".equals(body.path(field).stringValue(null)))
+                .filter(field -> isMissing(body.path(field)))
                 .map(field -> new Violation(field, "required"))
                 .toList();
         if (!missing.isEmpty()) {
             throw new FieldValidationException(missing);
         }
+    }
+
+    private static boolean isMissing(JsonNode value) {
+        return value.isMissingNode()
+                || value.isNull()
+                || "".equals(value.stringValue(null))
+                || (value.isInt() && value.intValue() == 0);
     }
 
     Response response() {

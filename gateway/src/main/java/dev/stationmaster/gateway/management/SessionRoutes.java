@@ -6,24 +6,32 @@ import dev.stationmaster.gateway.api.SessionEndpoints;
 import dev.stationmaster.gateway.auth.AdminTokens;
 import dev.stationmaster.gateway.auth.UserLogin;
 import dev.stationmaster.gateway.compat.AnswerForms;
+import dev.stationmaster.gateway.compat.ClusterSettings;
 import dev.stationmaster.gateway.compat.RequestForms;
 import dev.stationmaster.gateway.compat.SessionView;
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.http.Response;
+import dev.stationmaster.gateway.user.SignUp;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `/api/usermgmt/*`: login and refresh.
+/// `/api/usermgmt/*`: login, refresh and sign-up.
 public final class SessionRoutes {
     private static final String COOKIE = SessionEndpoints.COOKIE;
     private static final String GUARDS = "; HttpOnly; SameSite=Strict; Max-Age=";
 
     private final UserLogin login;
+    private final SignUp signUp;
+    private final ClusterSettings settings;
     private final Supplier<SessionView.Endpoints> endpoints;
 
-    public SessionRoutes(UserLogin login, Supplier<SessionView.Endpoints> endpoints) {
+    public SessionRoutes(
+            UserLogin login, SignUp signUp, ClusterSettings settings, Supplier<SessionView.Endpoints> endpoints) {
         this.login = login;
+        this.signUp = signUp;
+        this.settings = settings;
         this.endpoints = endpoints;
     }
 
@@ -33,7 +41,8 @@ public final class SessionRoutes {
         router.addRaw(
                 SessionEndpoints.LOG_OUT,
                 request -> withCookies(request, Response.json(200, Json.bytes(DoneView.OK)), "", 0));
-        router.add(SessionEndpoints.GET_SIGN_UP_FLAG, _ -> new AnswerForms.SignUpFlag(false));
+        router.add(SessionEndpoints.GET_SIGN_UP_FLAG, _ -> new AnswerForms.SignUpFlag(signUp.isOpen()));
+        router.addRaw(SessionEndpoints.SIGN_UP, this::signUp);
         router.add(SessionEndpoints.SEND_TRACE, _ -> new AnswerForms.Done());
     }
 
@@ -43,6 +52,14 @@ public final class SessionRoutes {
         String password = Bodies.text(body, "password");
 
         return session(request, login.login(request.http().head().address().getHostAddress(), username, password));
+    }
+
+    private Response signUp(ApiRequest<RequestForms.SignUp> request) throws InterruptedException {
+        RequestForms.SignUp body = request.compatBody("username", "password");
+        signUp.createUser(body.username(), body.password(), Objects.requireNonNullElse(body.fullName(), ""));
+        return session(
+                request,
+                login.login(request.http().head().address().getHostAddress(), body.username(), body.password()));
     }
 
     private Response refresh(ApiRequest<Void> request) {
@@ -56,7 +73,7 @@ public final class SessionRoutes {
     private Response session(ApiRequest<?> request, UserLogin.LoggedIn loggedIn) {
         return withCookies(
                 request,
-                Response.json(200, Json.bytes(SessionView.of(loggedIn, endpoints.get()))),
+                Response.json(200, Json.bytes(SessionView.of(loggedIn, settings.forSession(), endpoints.get()))),
                 loggedIn.refreshToken(),
                 AdminTokens.REFRESH_LIFETIME.toSeconds());
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Publishes a message that a user entered in the console or the dashboard to a station or a NATS stream. Thread-safe.
 final class MessageSender {
-    private static final String PRODUCER = "console";
+
     private static final Duration FAILOVER_TIME = Duration.ofSeconds(8);
     private static final Duration ACK_TIMEOUT = Duration.ofSeconds(15);
 
@@ -39,25 +39,28 @@ final class MessageSender {
         this.schemas = schemas;
     }
 
-    ProduceRequest.Produced send(String name, ProduceRequest request, Rights rights) {
+    ProduceRequest.Produced send(String name, ProduceRequest request, Rights rights, SendOptions options) {
         StationsReply.Station station = stations.get(name);
         int partition = partition(station, request);
         Outgoing message = StationsReply.isStream(station.name())
                 ? toStream(station, request, rights)
-                : toStation(station, partition, request);
+                : toStation(station, partition, request, options);
         PubAck ack = Retry.whileNothingHappened(FAILOVER_TIME, () -> publish(message));
         return new ProduceRequest.Produced(partition, ack.sequence(), ack.duplicate());
     }
 
-    private Outgoing toStation(StationsReply.Station station, int partition, ProduceRequest request) {
+    private Outgoing toStation(
+            StationsReply.Station station, int partition, ProduceRequest request, SendOptions options) {
         if (!orEmpty(request.subject()).isEmpty()) {
             throw Refusal.invalid("'subject' applies only to NATS streams, and " + station.name() + " is a station");
         }
         List<Map.Entry<String, String>> headers = headers(request, "msg-id");
-        headers.add(Map.entry("$memphis_producedBy", PRODUCER));
+        headers.add(Map.entry("$memphis_producedBy", options.producer()));
         headers.add(Map.entry("$memphis_connectionId", link.connectionId()));
         Outgoing message = new Outgoing(Name.ofStation(station.name()).subject(partition), headers, payload(request));
-        schemas.check(station, message.payload());
+        if (options.validatesSchema()) {
+            schemas.check(station, message.payload());
+        }
         return message;
     }
 

@@ -203,6 +203,10 @@ public final class MessagesQuery {
 
     /// Publishes one message in the name of the console.
     public ProduceRequest.Produced produce(String name, ProduceRequest request, Rights rights) {
-        return sender.send(name, request, rights);
+        return produce(name, request, rights, SendOptions.CONSOLE);
+    }
+
+    public ProduceRequest.Produced produce(String name, ProduceRequest request, Rights rights, SendOptions options) {
+        return sender.send(name, request, rights, options);
     }
 }

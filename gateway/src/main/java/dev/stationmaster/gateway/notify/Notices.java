@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes notices, and one of several.
 final class Notices {
+    private static final int DISCONNECTIONS_LENGTH_MAX = 1_000;
+
     private Notices() {}
 
     /// Messages that became dead letters, or that a schema refused.
@@ -75,6 +77,22 @@ final class Notices {
         return new Notice(kind, text, over, atMillis, null, null, node, null, null, null, null);
     }
 
+    /// @param station null for several
+    static Notice disconnections(@Nullable String station, String text, long atMillis) {
+        return new Notice(
+                NoticeKind.DISCONNECTIONS,
+                ChatText.truncate(text, DISCONNECTIONS_LENGTH_MAX),
+                false,
+                atMillis,
+                station,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
+    }
+
     static Notice test(long atMillis) {
         String text = "This is a test notification from Stationmaster";
         return new Notice(NoticeKind.TEST, text, false, atMillis, null, null, null, null, null, null, null);
@@ -86,7 +104,7 @@ final class Notices {
         // No name has a line break in it.
         return switch (notice.kind()) {
             case DEAD_LETTERS, REFUSED -> notice.kind().word() + "\n" + notice.station() + "\n" + notice.cause();
-            case LAG -> notice.kind().word() + "\n" + notice.station() + "\n" + notice.group();
+            case LAG, DISCONNECTIONS -> notice.kind().word() + "\n" + notice.station() + "\n" + notice.group();
             case NODES, MAJORITY, TEST -> notice.kind().word() + "\n" + notice.node();
         };
     }
@@ -103,6 +121,10 @@ final class Notices {
                         newer.cause(),
                         newer.reason() == null ? "" : newer.reason(),
                         newer.atMillis());
+            case DISCONNECTIONS ->
+                former.text().contains(newer.text())
+                        ? former
+                        : disconnections(newer.station(), former.text() + ". " + newer.text(), newer.atMillis());
             case LAG, NODES, MAJORITY, TEST -> newer;
         };
     }
@@ -132,6 +154,7 @@ final class Notices {
                         null,
                         null,
                         null);
+            case DISCONNECTIONS -> disconnections(null, "Clients disconnected from more stations", notice.atMillis());
             // There are few nodes.
             case NODES, MAJORITY, TEST -> notice;
         };

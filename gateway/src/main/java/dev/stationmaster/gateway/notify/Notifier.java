@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.notify;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.auth.Seal;
 import dev.stationmaster.gateway.contract.Notice;
+import dev.stationmaster.gateway.contract.NoticeKind;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
 import dev.stationmaster.gateway.events.Events;
@@ -47,6 +48,8 @@ public final class Notifier implements AutoCloseable {
     private final Targets targets;
     private final Letters letters;
     private final Happenings happenings;
+    private final Disconnections disconnections;
+    private final SlackIntegration slack;
     private final Supplier<Picture> pictures;
     private final LongSupplier clock;
     private final Webhook webhook;
@@ -81,6 +84,8 @@ public final class Notifier implements AutoCloseable {
         this.targets = new Targets(metadata.settings(), seal);
         this.letters = new Letters(metadata.deadLetters());
         this.happenings = new Happenings(events);
+        this.disconnections = new Disconnections(metadata);
+        this.slack = new SlackIntegration(metadata.settings(), seal, webhook, clock, this::adopt);
         this.pictures = pictures;
         this.clock = clock;
         this.webhook = webhook;
@@ -112,6 +117,7 @@ public final class Notifier implements AutoCloseable {
                 }
                 if (isAdopted) {
                     look();
+                    checkSlack();
                 }
                 TimeUnit.SECONDS.sleep(ROUND_SECONDS);
             }
@@ -120,11 +126,37 @@ public final class Notifier implements AutoCloseable {
         }
     }
 
+    public SlackIntegration slack() {
+        return slack;
+    }
+
+    void checkSlack() throws InterruptedException {
+        Optional<NotificationsView.Target> status = slackStatus();
+        try {
+            if (status.isPresent()) {
+                slack.checkHealth(status.get().failure());
+            }
+        } catch (MetadataException e) {
+            log.debug("Failed to check the Slack integration: {}", e.toString());
+        }
+    }
+
+    private synchronized Optional<NotificationsView.Target> slackStatus() {
+        return Optional.ofNullable(outlets.get(SlackIntegration.TARGET)).map(Outlet::view);
+    }
+
     /// A database that is away hides dead letters, and neither nodes nor lag.
     void look() {
         List<Notice> news = new ArrayList<>();
         trying("dead letters", () -> news.addAll(letters.look(clock.getAsLong())));
         trying("events", () -> news.addAll(happenings.look()));
+        if (slackStatus()
+                .filter(status -> status.kinds().contains(NoticeKind.DISCONNECTIONS))
+                .isPresent()) {
+            trying("clients", () -> news.addAll(disconnections.poll(clock.getAsLong())));
+        } else {
+            disconnections.reset();
+        }
         Picture picture = pictures.get();
         boolean isFresh = picture.isKnown() && picture.ageMillis() >= 0 && picture.ageMillis() < FRESH_MILLIS;
         tell(news, isFresh ? Optional.of(Lags.of(picture)) : Optional.empty());
@@ -162,7 +194,8 @@ public final class Notifier implements AutoCloseable {
 
     /// Brings the outlets in line with the settings.
     private synchronized void adopt() {
-        List<Target> known = targets.all();
+        List<Target> known = new ArrayList<>(targets.all());
+        slack.target().ifPresent(known::add);
         Set<String> names = new HashSet<>();
         for (Target target : known) {
             names.add(target.name());
@@ -190,7 +223,12 @@ public final class Notifier implements AutoCloseable {
     /// By name.
     public synchronized NotificationsView list() {
         adopt();
-        return new NotificationsView(outlets.values().stream().map(Outlet::view).toList(), TARGETS_MAX);
+        return new NotificationsView(
+                outlets.values().stream()
+                        .map(Outlet::view)
+                        .filter(target -> !target.name().equals(SlackIntegration.TARGET))
+                        .toList(),
+                TARGETS_MAX);
     }
 
     /// Adds a target, or changes the one of that name.

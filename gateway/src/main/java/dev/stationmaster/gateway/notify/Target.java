@@ -9,7 +9,6 @@ import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// An address that is told of things, of which and how. Immutable.
 ///
 /// @param dashboard without a slash at its end; `""` for no links
+/// @param slackChannel if the endpoint is the Slack Web API, the channel to post to; `""` for a webhook
 record Target(
         String name,
         Endpoint endpoint,
@@ -28,7 +28,8 @@ record Target(
         List<NoticeKind> kinds,
         long lagMessages,
         long lagSeconds,
-        String dashboard) {
+        String dashboard,
+        String slackChannel) {
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}]([\\p{L}\\p{N} ._-]{0,62}[\\p{L}\\p{N}])?");
     /// Takes nothing but its own form.
     private static final String SLACK_HOST = "hooks.slack.com";
@@ -38,7 +39,35 @@ record Target(
     private static final long LAG_SECONDS = 60;
     private static final long LAG_SECONDS_MAX = 86_400;
 
-    private static final List<NoticeKind> ALL = List.copyOf(EnumSet.complementOf(EnumSet.of(NoticeKind.TEST)));
+    private static final List<NoticeKind> ALL =
+            Arrays.stream(NoticeKind.values()).filter(NoticeKind::isSelectable).toList();
+
+    /// A webhook.
+    Target(
+            String name,
+            Endpoint endpoint,
+            Form form,
+            List<NoticeKind> kinds,
+            long lagMessages,
+            long lagSeconds,
+            String dashboard) {
+        this(name, endpoint, form, kinds, lagMessages, lagSeconds, dashboard, "");
+    }
+
+    /// One method of the Slack Web API.
+    static Target ofSlack(String name, SlackSettings slack, String method) {
+        URI url = http("url", slack.apiUrl().replaceAll("/+$", "") + "/" + method);
+        Endpoint endpoint = new Endpoint(url, Map.of("Authorization", "Bearer " + slack.token()));
+        return new Target(
+                name,
+                endpoint,
+                Form.SLACK,
+                slack.alerts(),
+                LAG_MESSAGES,
+                LAG_SECONDS,
+                dashboard(slack.uiUrl()),
+                slack.channel());
+    }
 
     /// @param former the one that is changed, if there is one
     /// @throws Refusal `INVALID` with the value that makes no sense
@@ -157,6 +186,7 @@ record Target(
                 notice.station() == null || notice.group() == null
                         ? "groups"
                         : "groups/" + encoded(notice.station()) + "/" + encoded(notice.group());
+            case DISCONNECTIONS -> notice.station() == null ? "stations" : "stations/" + encoded(notice.station());
             case NODES, MAJORITY, TEST -> "cluster";
         };
     }

@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /// Brings notices to addresses. Thread-safe.
 ///
@@ -35,6 +37,8 @@ final class Webhook implements AutoCloseable {
     private static final int ANSWER_LENGTH_MAX = 300;
     /// More than is shown, so that an echoed credential is redacted whole before the text is truncated.
     private static final int READ_BYTES_MAX = 8 * 1024;
+
+    private static final int SLACK_BYTES_MAX = 64 * 1024;
 
     private static final byte[] CLOUD_V6 = {(byte) 0xfd, 0, 0x0e, (byte) 0xc2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x02, 0x54
     };
@@ -103,16 +107,37 @@ final class Webhook implements AutoCloseable {
                 .timeout(patience)
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "Stationmaster")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body(target.form(), notice)));
+                .POST(HttpRequest.BodyPublishers.ofByteArray(
+                        target.slackChannel().isEmpty()
+                                ? body(target.form(), notice)
+                                : Json.bytes(Map.of("channel", target.slackChannel(), "text", slackText(notice)))));
         endpoint.requestHeaders().forEach(request::setHeader);
         HttpResponse<InputStream> response = http().send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream body = response.body()) {
+            if (!target.slackChannel().isEmpty() && response.statusCode() == 200) {
+                return slackAnswer(endpoint, body.readNBytes(SLACK_BYTES_MAX), start);
+            }
             String text = endpoint.redact(new String(body.readNBytes(READ_BYTES_MAX), StandardCharsets.UTF_8));
             return new Answer(
                     response.statusCode(),
                     ChatText.truncate(ChatText.singleLine(text).strip(), ANSWER_LENGTH_MAX),
                     millisSince(start),
                     RetryAfter.millis(response.headers(), Instant.now()));
+        }
+    }
+
+    /// The Slack Web API reports errors in the body of a response with status 200.
+    private static Answer slackAnswer(Endpoint endpoint, byte[] body, long start) {
+        try {
+            JsonNode result = Json.mapper().readTree(body);
+            if (result.path("ok").asBoolean(false)) {
+                return new Answer(200, "ok", millisSince(start), 0);
+            }
+            String error =
+                    ChatText.singleLine(endpoint.redact(result.path("error").asString("")));
+            return failed("Slack returned the error '" + ChatText.truncate(error, ANSWER_LENGTH_MAX) + "'", start);
+        } catch (JacksonException _) {
+            return failed("the response is not valid JSON", start);
         }
     }
 
@@ -141,11 +166,12 @@ final class Webhook implements AutoCloseable {
         return switch (form) {
             // Chats accept this form too, and display its `text`.
             case JSON -> Json.bytes(notice.withText(ChatText.inert(notice.text())));
-            case SLACK -> {
-                String link = notice.link() == null ? "" : "\n" + notice.link();
-                yield Json.bytes(Map.of("text", ChatText.forSlack(Notices.markdown(notice)) + link));
-            }
+            case SLACK -> Json.bytes(Map.of("text", slackText(notice)));
         };
+    }
+
+    private static String slackText(Notice notice) {
+        return ChatText.forSlack(Notices.markdown(notice)) + (notice.link() == null ? "" : "\n" + notice.link());
     }
 
     private static String problem(Endpoint endpoint, Throwable cause) {

@@ -28,6 +28,7 @@ public final class UserAdmin {
     private static final Pattern NAME = Pattern.compile("(?!\\.+$)[a-z0-9_.-]{1,60}");
     private static final Pattern STATIONS = Pattern.compile("(\\$srv\\.)?[a-z0-9_.*-]{1,120}");
     private static final int PATTERNS_MAX = 200;
+    private static final int AVATARS = 8;
 
     private final UserStore users;
     private final UserNews news;
@@ -58,6 +59,11 @@ public final class UserAdmin {
         if (!NAME.matcher(name).matches()) {
             throw refused("Invalid username \"" + name + "\" (expected: 1 to 60 characters from a-z, 0-9, _ . and -)");
         }
+        return create(name, request, profile);
+    }
+
+    /// @param name validated and in lower case
+    UserRequest.Done create(String name, UserRequest request, User.Profile profile) throws InterruptedException {
         UserKind kind = Objects.requireNonNullElse(request.kind(), UserKind.APPLICATION);
         if (kind == UserKind.ROOT) {
             throw refused("Cannot create a user of kind root (expected: application or management)");
@@ -74,6 +80,18 @@ public final class UserAdmin {
         }
         news.spread(name);
         return new UserRequest.Done(name, request.password() == null ? password : null);
+    }
+
+    public User setAvatar(String name, int avatarId) {
+        if (avatarId < 1 || avatarId > AVATARS) {
+            throw refused("avatar_id must be between 1 and " + AVATARS + ", but is " + avatarId);
+        }
+        users.setAvatar(name, avatarId);
+        return get(name);
+    }
+
+    public void skipGetStarted(String name) {
+        users.setSkipGetStarted(name, true);
     }
 
     /// @param role empty lets him do everything with every station
@@ -130,7 +148,7 @@ public final class UserAdmin {
         news.spread(user.name());
     }
 
-    private boolean isLoopback() {
+    boolean isLoopback() {
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException _) {
@@ -171,7 +189,7 @@ public final class UserAdmin {
         }
     }
 
-    private static Refusal refused(String text) {
+    static Refusal refused(String text) {
         return new Refusal(Refusal.Kind.REFUSED, "SM-USER-REFUSED", text);
     }
 

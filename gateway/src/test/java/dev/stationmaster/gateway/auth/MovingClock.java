@@ -6,8 +6,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /// Stands still until it is set.
-final class MovingClock extends Clock {
-    Instant now = Instant.EPOCH;
+public final class MovingClock extends Clock {
+    public volatile Instant now = Instant.EPOCH;
 
     @Override
     public Instant instant() {

@@ -7,15 +7,19 @@ import dev.stationmaster.gateway.auth.Seal;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.Notice;
+import dev.stationmaster.gateway.contract.NoticeKind;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
 import dev.stationmaster.gateway.events.Events;
 import dev.stationmaster.gateway.events.NewEvent;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.Sample;
+import dev.stationmaster.metadata.Client;
+import dev.stationmaster.metadata.ClientType;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.NewDeadLetter;
+import dev.stationmaster.metadata.Producer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -252,5 +257,71 @@ class NotifierTest {
         clock.addAndGet(1_000);
         await().atMost(Duration.ofMinutes(1)).until(() -> only().failure().isEmpty());
         assertThat(chat.bodies).hasSize(2);
+    }
+
+    private void connectSlack(NoticeKind... alerts) throws InterruptedException {
+        chat.answer = "{\"ok\":true}";
+        notifier.slack()
+                .connect(new SlackSettings(
+                        chat.url("/api"), "xoxb-1", "C1", "https://ui.example", List.of(alerts), true));
+        chat.bodies.clear();
+    }
+
+    private String awaitSlackMessage() {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !chat.bodies.isEmpty());
+        assertThat(chat.bodies.getFirst()).contains("\"channel\":\"C1\"");
+        return chat.bodies.getFirst();
+    }
+
+    @Test
+    void slackGetsOnlyTheEnabledAlerts() throws InterruptedException {
+        connectSlack(NoticeKind.REFUSED);
+        letters(1, DeadLetter.Kind.POISON, "");
+        letters(2, DeadLetter.Kind.SCHEMA, "");
+        look();
+        assertThat(awaitSlackMessage())
+                .contains(
+                        "2 messages rejected by the schema in orders",
+                        "https://ui.example/dead-letters?station=orders");
+    }
+
+    @Test
+    void slackIsAlertedToLostConnectionsButNotToCleanCloses() throws InterruptedException {
+        connectSlack(NoticeKind.DISCONNECTIONS);
+        for (String name : List.of("lost", "closed", "connected")) {
+            metadata.producers()
+                    .add(Producer.of(new Client(
+                            "orders",
+                            name,
+                            ClientType.APPLICATION,
+                            name,
+                            name,
+                            "go",
+                            4,
+                            1,
+                            true,
+                            List.of(1),
+                            NOON,
+                            NOON)));
+        }
+        look();
+        metadata.producers().deactivateConnection("lost", 1);
+        metadata.producers().remove("orders", "closed", "closed");
+        look();
+        assertThat(awaitSlackMessage()).contains("Disconnected from station orders: producer lost\\n");
+    }
+
+    @Test
+    void aRevokedSlackTokenIsNoticedAfterFifteenMinutes() throws InterruptedException {
+        connectSlack();
+        chat.answer = "{\"ok\":false,\"error\":\"token_revoked\"}";
+        notifier.checkSlack();
+        assertThat(chat.bodies).isEmpty();
+        clock.addAndGet(Duration.ofMinutes(15).toMillis());
+        notifier.checkSlack();
+        assertThat(notifier.slack().settings().orElseThrow().isValid()).isFalse();
+        assertThat(notifier.slack().log().entries().getLast().message())
+                .startsWith("[ERR]")
+                .contains("token_revoked");
     }
 }

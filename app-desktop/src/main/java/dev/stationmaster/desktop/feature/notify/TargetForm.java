@@ -83,7 +83,7 @@ final class TargetForm {
         form.getItems().setAll(FORMS);
         form.setValue(former.map(Target::form).orElse(FORMS.getFirst()));
         for (NoticeKind kind : NoticeKind.values()) {
-            if (kind != NoticeKind.TEST) {
+            if (kind.isSelectable()) {
                 CheckBox box = new CheckBox(t("notify.kind." + kind.word()));
                 box.setId("notify-kind-" + kind.word());
                 box.setSelected(
