@@ -84,8 +84,9 @@ final class ColumnSizer<T> implements Callback<ResizeFeatures, Boolean> {
         }
         List<TableColumn<T, ?>> columns = List.copyOf(table.getVisibleLeafColumns());
         List<Double> before = columns.stream().map(TableColumn::getWidth).toList();
-        boolean isOnHeader = table.lookup(".column-header-background") instanceof Node header
-                && header.contains(header.sceneToLocal(event.getSceneX(), event.getSceneY()));
+        Node header = table.lookup(".column-header-background");
+        boolean isOnHeader =
+                header != null && header.contains(header.sceneToLocal(event.getSceneX(), event.getSceneY()));
         Platform.runLater(() -> {
             for (int i = 0; isOnHeader && i < columns.size(); i++) {
                 if (columns.get(i).getWidth() != before.get(i) && columns.equals(table.getVisibleLeafColumns())) {

@@ -169,10 +169,10 @@ public final class TextAudit {
                         .anyMatch(node -> node instanceof ScrollBar bar
                                 && bar.getOrientation() == direction
                                 && ancestors(bar)
-                                                .filter(TextAudit::isScroller)
-                                                .findFirst()
-                                                .orElseThrow()
-                                        == scroller));
+                                        .filter(TextAudit::isScroller)
+                                        .findFirst()
+                                        .orElseThrow()
+                                        .equals(scroller)));
     }
 
     private static boolean isScroller(Node node) {
@@ -186,7 +186,7 @@ public final class TextAudit {
             for (Piece other : pieces.subList(0, i)) {
                 Bounds both = intersection(one.bounds(), other.bounds());
                 boolean isSameFlow = one.node() instanceof Text
-                        && one.node().getParent() == other.node().getParent();
+                        && one.node().getParent().equals(other.node().getParent());
                 if (both.getWidth() > TOLERANCE && both.getHeight() > 2 * TOLERANCE && !isSameFlow) {
                     report("overlaps \"" + other.text() + "\"", one);
                 }
