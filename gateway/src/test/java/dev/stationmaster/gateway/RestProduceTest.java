@@ -428,7 +428,10 @@ class RestProduceTest {
             HttpResponse<String> answer = single("changing", body, "Content-Type", "application/json");
             assertThat(answer.statusCode()).isEqualTo(400);
             assertThat(json(answer).path("field").asString()).isEqualTo("sum");
-            assertThat(gateway.brokers.misfits).hasSize(letters);
+            assertThat(gateway.brokers.misfits).hasSize(letters + 1);
+            assertThat(gateway.brokers.misfits.getLast().has("message"))
+                    .as("counted, but not kept")
+                    .isFalse();
         } finally {
             gateway.brokers.keepsMisfits = true;
         }

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway;
 import static dev.stationmaster.gateway.RunningGateway.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaChange;
@@ -188,6 +189,24 @@ class SchemasTest {
     }
 
     @Test
+    void attachAndDetachCanBeUndone() {
+        put(avro("order", ORDER));
+        String path = "stations/shop/schema";
+        Long attach = get(DoneView.class, "POST", path, new StationSchema("order", null))
+                .undo();
+        assertThat(get(DoneView.class, "POST", path, new StationSchema("Order", null))
+                        .undo())
+                .isNull();
+        Long detach =
+                get(DoneView.class, "POST", path, new StationSchema("", null)).undo();
+
+        get(JsonNode.class, "POST", "undo/" + detach, null);
+        assertThat(view("order").stations()).containsExactly("shop");
+        get(JsonNode.class, "POST", "undo/" + attach, null);
+        assertThat(view("order").stations()).isEmpty();
+    }
+
+    @Test
     void whatIsUsedIsNotRemoved() {
         put(avro("order", ORDER));
         put(avro("basket", record("basket", "{\"name\":\"first\",\"type\":\"order\"}")));
@@ -228,6 +247,8 @@ class SchemasTest {
         assertThat(List.of(all.version(), all.looked(), all.failed())).containsExactly(2, 205, 2);
         assertThat(all.failures()).extracting(one -> one.place().sequence()).containsExactly(200L, 100L);
         assertThat(all.failures()).extracting(SchemaTrial.Failure::field).containsOnly("sum");
+        assertThat(all.producers()).containsExactly("rest-gateway");
+        assertThat(all.keepsDeadLetters()).isTrue();
         SchemaTrial last = attempt(new SchemaTrial.Request(1, null, "shop", 7));
         assertThat(last.looked()).isEqualTo(7);
 
@@ -311,6 +332,11 @@ class SchemasTest {
                 Map.of("text", "{}"));
         get(JsonNode.class, "POST", "stations/shop/messages", Map.of("text", "{\"id\":1}"));
         assertThat(gateway.brokers.messages("shop$1")).hasSize(1);
+        assertThat(gateway.brokers.misfits).singleElement().satisfies(report -> {
+            assertThat(report.at("/producer/name").asString()).isEqualTo("console");
+            assertThat(report.at("/message/data").asString()).isEqualTo("7b7d");
+            assertThat(report.path("partition_number").asInt()).isEqualTo(1);
+        });
     }
 
     @Test

@@ -60,6 +60,24 @@ public record NewDeadLetter(
                 List.of());
     }
 
+    public NewDeadLetter withHeaders(Map<String, List<String>> other) {
+        return new NewDeadLetter(
+                station,
+                partition,
+                streamId,
+                sequence,
+                kind,
+                group,
+                reason,
+                deliveries,
+                producer,
+                other,
+                payload,
+                sentAt,
+                at,
+                trail);
+    }
+
     public NewDeadLetter withTrail(List<DeadLetter.Delivery> known) {
         return new NewDeadLetter(
                 station,

@@ -139,7 +139,13 @@ final class AccountRooms implements AutoCloseable {
                 groups,
                 neighbours.applied());
         this.ingest = new Ingest(
-                directory, groups, router, terms.domain(), usage, publishers, new SchemaCheck(directory, office));
+                directory,
+                groups,
+                router,
+                terms.domain(),
+                usage,
+                publishers,
+                new SchemaCheck(directory, office, publishers));
         this.inquiries = new Inquiries(router, groups, config.node());
     }
 

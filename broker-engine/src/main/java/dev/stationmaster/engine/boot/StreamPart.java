@@ -198,6 +198,7 @@ final class StreamPart {
                         open,
                         roster.orElseThrow(),
                         first.office(),
+                        first.publishers(),
                         resend.orElseThrow(),
                         acks.orElseThrow(),
                         changes,

@@ -37,8 +37,11 @@ public final class DeadLetterIntake {
     private final Access access;
     private final Inquiries inquiries;
     private final DeadLetterWriter office;
+    private final RejectionCounter rejections;
 
-    public DeadLetterIntake(Directory directory, Inquiries inquiries, DeadLetterWriter office) {
+    public DeadLetterIntake(
+            Directory directory, Inquiries inquiries, DeadLetterWriter office, RejectionCounter rejections) {
+        this.rejections = rejections;
         this.directory = directory;
         this.access = new Access(directory);
         this.inquiries = inquiries;
@@ -81,32 +84,38 @@ public final class DeadLetterIntake {
                 : null;
     }
 
-    /// A producer's message did not fit the schema.
+    /// An SDK or the gateway rejected a message. A report without `message` is only counted.
     private void schemaFailed(Message message, ClientIdentity from) {
         RequestBody body = RequestBody.parse(message.payload());
         StationRef station = directory.station(PartitionNames.external(body.string("station_name")));
-        RequestBody content = body.object("message");
-        if (station == null || content == null || !access.mayWrite(from, station.name())) {
+        if (station == null || !access.mayWrite(from, station.name())) {
             return;
         }
         RequestBody producer = body.object("producer");
+        String producerName = producer == null ? "unknown" : producer.string("name");
+        rejections.countRejected(station.partitions().getFirst(), producerName, from);
+        RequestBody content = body.object("message");
+        if (content == null) {
+            return;
+        }
+        StreamRef partition = partition(station, body.number("partition_number", 0));
         Map<String, List<String>> headers = new LinkedHashMap<>();
         content.texts("headers").forEach((name, value) -> headers.put(name, List.of(value)));
         NewDeadLetter row = new NewDeadLetter(
                 station.name(),
-                1,
+                partition == null ? 1 : partition.partition(),
                 0,
                 0,
                 DeadLetter.Kind.SCHEMA,
                 "",
                 body.string("validation_error"),
                 0,
-                producer == null ? "unknown" : producer.string("name"),
+                producerName,
                 headers,
                 bytes(content.string("data")),
                 Instant.now(),
                 Instant.now());
-        if (!office.takeSchemaFailure(row)) {
+        if (!office.takeSchemaFailure(row, partition != null, from.lang())) {
             LOG.warn(
                     "[station {}] Discarding the dead letter of a message rejected by the schema: the write queue is full; PostgreSQL is slow or down",
                     station.name());

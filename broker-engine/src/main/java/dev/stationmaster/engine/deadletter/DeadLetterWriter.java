@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.deadletter;
 
+import dev.stationmaster.engine.contract.RejectionHeaders;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.delivery.DeadLetterSink;
 import dev.stationmaster.engine.delivery.FailedDelivery;
@@ -205,10 +206,21 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
 
     /// Takes a message that a schema refused in the client.
     ///
+    /// @param isPartitionKnown whether the message was sent to the row's partition
+    /// @param clientLang `""` if unknown
     /// @return false when too much waits for the metadata
-    boolean takeSchemaFailure(NewDeadLetter row) {
+    boolean takeSchemaFailure(NewDeadLetter row, boolean isPartitionKnown, String clientLang) {
+        Map<String, List<String>> headers = new LinkedHashMap<>(row.headers());
+        headers.keySet().removeIf(RejectionHeaders::contains);
+        byte[] sendersHeaders = HeaderBlock.of(headerList(headers));
+        if (isPartitionKnown) {
+            headers.put(RejectionHeaders.PARTITION_KNOWN, List.of("true"));
+        }
+        if (!clientLang.isEmpty()) {
+            headers.put(RejectionHeaders.CLIENT_LANG, List.of(clientLang));
+        }
         String id = RESENT + "_" + UUID.randomUUID();
-        return store.isEmpty() || offer(new Letter(row, HeaderBlock.of(headerList(row.headers())), id, null, 0));
+        return store.isEmpty() || offer(new Letter(row.withHeaders(headers), sendersHeaders, id, null, 0));
     }
 
     /// Takes a message that a schema refused in the broker.
@@ -217,20 +229,23 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     public boolean takeRefused(String station, int partition, Message message, String reason) {
         String producer = HeaderBlock.value(message.headers(), PRODUCED_BY);
         Instant now = Instant.now();
-        return takeSchemaFailure(new NewDeadLetter(
-                station,
-                partition,
-                0,
-                0,
-                dev.stationmaster.metadata.DeadLetter.Kind.SCHEMA,
-                "",
-                reason,
-                0,
-                producer == null ? "unknown" : producer,
-                headerMap(message.headers()),
-                message.payload(),
-                now,
-                now));
+        return takeSchemaFailure(
+                new NewDeadLetter(
+                        station,
+                        partition,
+                        0,
+                        0,
+                        dev.stationmaster.metadata.DeadLetter.Kind.SCHEMA,
+                        "",
+                        reason,
+                        0,
+                        producer == null ? "unknown" : producer,
+                        headerMap(message.headers()),
+                        message.payload(),
+                        now,
+                        now),
+                true,
+                "");
     }
 
     private boolean offer(Letter letter) {

@@ -76,7 +76,7 @@ public final class Ingest implements StreamSink {
         List<Header> said = HeaderRules.said(message.headers());
         JetStreamError problem = problem(subject, message, said);
         if (problem == null) {
-            problem = schemas.problem(stream, message);
+            problem = schemas.problem(stream, message, from);
         }
         if (problem == null) {
             problem = groups.tryRefuseForMemory(stream.group());

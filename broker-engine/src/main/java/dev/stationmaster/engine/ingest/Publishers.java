@@ -1,9 +1,12 @@
 package dev.stationmaster.engine.ingest;
 
 import dev.stationmaster.engine.contract.ProducersReply.Producer;
+import dev.stationmaster.engine.deadletter.RejectionCounter;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.meta.PartitionNames;
+import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.time.Ticker;
 import java.util.HashMap;
@@ -13,12 +16,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Who stores messages in which stream through this node, and how fast. A producer is what the SDKs of Memphis name in
+/// Who publishes to which stream through this node, and how fast. A producer is what the SDKs of Memphis name in
 /// each message, for others the client's own name. Thread-safe.
-public final class Publishers {
+public final class Publishers implements RejectionCounter {
     /// How long a client counts as one that publishes.
     private static final long LATELY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -27,8 +31,9 @@ public final class Publishers {
 
     private final Ticker ticker;
     private final Map<Key, Pace> paces = new ConcurrentHashMap<>();
+    private final Map<String, LongAdder> rejectedTotals = new ConcurrentHashMap<>();
 
-    private record Key(long streamId, ClientIdentity client, String producer) {}
+    private record Key(long streamId, ClientIdentity client, String producer, boolean isRejected) {}
 
     public Publishers(Ticker ticker) {
         this.ticker = ticker;
@@ -37,7 +42,10 @@ public final class Publishers {
     /// What counts the messages of a publisher, null where there are too many to count.
     @Nullable
     Pace of(long streamId, Message message, ClientIdentity from) {
-        Key key = new Key(streamId, from, producer(message, from));
+        return pace(new Key(streamId, from, producer(message, from), false));
+    }
+
+    private @Nullable Pace pace(Key key) {
         Pace known = paces.get(key);
         if (known != null) {
             return known;
@@ -56,7 +64,29 @@ public final class Publishers {
         }
     }
 
-    private static String producer(Message message, ClientIdentity from) {
+    @Override
+    public void countRejected(StreamRef partition, String producer, ClientIdentity from) {
+        Pace pace = pace(new Key(partition.id(), from, producer, true));
+        if (pace != null) {
+            pace.count(ticker.nanos());
+        }
+        if (rejectedTotals.size() >= COUNT_MAX && !rejectedTotals.containsKey(partition.station())) {
+            // Bounds the entries of deleted stations. To a scraper this is a counter reset.
+            rejectedTotals.clear();
+        }
+        rejectedTotals
+                .computeIfAbsent(partition.station(), _ -> new LongAdder())
+                .increment();
+    }
+
+    /// Messages that schemas rejected since this node started, by station name. Includes deleted stations.
+    public Map<String, Long> rejectedByStation() {
+        Map<String, Long> totals = new HashMap<>();
+        rejectedTotals.forEach((station, total) -> totals.put(PartitionNames.external(station), total.sum()));
+        return totals;
+    }
+
+    static String producer(Message message, ClientIdentity from) {
         String named = message.headers().length == 0 ? null : HeaderBlock.value(message.headers(), PRODUCER);
         return named == null ? from.name() : named;
     }
@@ -79,20 +109,33 @@ public final class Publishers {
         Set<ClientIdentity> lately = new HashSet<>();
         Map<Integer, Double> rates = new HashMap<>();
         long sinceLast = Long.MAX_VALUE;
+        long sinceRejected = Long.MAX_VALUE;
+        double rejectedPerSecond = 0;
         for (Map.Entry<Key, Pace> place : places) {
             long since = now - place.getValue().last();
             if (since < LATELY_NANOS) {
                 lately.add(place.getKey().client);
             }
             sinceLast = Math.min(sinceLast, since);
-            rates.merge(
-                    partitions.get(place.getKey().streamId), place.getValue().perSecond(now), Double::sum);
+            double rate = place.getValue().perSecond(now);
+            if (place.getKey().isRejected) {
+                sinceRejected = Math.min(sinceRejected, since);
+                rejectedPerSecond += rate;
+            } else {
+                rates.merge(partitions.get(place.getKey().streamId), rate, Double::sum);
+            }
         }
         return new Producer(
                 name,
                 places.getFirst().getKey().client.lang(),
                 lately.size(),
                 rates,
-                System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(sinceLast));
+                epochMillis(sinceLast),
+                rejectedPerSecond,
+                sinceRejected == Long.MAX_VALUE ? null : (Long) epochMillis(sinceRejected));
+    }
+
+    private static long epochMillis(long nanosAgo) {
+        return System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(nanosAgo);
     }
 }

@@ -1,8 +1,10 @@
 package dev.stationmaster.engine.ingest;
 
 import dev.stationmaster.engine.deadletter.DeadLetterWriter;
+import dev.stationmaster.engine.deadletter.RejectionCounter;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.ActiveSchema;
 import dev.stationmaster.engine.meta.Directory;
@@ -22,16 +24,18 @@ public final class SchemaCheck {
 
     private final Directory directory;
     private final DeadLetterWriter deadLetters;
+    private final RejectionCounter rejections;
 
-    public SchemaCheck(Directory directory, DeadLetterWriter deadLetters) {
+    public SchemaCheck(Directory directory, DeadLetterWriter deadLetters, RejectionCounter rejections) {
+        this.rejections = rejections;
         this.directory = directory;
         this.deadLetters = deadLetters;
     }
 
-    /// Why the message does not fit, null when it does or nobody asks. One whose sender waits for no answer becomes a
-    /// dead letter, if its station keeps those.
+    /// Why the message does not fit, null when it does or nobody asks. A rejected message is counted and
+    /// becomes a dead letter, if its station keeps those.
     @Nullable
-    JetStreamError problem(StreamRef stream, Message message) {
+    JetStreamError problem(StreamRef stream, Message message, ClientIdentity from) {
         ActiveSchema active = directory.enforced(stream);
         Optional<MessageSchema> schema = active == null ? Optional.empty() : active.schema();
         if (active == null || schema.isEmpty()) {
@@ -41,7 +45,9 @@ public final class SchemaCheck {
         if (violation == null) {
             return null;
         }
-        if (!message.hasReply()) {
+        rejections.countRejected(stream, Publishers.producer(message, from), from);
+        // A node publishes only copies of dead letters, which are in the database already.
+        if (!from.equals(ClientIdentity.ofNode(from.node()))) {
             keep(stream, message, violation.text());
         }
         String field = violation.field().isEmpty() ? "" : ", field " + violation.field();

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.deadletter.DeadLetterIntake;
 import dev.stationmaster.engine.deadletter.DeadLetterWriter;
+import dev.stationmaster.engine.deadletter.RejectionCounter;
 import dev.stationmaster.engine.deadletter.Resend;
 import dev.stationmaster.engine.group.GroupClient;
 import dev.stationmaster.engine.group.GroupRequest;
@@ -64,6 +65,7 @@ public final class StationApi {
             MetadataStores stores,
             ClientRoster roster,
             DeadLetterWriter office,
+            RejectionCounter rejections,
             Resend resend,
             ResentAcks acks,
             ClientChanges changes,
@@ -107,7 +109,8 @@ public final class StationApi {
         serveProduct(
                 "$SM.API.DLS.RESEND",
                 (body, from) -> new Reply(product.resend(body).toString(), Problem.NONE));
-        DeadLetterIntake intake = new DeadLetterIntake(rooms.directory(), rooms.inquiries(), rooms.office());
+        DeadLetterIntake intake =
+                new DeadLetterIntake(rooms.directory(), rooms.inquiries(), rooms.office(), rooms.rejections());
         INTAKES.forEach(subject -> router.serve(subject, intake::accept));
         router.serve(RESENT_ACKS, rooms.acks()::accept);
     }

@@ -3,9 +3,11 @@ package dev.stationmaster.engine.ingest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.engine.contract.RejectionHeaders;
 import dev.stationmaster.engine.deadletter.DeadLetterWriter;
 import dev.stationmaster.engine.delivery.FakeRouter;
 import dev.stationmaster.engine.error.JetStreamError;
+import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.SchemaRef;
@@ -31,7 +33,9 @@ class SchemaCheckTest {
     private final StationWorld world = new StationWorld();
     private final DeadLetterStore letters = world.stores.deadLetters();
     private final DeadLetterWriter writer = new DeadLetterWriter(world, new FakeRouter(), Optional.of(letters), 1);
-    private final SchemaCheck check = new SchemaCheck(world, writer);
+    private long now;
+    private final Publishers publishers = new Publishers(() -> now);
+    private final SchemaCheck check = new SchemaCheck(world, writer, publishers);
 
     @BeforeEach
     void open() {
@@ -56,6 +60,10 @@ class SchemaCheckTest {
     }
 
     private JetStreamError publish(String payload, String reply) {
+        return publish(payload, reply, StationWorld.JS);
+    }
+
+    private JetStreamError publish(String payload, String reply, ClientIdentity from) {
         StreamRef second = world.stations.get("my.orders").partitions().getLast();
         return check.problem(
                 second,
@@ -63,7 +71,8 @@ class SchemaCheckTest {
                         "my#orders$2.final",
                         reply,
                         HeaderBlock.of("$memphis_producedBy", "till"),
-                        payload.getBytes(StandardCharsets.UTF_8)));
+                        payload.getBytes(StandardCharsets.UTF_8)),
+                from);
     }
 
     @Test
@@ -79,10 +88,29 @@ class SchemaCheckTest {
     }
 
     @Test
-    void whatNobodyWaitsForBecomesADeadLetterWhereTheStationKeepsThem() {
-        publish(BAD, "inbox");
+    void aRejectedProducerHasARejectedRateAndNoStoredRate() {
+        for (int i = 0; i < 60; i++) {
+            now += 100_000_000;
+            publish(BAD, "inbox");
+        }
+        Map<Long, Integer> partitions =
+                Map.of(world.stations.get("my.orders").partitions().getLast().id(), 2);
+
+        assertThat(publishers.of(partitions)).singleElement().satisfies(producer -> {
+            assertThat(producer.name()).isEqualTo("till");
+            assertThat(producer.perSecond()).isEmpty();
+            assertThat(producer.and(producer).rejectedPerSecond()).isBetween(19.0, 21.0);
+            assertThat(producer.lastRejectedMillis()).isNotNull();
+        });
+        assertThat(publishers.rejectedByStation()).isEqualTo(Map.of("my.orders", 60L));
+    }
+
+    @Test
+    void aRejectedMessageBecomesADeadLetterWhereTheStationKeepsThem() {
+        assertThat(publish("\"copy of a dead letter\"", "inbox", ClientIdentity.ofNode(1)))
+                .isNotNull();
         publish(GOOD, "");
-        assertThat(publish(BAD, "")).isNotNull();
+        assertThat(publish(BAD, "inbox")).isNotNull();
         world.updateStation("my.orders", new StationRef.Change(null, false, null, null));
         assertThat(publish("{}", "")).isNotNull();
         world.updateStation("my.orders", new StationRef.Change(null, true, null, null));
@@ -94,6 +122,7 @@ class SchemaCheckTest {
         assertThat(rows)
                 .allMatch(row -> row.kind() == DeadLetter.Kind.SCHEMA
                         && row.partition() == 2
+                        && row.headers().containsKey(RejectionHeaders.PARTITION_KNOWN)
                         && row.producer().equals("till")
                         && !row.reason().isEmpty());
     }

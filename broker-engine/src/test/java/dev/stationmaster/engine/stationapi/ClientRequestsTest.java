@@ -3,6 +3,7 @@ package dev.stationmaster.engine.stationapi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.engine.contract.RejectionHeaders;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.DeadLetter;
@@ -336,6 +337,25 @@ class ClientRequestsTest {
         List<DeadLetter> rows = letters.list(DeadLetterStore.Filter.ofAll(10, 100));
         assertThat(rows).extracting(row -> new String(row.payload())).containsExactlyInAnyOrder("{}", "abc");
         assertThat(rows).allMatch(row -> row.kind() == DeadLetter.Kind.SCHEMA);
+    }
+
+    @Test
+    void rejectionsAreCountedAndOnlyAReportedPartitionIsKnown() {
+        world.ask("$memphis_station_creations", "{\"name\":\"pay\",\"partitions_number\":3,\"username\":\"root\"}");
+        String report = "{\"station_name\":\"pay\",\"producer\":{\"name\":\"%s\"}%s}";
+        String message = ",\"message\":{\"data\":\"7b7d\",\"headers\":{\"$memphis_partitionKnown\":\"true\"}}";
+        world.tell("$memphis_schemaverse_dls", report.formatted("unkept", ""));
+        world.tell("$memphis_schemaverse_dls", report.formatted("sdk", message));
+        world.tell("$memphis_schemaverse_dls", report.formatted("rest", message + ",\"partition_number\":3"));
+        DeadLetterStore letters = world.stores.deadLetters();
+        await().until(() -> letters.countByStation().getOrDefault("pay", 0L) == 2);
+
+        assertThat(world.rejections).containsExactly("pay unkept", "pay sdk", "pay rest");
+        assertThat(letters.list(DeadLetterStore.Filter.ofAll(10, 100)))
+                .allMatch(row -> row.headers().get(RejectionHeaders.CLIENT_LANG).contains("nats.js"))
+                .extracting(row -> row.producer() + " " + row.partition() + " "
+                        + row.headers().containsKey(RejectionHeaders.PARTITION_KNOWN))
+                .containsExactlyInAnyOrder("sdk 1 false", "rest 3 true");
     }
 
     @Test

@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import tools.jackson.databind.JsonNode;
@@ -68,6 +69,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
 
     /// So often a station that is there is not found yet, and making it hears that its name is taken.
     public final AtomicInteger hiddenLooks = new AtomicInteger();
+    final List<String> rejections = new CopyOnWriteArrayList<>();
     public final MemoryStores stores = new MemoryStores();
     public final TreeMap<String, StreamRef> streams = new TreeMap<>();
     public final TreeMap<String, StationRef> stations = new TreeMap<>();
@@ -116,6 +118,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
                         stores,
                         roster,
                         office,
+                        (partition, producer, _) -> rejections.add(partition.station() + " " + producer),
                         new Resend(stores.deadLetters(), router),
                         acks,
                         changes,

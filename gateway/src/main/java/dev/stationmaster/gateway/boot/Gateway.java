@@ -124,6 +124,7 @@ public final class Gateway implements AutoCloseable {
                         brokers.internal(),
                         shelf::check,
                         new StationAdmin(brokers.internal())::find,
+                        station -> metadata.producers().ofStation(station, ResendKind.PRODUCERS_MAX),
                         Clock.systemUTC())));
         this.audit = new AuditTrail(metadata.audit(), clock);
         this.http = new HttpServer(TrustedProxies.of(config.trustedProxies()));

@@ -122,7 +122,8 @@ final class Sites {
         this.watch = watching.watch();
         this.ports = ports;
         this.shelf = shelf;
-        this.stationSchemas = new StationSchemas(new StationAdmin(brokers.internal()), metadata.schemas());
+        this.stationSchemas =
+                new StationSchemas(new StationAdmin(brokers.internal()), metadata.schemas(), metadata.undos());
         this.schemaAdmin = new SchemaAdmin(metadata.schemas(), stationSchemas, shelf, metadata.undos());
     }
 
@@ -158,7 +159,7 @@ final class Sites {
         DashboardRoutes dashboard =
                 new DashboardRoutes(watch, new OverviewQuery(cluster, list, groups, watching.history()));
         GroupAdmin groupAdmin = new GroupAdmin(brokers.internal(), stations, metadata.undos());
-        Undos undos = new Undos(metadata.undos(), List.of(groupAdmin, deadLetters, schemaAdmin));
+        Undos undos = new Undos(metadata.undos(), List.of(groupAdmin, deadLetters, schemaAdmin, stationSchemas));
         return new ManagementSite(login, new Authorizer(metadata, undos, stationSchemas), config.webPages(), audit)
                 .with(users::addTo)
                 .with(new UserRoutes(new UsersQuery(userAdmin, config.monitors()), userAdmin)::addTo)

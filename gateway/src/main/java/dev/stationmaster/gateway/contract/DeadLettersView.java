@@ -32,6 +32,7 @@ public record DeadLettersView(
     /// @param resent how often it was sent again to the groups that failed it
     /// @param resentMillis the last time; null when never
     /// @param lives how often the message has become a dead letter, 1 for the first time
+    /// @param partitionKnown false if an SDK rejected the message: SDKs report no partition, and `partition` is 1
     public record DeadLetter(
             long id,
             String station,
@@ -50,7 +51,50 @@ public record DeadLettersView(
             long expiresMillis,
             int resent,
             @Nullable Long resentMillis,
-            int lives) {}
+            int lives,
+            @Nullable Boolean partitionKnown) {
+
+        public DeadLetter(
+                long id,
+                String station,
+                int partition,
+                long sequence,
+                List<String> groups,
+                String kind,
+                String reason,
+                @Nullable Integer deliveries,
+                String producer,
+                long size,
+                Map<String, String> headers,
+                String payload,
+                long firstMillis,
+                long lastMillis,
+                long expiresMillis,
+                int resent,
+                @Nullable Long resentMillis,
+                int lives) {
+            this(
+                    id,
+                    station,
+                    partition,
+                    sequence,
+                    groups,
+                    kind,
+                    reason,
+                    deliveries,
+                    producer,
+                    size,
+                    headers,
+                    payload,
+                    firstMillis,
+                    lastMillis,
+                    expiresMillis,
+                    resent,
+                    resentMillis,
+                    lives,
+                    null);
+        }
+    }
 
     /// `GET /api/console/deadletters/{id}`.
     ///

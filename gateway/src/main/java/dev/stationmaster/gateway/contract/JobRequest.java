@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 ///     stays
 /// @param itemsPerSecond 1..10,000; null or 0 for as many as get done
 /// @param dryRun only say how many there are
+/// @param keyFrom with `toStation`: the payload field (`customer.id`) or header (`headers.customer`) that holds the
+///     partition key, for dead letters whose partition in that station is unknown
 public record JobRequest(
         @Nullable String kind,
         @Nullable List<Long> ids,
@@ -22,12 +24,27 @@ public record JobRequest(
         @Nullable String toStation,
         @Nullable List<String> edits,
         @Nullable Integer itemsPerSecond,
-        @Nullable Boolean dryRun) {
+        @Nullable Boolean dryRun,
+        @Nullable String keyFrom) {
 
     /// Sends dead letters once more.
     public static final String RESEND = "resend-dead-letters";
 
     public static final String HOME = ".";
+
+    public JobRequest(
+            @Nullable String kind,
+            @Nullable List<Long> ids,
+            @Nullable String station,
+            @Nullable String group,
+            @Nullable String cause,
+            @Nullable String text,
+            @Nullable String toStation,
+            @Nullable List<String> edits,
+            @Nullable Integer itemsPerSecond,
+            @Nullable Boolean dryRun) {
+        this(kind, ids, station, group, cause, text, toStation, edits, itemsPerSecond, dryRun, null);
+    }
 
     /// To the groups that failed, and to nobody else.
     public static JobRequest resend(LetterSelection which) {
@@ -55,7 +72,15 @@ public record JobRequest(
     /// The same with payloads that are changed on the way.
     public JobRequest edited(List<String> lines) {
         return new JobRequest(
-                kind, ids, station, group, cause, text, toStation, List.copyOf(lines), itemsPerSecond, dryRun);
+                kind, ids, station, group, cause, text, toStation, List.copyOf(lines), itemsPerSecond, dryRun, keyFrom);
+    }
+
+    public JobRequest withKeyFrom(@Nullable String source) {
+        return new JobRequest(kind, ids, station, group, cause, text, toStation, edits, itemsPerSecond, dryRun, source);
+    }
+
+    public JobRequest asDryRun() {
+        return new JobRequest(kind, ids, station, group, cause, text, toStation, edits, itemsPerSecond, true, keyFrom);
     }
 
     /// The letters that it is about.

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.contract;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/jobs/{id}`: work that goes on in the gateway, whoever asked for it and whether he is
 /// still there.
@@ -13,6 +14,7 @@ import java.util.Locale;
 /// @param itemsPerSecond 0 for as many as get done
 /// @param note what it waits for, or why it failed; `""` when there is nothing to say
 /// @param updatedMillis last step or change; of an ended one, its end
+/// @param placement only in the response to the dry run of a resend to a station
 public record JobView(
         long id,
         String kind,
@@ -26,7 +28,39 @@ public record JobView(
         String note,
         String user,
         long createdMillis,
-        long updatedMillis) {
+        long updatedMillis,
+        @Nullable ResendPlacement placement) {
+
+    public JobView(
+            long id,
+            String kind,
+            String station,
+            State state,
+            long total,
+            long done,
+            long skipped,
+            long failed,
+            int itemsPerSecond,
+            String note,
+            String user,
+            long createdMillis,
+            long updatedMillis) {
+        this(
+                id,
+                kind,
+                station,
+                state,
+                total,
+                done,
+                skipped,
+                failed,
+                itemsPerSecond,
+                note,
+                user,
+                createdMillis,
+                updatedMillis,
+                null);
+    }
 
     /// In lower case in JSON.
     public enum State {

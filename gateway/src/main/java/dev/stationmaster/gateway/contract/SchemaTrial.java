@@ -8,8 +8,17 @@ import org.jspecify.annotations.Nullable;
 /// @param looked messages that were judged; fewer than asked for where there are no more, or they are so large that it
 /// takes ten seconds
 /// @param failures of them, the newest first, [#FAILURES_MAX] at most; `failed` there are
-public record SchemaTrial(int version, int looked, int failed, List<Failure> failures) {
+/// @param producers of the invalid messages, sorted by name, [#PRODUCERS_MAX] at most
+/// @param keepsDeadLetters whether the station keeps rejected messages as dead letters; null without a station
+public record SchemaTrial(
+        int version,
+        int looked,
+        int failed,
+        List<Failure> failures,
+        List<String> producers,
+        @Nullable Boolean keepsDeadLetters) {
     public static final int FAILURES_MAX = 100;
+    public static final int PRODUCERS_MAX = 10;
     public static final int MESSAGES_MAX = 1_000;
 
     /// One of `payload` and `station`.
@@ -31,5 +40,11 @@ public record SchemaTrial(int version, int looked, int failed, List<Failure> fai
 
     public SchemaTrial {
         failures = List.copyOf(failures);
+        // Gateways of earlier releases do not send it.
+        producers = producers == null ? List.of() : List.copyOf(producers);
+    }
+
+    public SchemaTrial(int version, int looked, int failed, List<Failure> failures) {
+        this(version, looked, failed, failures, List.of(), null);
     }
 }

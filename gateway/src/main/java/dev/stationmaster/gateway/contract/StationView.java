@@ -44,6 +44,9 @@ public record StationView(
     /// @param partitions the same by partition, without those that it does not publish to
     /// @param active whether it is connected
     /// @param lastSeenMillis when it published last, or came or went
+    /// @param rejectedPerSecond messages that the schema rejected, in the SDK, the gateway or the broker; null when
+    ///     it is not known
+    /// @param lastRejectedMillis null when the nodes know of no rejection
     public record Producer(
             String name,
             int connections,
@@ -52,7 +55,22 @@ public record StationView(
             @Nullable Double perSecond,
             Map<Integer, Double> partitions,
             boolean active,
-            long lastSeenMillis) {}
+            long lastSeenMillis,
+            @Nullable Double rejectedPerSecond,
+            @Nullable Long lastRejectedMillis) {
+
+        public Producer(
+                String name,
+                int connections,
+                String lang,
+                String version,
+                @Nullable Double perSecond,
+                Map<Integer, Double> partitions,
+                boolean active,
+                long lastSeenMillis) {
+            this(name, connections, lang, version, perSecond, partitions, active, lastSeenMillis, null, null);
+        }
+    }
 
     /// @param leader node that leads, 0 for none
     /// @param copies replicas that it should have; `copiesAlive` those on nodes that are up

@@ -213,7 +213,8 @@ public final class DeadLetterAdmin implements TakesBack {
                 expires.toEpochMilli(),
                 row.resent().times(),
                 resent == null ? null : resent.toEpochMilli(),
-                Lives.count(row));
+                Lives.count(row),
+                ResendRouter.isPartitionKnown(row));
     }
 
     /// The sender's headers, without the product's own; several values of one name stand in one text.

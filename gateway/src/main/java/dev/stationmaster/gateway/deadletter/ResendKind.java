@@ -7,11 +7,13 @@ import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.PayloadEdit;
+import dev.stationmaster.gateway.contract.ResendPlacement;
 import dev.stationmaster.gateway.jobs.JobKind;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.Job;
+import dev.stationmaster.metadata.Producer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,30 +23,44 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Sends dead letters once more: to the groups that failed, or to a station.
 public final class ResendKind implements JobKind {
+
+    /// How many producers of a station are searched for the SDK that sent a message.
+    public static final int PRODUCERS_MAX = 1_000;
     /// Several who ask for the same letters at one moment mean one sending.
     private static final Duration SAME_MOMENT = Duration.ofSeconds(2);
 
     /// @param letters those that there were at `untilMillis`
     /// @param toStation `""` for the groups that failed
-    private record Wish(LetterSelection letters, String toStation, List<String> edits, long untilMillis) {}
+    /// @param keyFrom null for none, and in jobs of earlier releases
+    private record Wish(
+            LetterSelection letters,
+            String toStation,
+            List<String> edits,
+            long untilMillis,
+            @Nullable String keyFrom) {}
 
     private final DeadLetterStore letters;
     private final BrokerLink link;
     private final BiConsumer<StationsReply.Station, byte[]> schemaCheck;
     private final Function<String, Optional<StationsReply.Station>> stations;
+    private final Function<String, List<Producer>> producers;
     private final InstantSource clock;
 
     /// @param schemaCheck throws a [Refusal] for a payload that does not fit the station's schema
     /// @param stations finds one by its name
+    /// @param producers of a station, the newest first
     public ResendKind(
             DeadLetterStore letters,
             BrokerLink link,
             BiConsumer<StationsReply.Station, byte[]> schemaCheck,
             Function<String, Optional<StationsReply.Station>> stations,
+            Function<String, List<Producer>> producers,
             InstantSource clock) {
+        this.producers = producers;
         this.clock = clock;
         this.letters = letters;
         this.link = link;
@@ -66,16 +82,28 @@ public final class ResendKind implements JobKind {
         if (isNamed && stations.apply(toStation).isEmpty()) {
             throw Refusal.unknownStation(toStation);
         }
-        List<String> edits = MendQuery.edits(request.edits()).stream()
-                .map(PayloadEdit::toString)
-                .toList();
+        if (request.keyFrom() != null && toStation.isEmpty()) {
+            throw Refusal.invalid(
+                    "Field 'keyFrom' requires 'toStation': a resend to the failed groups stores no message");
+        }
+        ResendRouter router = router(toStation, request.keyFrom());
+        List<PayloadEdit> parsedEdits = MendQuery.edits(request.edits());
+        List<String> edits = parsedEdits.stream().map(PayloadEdit::toString).toList();
         Instant now = clock.instant();
         // Whoever names letters hears of each, also of those that are gone.
         long total = chosen.ids().isEmpty()
                 ? letters.count(fit(chosen, toStation), endOf(now.toEpochMilli()))
                 : chosen.ids().size();
-        byte[] wish = Json.bytes(new Wish(request.selection(), toStation, edits, now.toEpochMilli()));
-        return new Plan(chosen.station(), total, new String(wish, StandardCharsets.UTF_8));
+        byte[] wish =
+                Json.bytes(new Wish(request.selection(), toStation, edits, now.toEpochMilli(), request.keyFrom()));
+        ResendPlacement placement = Boolean.TRUE.equals(request.dryRun()) && !toStation.isEmpty()
+                ? new PlacementPreview(letters, parsedEdits).of(chosen, router)
+                : null;
+        return new Plan(chosen.station(), total, new String(wish, StandardCharsets.UTF_8), placement);
+    }
+
+    private ResendRouter router(String toStation, @Nullable String keyFrom) {
+        return new ResendRouter(toStation, keyFrom == null ? null : KeySource.parse(keyFrom), stations, producers);
     }
 
     /// The times of letters are finer than milliseconds.
@@ -86,7 +114,9 @@ public final class ResendKind implements JobKind {
     /// What was asked for, from what a job keeps of it.
     public static JobRequest asked(String request) {
         Wish wish = Json.read(request.getBytes(StandardCharsets.UTF_8), Wish.class);
-        return JobRequest.resend(wish.letters(), wish.toStation(), null, null).edited(wish.edits());
+        return JobRequest.resend(wish.letters(), wish.toStation(), null, null)
+                .edited(wish.edits())
+                .withKeyFrom(wish.keyFrom());
     }
 
     /// One that a schema refused has no group to go back to.
@@ -103,7 +133,8 @@ public final class ResendKind implements JobKind {
         List<PayloadEdit> edits = MendQuery.edits(wish.edits());
         LetterSender sender = wish.toStation().isEmpty()
                 ? new GroupSender(letters, link, edits, job.createdAt().minus(SAME_MOMENT))
-                : new StationSender(letters, link, schemaCheck, stations, edits, job, wish.toStation());
+                : new StationSender(
+                        letters, link, schemaCheck, () -> router(wish.toStation(), wish.keyFrom()), edits, job);
         return (position, itemsMax) -> {
             List<Long> next = named.isEmpty()
                     ? letters.ids(fit(chosen, wish.toStation()), until, position, itemsMax)

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.deadletter;
 
+import dev.stationmaster.engine.contract.RejectionHeaders;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.message.HeaderText;
 import dev.stationmaster.gateway.Refusal;
@@ -7,7 +8,6 @@ import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.broker.Outgoing;
 import dev.stationmaster.gateway.broker.PubAck;
-import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.mend.Mended;
 import dev.stationmaster.gateway.mend.Mending;
@@ -21,7 +21,6 @@ import dev.stationmaster.metadata.JobStore.Result;
 import dev.stationmaster.metadata.JobStore.Step;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Sends dead letters to a station as new messages. One that is stored there is no dead letter any more; until then it
 /// stays.
@@ -44,73 +43,63 @@ final class StationSender implements LetterSender {
     private final DeadLetterStore letters;
     private final BrokerLink link;
     private final BiConsumer<StationsReply.Station, byte[]> schemaCheck;
-    private final Function<String, Optional<StationsReply.Station>> stations;
+    private final Supplier<ResendRouter> routers;
     private final List<PayloadEdit> edits;
     private final Job job;
-    private final String target;
 
-    /// @param target name of a station, or [JobRequest#HOME]
+    /// @param routers creates the router of one step
     StationSender(
             DeadLetterStore letters,
             BrokerLink link,
             BiConsumer<StationsReply.Station, byte[]> schemaCheck,
-            Function<String, Optional<StationsReply.Station>> stations,
+            Supplier<ResendRouter> routers,
             List<PayloadEdit> edits,
-            Job job,
-            String target) {
+            Job job) {
         this.letters = letters;
         this.link = link;
         this.schemaCheck = schemaCheck;
-        this.stations = stations;
+        this.routers = routers;
         this.edits = edits;
         this.job = job;
-        this.target = target;
     }
 
     @Override
     public Step send(List<Long> ids) {
         StepLetters found = new StepLetters(letters, ids);
-        Map<String, Optional<StationsReply.Station>> known = new HashMap<>();
+        ResendRouter router = routers.get();
         Map<Long, CompletableFuture<PubAck>> sent = new LinkedHashMap<>();
         for (long id : ids) {
             DeadLetter letter = found.whole(id).orElse(null);
             if (letter != null) {
-                String name = target.equals(JobRequest.HOME) ? letter.station() : target;
-                Optional<StationsReply.Station> station = known.computeIfAbsent(name, stations);
-                sent.put(id, publish(letter, name, station));
+                sent.put(id, publish(letter, router));
             }
         }
         return outcome(ids, sent);
     }
 
-    private CompletableFuture<PubAck> publish(DeadLetter letter, String name, Optional<StationsReply.Station> station) {
+    private CompletableFuture<PubAck> publish(DeadLetter letter, ResendRouter router) {
+        Optional<StationsReply.Station> station = router.station(letter);
         try {
-            StationsReply.Station to = station.orElseThrow(() -> Refusal.unknownStation(name));
-            byte[] payload = edits.isEmpty() ? letter.payload() : mended(letter.payload());
+            StationsReply.Station to = station.orElseThrow(() -> Refusal.unknownStation(router.stationName(letter)));
+            byte[] payload = edited(edits, letter.payload());
             schemaCheck.accept(to, payload);
-            return link.publish(new Outgoing(subject(letter, to), headers(letter), payload), TIMEOUT);
+            int partition = router.route(letter, to, () -> payload).partition();
+            return link.publish(
+                    new Outgoing(Name.ofStation(to.name()).subject(partition), headers(letter), payload), TIMEOUT);
         } catch (BrokerException | Refusal e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private byte[] mended(byte[] payload) {
+    /// @throws Refusal `INVALID` if an edit cannot be applied
+    static byte[] edited(List<PayloadEdit> edits, byte[] payload) {
+        if (edits.isEmpty()) {
+            return payload;
+        }
         return switch (Mending.apply(edits, payload)) {
             case Mended.Done(var after, var _) -> after;
             case Mended.Impossible(var _, var reason) -> throw Refusal.invalid("Cannot apply the fix: " + reason);
         };
-    }
-
-    /// Its own partition, where the station has it.
-    private static String subject(DeadLetter letter, StationsReply.Station station) {
-        List<Integer> partitions = station.partitionList().stream()
-                .map(StationsReply.Partition::partition)
-                .sorted()
-                .toList();
-        int partition = partitions.contains(letter.partition())
-                ? letter.partition()
-                : partitions.get(Math.floorMod(letter.id(), partitions.size()));
-        return Name.ofStation(station.name()).subject(partition);
     }
 
     /// The message's own headers without those that are orders to the stream it was sent to.
@@ -119,7 +108,11 @@ final class StationSender implements LetterSender {
         letter.headers().forEach((name, values) -> {
             String lower = name.toLowerCase(Locale.ROOT);
             boolean isId = lower.equals(MESSAGE_ID) || lower.equals("nats-" + MESSAGE_ID);
-            if (isId || !(name.isEmpty() || lower.startsWith("nats-") || Lives.isOwn(lower))) {
+            if (isId
+                    || !(name.isEmpty()
+                            || lower.startsWith("nats-")
+                            || Lives.isOwn(lower)
+                            || RejectionHeaders.contains(name))) {
                 String kept = isId ? "original-" + MESSAGE_ID : HeaderText.singleLine(name);
                 values.forEach(value -> headers.add(Map.entry(kept, HeaderText.singleLine(value))));
             }

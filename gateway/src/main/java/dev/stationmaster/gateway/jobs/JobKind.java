@@ -2,9 +2,11 @@ package dev.stationmaster.gateway.jobs;
 
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.JobRequest;
+import dev.stationmaster.gateway.contract.ResendPlacement;
 import dev.stationmaster.metadata.Job;
 import dev.stationmaster.metadata.JobStore;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// One kind of work on many items. Thread-safe.
 public interface JobKind {
@@ -23,7 +25,16 @@ public interface JobKind {
 
     /// @param station the one that it works on, `""` for several
     /// @param request what the work needs to know, as a text that only this kind reads
-    record Plan(String station, long total, String request) {}
+    /// @param placement for the dry run of a resend to a station
+    record Plan(
+            String station,
+            long total,
+            String request,
+            @Nullable ResendPlacement placement) {
+        public Plan(String station, long total, String request) {
+            this(station, total, request, null);
+        }
+    }
 
     /// One job's items, ascending. Confined to the job's thread.
     interface Work {

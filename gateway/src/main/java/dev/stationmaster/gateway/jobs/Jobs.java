@@ -68,7 +68,8 @@ public final class Jobs implements AutoCloseable {
                     "",
                     user,
                     now,
-                    now);
+                    now,
+                    plan.placement());
         }
         Job job = store.create(
                 new JobStore.NewJob(kind.name(), plan.station(), plan.request(), rate, plan.total(), user));

@@ -68,7 +68,6 @@ public final class SchemaRoutes {
     }
 
     private DoneView attach(ApiRequest<StationSchema> request) {
-        stations.set(request.pathValue("name"), request.body(), request.user());
-        return DoneView.OK;
+        return stations.setUndoably(request.pathValue("name"), request.body(), request.user());
     }
 }

@@ -9,6 +9,7 @@ import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.gateway.sdk.PartitionChoice;
+import dev.stationmaster.gateway.sdk.RejectionReport;
 import dev.stationmaster.gateway.sdk.Retry;
 import dev.stationmaster.gateway.station.StationAdmin;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,8 @@ final class MessageSender {
         headers.add(Map.entry("$memphis_connectionId", link.connectionId()));
         Outgoing message = new Outgoing(Name.ofStation(station.name()).subject(partition), headers, payload(request));
         if (options.validatesSchema()) {
-            schemas.check(station, message.payload());
+            new RejectionReport(Name.ofStation(station.name()), partition, message, station.dlsSchemaverse())
+                    .sendIfRejected(link, () -> schemas.check(station, message.payload()));
         }
         return message;
     }

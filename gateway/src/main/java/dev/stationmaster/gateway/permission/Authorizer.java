@@ -91,7 +91,7 @@ public final class Authorizer {
                 "read these dead letters, or one of them no longer exists");
     }
 
-    /// `toStation`, `edits` and `text` are the members of [JobRequest] that can reveal a payload.
+    /// `toStation`, `edits`, `text` and `keyFrom` are the members of [JobRequest] that can reveal a payload.
     private static void checkChangeDeadLetters(AccessRequest access, Collection<String> stations) {
         access.require(
                 stations.stream().allMatch(access.rights()::mayWrite),
@@ -101,7 +101,10 @@ public final class Authorizer {
         if (leaves) {
             access.requireWrite(target);
         }
-        if (leaves || !access.member("edits").isEmpty() || !access.text("text").isEmpty()) {
+        if (leaves
+                || !access.member("edits").isEmpty()
+                || !access.text("text").isEmpty()
+                || !access.text("keyFrom").isEmpty()) {
             stations.forEach(access::requireRead);
         }
     }

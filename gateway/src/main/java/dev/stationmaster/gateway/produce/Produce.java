@@ -107,7 +107,7 @@ public final class Produce {
         headers.add(Map.entry("$memphis_connectionId", session.link().connectionId()));
         order.messageId().ifPresent(id -> headers.add(Map.entry("msg-id", id)));
         Outgoing message = new Outgoing(order.station().subject(partition), headers, payload);
-        schemas.check(session.link(), producer, message);
+        schemas.check(session.link(), producer, partition, message);
         return message;
     }
 }

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Holds messages against a version that need not be in force yet. Changes nothing.
@@ -44,6 +46,7 @@ public final class SchemaTrials {
     private static final class Tally {
         private final MessageSchema schema;
         private final List<Failure> failures = new ArrayList<>();
+        private final Set<String> producers = new TreeSet<>();
         private int looked;
         private int failed;
 
@@ -51,10 +54,13 @@ public final class SchemaTrials {
             this.schema = schema;
         }
 
-        void judge(@Nullable MessagePlace place, byte[] payload) {
+        void judge(@Nullable MessagePlace place, String producer, byte[] payload) {
             looked++;
             schema.judge(payload).ifPresent(violation -> {
                 failed++;
+                if (!producer.isEmpty() && producers.size() < SchemaTrial.PRODUCERS_MAX) {
+                    producers.add(producer);
+                }
                 if (failures.size() < SchemaTrial.FAILURES_MAX) {
                     failures.add(new Failure(place, violation.rule(), violation.field(), violation.text()));
                 }
@@ -76,14 +82,23 @@ public final class SchemaTrials {
         }
         String station = request.station();
         String payload = request.payload();
+        Boolean keepsDeadLetters = null;
         if (station != null && payload == null) {
-            judgeLast(stations.get(station), count(request.messages()), tally);
+            StationsReply.Station found = stations.get(station);
+            keepsDeadLetters = found.dlsSchemaverse();
+            judgeLast(found, count(request.messages()), tally);
         } else if (payload != null && station == null) {
-            tally.judge(null, bytes(payload));
+            tally.judge(null, "", bytes(payload));
         } else {
             throw Refusal.invalid("Specify either 'payload' or 'station'" + (payload == null ? "" : ", not both"));
         }
-        return new SchemaTrial(version.number(), tally.looked, tally.failed, tally.failures);
+        return new SchemaTrial(
+                version.number(),
+                tally.looked,
+                tally.failed,
+                tally.failures,
+                List.copyOf(tally.producers),
+                keepsDeadLetters);
     }
 
     private static int count(@Nullable Integer messages) {
@@ -112,7 +127,8 @@ public final class SchemaTrials {
             for (StoredMessage message : page.messages()) {
                 StoredMessage whole =
                         message.isWhole() ? message : browser.message(station, message.partition(), message.sequence());
-                tally.judge(new MessagePlace(message.partition(), message.sequence()), whole.payload());
+                tally.judge(
+                        new MessagePlace(message.partition(), message.sequence()), whole.producer(), whole.payload());
             }
             from = page.next();
         }

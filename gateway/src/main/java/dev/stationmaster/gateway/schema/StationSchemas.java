@@ -4,25 +4,39 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.schema.SchemaFault;
 import dev.stationmaster.engine.schema.SchemaKind;
 import dev.stationmaster.engine.schema.Schemas;
+import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
+import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.station.StationAdmin;
+import dev.stationmaster.gateway.undo.TakesBack;
+import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.Schema;
 import dev.stationmaster.metadata.SchemaStore;
 import dev.stationmaster.metadata.SchemaVersion;
+import dev.stationmaster.metadata.Undo;
+import dev.stationmaster.metadata.UndoStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Which station has which schema, as the brokers know it. Thread-safe.
-public final class StationSchemas {
+public final class StationSchemas implements TakesBack {
+
+    private static final Logger log = LoggerFactory.getLogger(StationSchemas.class);
+    private static final String UNDO_KIND = "schema-attach";
+
     private final StationAdmin stations;
     private final SchemaStore store;
+    private final UndoStore undos;
 
-    public StationSchemas(StationAdmin stations, SchemaStore store) {
+    public StationSchemas(StationAdmin stations, SchemaStore store, UndoStore undos) {
+        this.undos = undos;
         this.stations = stations;
         this.store = store;
     }
@@ -84,6 +98,42 @@ public final class StationSchemas {
             throw Refusal.invalid(
                     "Cannot set 'enforced': station " + station.name() + " has no schema; attach one first");
         }
+    }
+
+    /// Like [#set], and records how to undo the change.
+    public DoneView setUndoably(String name, StationSchema wish, String user) {
+        StationsReply.Station before = stations.get(name);
+        set(name, wish, user);
+        boolean isSame = (wish.schema() == null || wish.schema().equalsIgnoreCase(before.schema()))
+                && (wish.enforced() == null || wish.enforced() == before.enforced());
+        if (isSame) {
+            return DoneView.OK;
+        }
+        StationSchema previous =
+                new StationSchema(before.schema(), before.schema().isEmpty() ? null : (Boolean) before.enforced());
+        try {
+            return new DoneView(
+                    true,
+                    undos.add(UNDO_KIND, before.name(), Json.mapper().writeValueAsString(previous), user)
+                            .id());
+        } catch (MetadataException e) {
+            log.warn(
+                    "[station {}] The schema was changed, but the change cannot be undone: {}",
+                    before.name(),
+                    e.getMessage());
+            return DoneView.OK;
+        }
+    }
+
+    @Override
+    public String kind() {
+        return UNDO_KIND;
+    }
+
+    @Override
+    public String takeBack(Undo undo) {
+        set(undo.target(), Json.mapper().readValue(undo.data(), StationSchema.class), undo.user());
+        return "the schema change of station " + undo.target();
     }
 
     /// Has clients get the version that is in force now.

@@ -69,7 +69,9 @@ record ProducersQuery(BrokerLink link) {
                 counted != null ? (Double) sum(counted) : isWhole ? (Double) 0.0 : null,
                 counted == null ? Map.of() : counted.perSecond(),
                 active > 0,
-                counted == null ? changed : counted.lastMillis());
+                counted == null ? changed : counted.lastMillis(),
+                counted != null ? counted.rejectedPerSecond() : isWhole ? (Double) 0.0 : null,
+                counted == null ? null : counted.lastRejectedMillis());
     }
 
     /// A client that is no producer by name, such as one that speaks NATS.
@@ -82,7 +84,9 @@ record ProducersQuery(BrokerLink link) {
                 sum(counted),
                 counted.perSecond(),
                 counted.connections() > 0,
-                counted.lastMillis());
+                counted.lastMillis(),
+                counted.rejectedPerSecond(),
+                counted.lastRejectedMillis());
     }
 
     private static double sum(ProducersReply.Producer counted) {
@@ -92,6 +96,7 @@ record ProducersQuery(BrokerLink link) {
     }
 
     private static boolean isStill(StationView.Producer producer) {
-        return producer.perSecond() == null || producer.perSecond() == 0;
+        return (producer.perSecond() == null || producer.perSecond() == 0)
+                && (producer.rejectedPerSecond() == null || producer.rejectedPerSecond() == 0);
     }
 }

@@ -40,7 +40,8 @@ class ResendKindTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {BrokerLink.class},
                 (proxy, method, arguments) -> answer.getBytes(StandardCharsets.UTF_8));
-        ResendKind kind = new ResendKind(stores.deadLetters(), link, (_, _) -> {}, _ -> Optional.empty(), () -> NOW);
+        ResendKind kind = new ResendKind(
+                stores.deadLetters(), link, (_, _) -> {}, _ -> Optional.empty(), _ -> List.of(), () -> NOW);
         JobKind.Plan plan = kind.plan(JobRequest.resend(letters));
         Job job = stores.jobs().create(new NewJob(kind.name(), "", plan.request(), 0, plan.total(), "ann"));
         return kind.open(job, plan.request());
