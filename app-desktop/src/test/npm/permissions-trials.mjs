@@ -119,6 +119,10 @@ const TRIALS = {
   "$JS.API.CONSUMER.DELETE": api("CONSUMER.DELETE", "durable", null, (c) => async () => (await c.consumer()).error?.code === 404, ".g"),
   "$JS.API.CONSUMER.MSG.NEXT": api("CONSUMER.MSG.NEXT", "durable", () => "1", (c) => async () => (await c.consumer()).delivered.stream_seq, ".g"),
   "$JS.ACK": trial(pending, (c, message) => c.send(message.reply, "+ACK"), (c) => async () => (await c.consumer(c.partition)).ack_floor.stream_seq),
+  "$SYS.REQ.USER.INFO": trial(null, (c) => c.send("$SYS.REQ.USER.INFO"), (c) => c.hears(`"user":"${c.login}"`)),
+  "$SYS.REQ.SERVER.PING": trial(null, (c) => c.send("$SYS.REQ.SERVER.PING"), hears('"name":"memphis-0"')),
+  "$SYS.REQ.SERVER.PING.CONNZ": trial(null, (c) => c.send("$SYS.REQ.SERVER.PING.CONNZ"), hears('"num_connections"')),
+  "$SYS.REQ.SERVER.….KICK": trial(null, (c) => c.send("$SYS.REQ.SERVER.memphis-0.KICK", { cid: 0 }), hears("connection 0 not found")),
   // Who is refused hears "no responders"; the leader answers neither of these.
   "$JS.FC": passedOn((c) => `$JS.FC.${c.name}.g.1`),
   "$JS.SNAPSHOT.ACK": passedOn((c) => `$JS.SNAPSHOT.ACK.${c.name}.x.1.1`),

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.gateway.http.Handler;
@@ -191,6 +192,20 @@ class HttpEdgesTest {
         assertThat(talk(port, "GET / HT")).isEmpty();
         assertThat(talk(port, "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\nab"))
                 .isEmpty();
+    }
+
+    @Test
+    void aHalfSentSecondRequestGetsTheHeadTimeoutRatherThanTheIdleTimeout() throws IOException {
+        int port = open(limits(8, Duration.ofSeconds(2), Duration.ofMinutes(2)), _ -> Response.text(200, "fine"));
+        try (Socket socket = new Socket("127.0.0.1", port)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+            assertThat(socket.getInputStream().read()).isEqualTo('H');
+            socket.getOutputStream().write("GET / HT".getBytes(US_ASCII));
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString(US_ASCII)
+                    .endsWith("fine");
+        }
     }
 
     @Test

@@ -83,7 +83,7 @@ final class ConsoleCalls {
                         letters -> letters.size() == count);
     }
 
-    private JsonNode call(String method, String path, @Nullable Object body) {
+    JsonNode call(String method, String path, @Nullable Object body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(api + path))
                 .timeout(PATIENCE)
                 .headers("Content-Type", "application/json", "Authorization", "Bearer " + token)

@@ -48,7 +48,7 @@ class DashboardTest {
         }
     }
 
-    private static boolean hasChromium() {
+    static boolean hasChromium() {
         return System.getenv("CHROMIUM") != null
                 || Stream.of(System.getenv("PATH").split(Pattern.quote(File.pathSeparator)))
                         .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))

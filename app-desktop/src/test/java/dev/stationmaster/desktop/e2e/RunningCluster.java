@@ -128,6 +128,11 @@ final class RunningCluster implements AutoCloseable {
         return port(ready.get("nodes").get(node - 1).get("client").asString());
     }
 
+    /// @param listener `websocket`, `monitor`, `cluster` or `link`
+    int nodePort(int node, String listener) {
+        return port(ready.get("nodes").get(node - 1).get(listener).asString());
+    }
+
     String rest() {
         return ready.get("rest").asString();
     }

@@ -1,10 +1,16 @@
 package dev.stationmaster.engine.auth;
 
 import dev.stationmaster.engine.NodeConfig.Access;
+import dev.stationmaster.engine.contract.FeedSubscription;
+import dev.stationmaster.engine.contract.FeedTicket;
 import dev.stationmaster.engine.meta.UserRef;
 import dev.stationmaster.metadata.PasswordCheck;
 import dev.stationmaster.metadata.PasswordHash;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// SDKs send `user` as `name$<account>`, account 1 being ours, and their CONNECT name as `<id>::<name>`; that second
 /// name must be a user too. Names are looked up exactly. Only users of type `root` and `application` may connect.
-/// Every refusal looks the same to the client.
+/// Management users connect with a [FeedTicket], for the feed only. Every refusal looks the same to the client.
 public final class ClusterAccess implements Authenticator {
     private static final String ACCOUNT = "$1";
     private static final String SEPARATOR = "::";
@@ -47,6 +53,8 @@ public final class ClusterAccess implements Authenticator {
                     PasswordCheck.same(access.internalPassword(), shown.password())
                             ? new Verdict.Granted(shown.user(), Permissions.ALL, true)
                             : new Verdict.Denied("wrong password for the internal user"));
+        } else if (!access.internalUser().isEmpty() && shown.user().equals(FeedTicket.LOGIN)) {
+            done.accept(byFeedTicket(shown));
         } else if (tokenHash.isEmpty() || shown.token().isEmpty()) {
             byPassword(shown, done);
         } else {
@@ -62,6 +70,26 @@ public final class ClusterAccess implements Authenticator {
         UserRef user = users.user(granted.user());
         // With another password or another role he has to connect again.
         return user != null && user.equals(granted.known());
+    }
+
+    private Verdict byFeedTicket(Credentials shown) {
+        // An SDK's connection name would mark its producers and consumers as connected.
+        if (shown.name().contains(SEPARATOR)) {
+            return new Verdict.Denied("a feed connection's name must not contain '" + SEPARATOR + "'");
+        }
+        UserRef user = FeedTicket.verify(
+                        access.internalPassword(),
+                        shown.password(),
+                        name -> Optional.ofNullable(users.user(name)).map(UserRef::passwordHash),
+                        Instant.now())
+                .map(users::user)
+                .orElse(null);
+        if (user == null) {
+            return new Verdict.Denied("the feed ticket is invalid or has expired");
+        }
+        String prefix = FeedSubscription.prefix(user.name(), UUID.randomUUID().toString());
+        SubjectSpace space = new SubjectSpace(SubjectSpace.ALONE.account(), prefix, List.of(), List.of());
+        return new Verdict.Granted(user.name(), FeedPermissions.INSTANCE, false, space, user);
     }
 
     private void byPassword(Credentials shown, Consumer<Verdict> done) {

@@ -41,7 +41,8 @@ public final class RolePermissions implements Permissions {
             "$memphis_nacked_dls",
             "$memphis_schemaverse_dls",
             "$memphis_pm_acks",
-            "$memphis_notifications");
+            "$memphis_notifications",
+            "$SYS.REQ.USER.INFO");
 
     /// Every SDK listens to these.
     private static final Set<String> NEWS = Set.of(

@@ -71,6 +71,13 @@ public final class SubjectSpaces {
                 .toList();
     }
 
+    /// The subjects of every account, `$G` included.
+    public List<SubjectSpace> all() {
+        return Stream.concat(Stream.of(others), spaces.values().stream())
+                .distinct()
+                .toList();
+    }
+
     /// The subjects of an account; empty when there is none of that name.
     public Optional<SubjectSpace> ofAccount(String name) {
         return Optional.ofNullable(name.equals(GLOBAL) ? others : spaces.get(name));

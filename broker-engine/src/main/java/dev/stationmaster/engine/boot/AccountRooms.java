@@ -35,6 +35,7 @@ import dev.stationmaster.engine.meta.Placement;
 import dev.stationmaster.engine.nodeapi.AccountStreams;
 import dev.stationmaster.engine.nodeapi.FollowerReports;
 import dev.stationmaster.engine.nodeapi.GroupReport;
+import dev.stationmaster.engine.nodeapi.LocalUsage;
 import dev.stationmaster.engine.partition.DataMachine;
 import dev.stationmaster.engine.partition.Partitions;
 import dev.stationmaster.engine.replication.GroupId;
@@ -229,7 +230,14 @@ final class AccountRooms implements AutoCloseable {
                 terms.domain());
         api.serve(router);
         served = new AccountStreams(
-                home.space().account(), home.limits(), directory, groups, inquiries, api::calls, api::refusals);
+                home.space().account(),
+                home.limits(),
+                directory,
+                groups,
+                inquiries,
+                api::calls,
+                api::refusals,
+                new LocalUsage(config.node(), groups, inquiries));
     }
 
     /// Starts all of it, where no links start in between; closed by [#close].
@@ -253,6 +261,10 @@ final class AccountRooms implements AutoCloseable {
 
     NodeGroups groups() {
         return groups;
+    }
+
+    ClusterFacts facts() {
+        return facts;
     }
 
     FollowerReports followerReports() {

@@ -109,7 +109,9 @@ public final class BrokerMain {
                 file.lameDuckGrace(),
                 file.lameDuckDuration(),
                 file.leafs(),
-                spaces::ofAccount);
+                spaces,
+                file.systemAccount(),
+                file.webSocketOptions());
         if (file.cluster().isEmpty() && file.jetstream().enabled() && new ClusterFile(config.directory()).isThere()) {
             throw new StartFailure(
                     "SM-CLUSTER",

@@ -4,9 +4,12 @@ import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.auth.Authenticator;
 import dev.stationmaster.engine.contract.AllowedOrigins;
 import dev.stationmaster.engine.metrics.NodeCounters;
+import dev.stationmaster.engine.monitor.JsonPages;
 import dev.stationmaster.engine.monitor.MonitorServer;
 import dev.stationmaster.engine.monitor.MonitorSources;
+import dev.stationmaster.engine.monitor.MonitoredAccounts;
 import dev.stationmaster.engine.monitor.NodeReport;
+import dev.stationmaster.engine.monitor.SystemRequests;
 import dev.stationmaster.engine.net.ClientServer;
 import dev.stationmaster.engine.net.EventLoops;
 import dev.stationmaster.engine.router.StreamSink;
@@ -21,6 +24,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +46,14 @@ final class ClientPart {
     private final Steps started;
     private final NodeCounters counters = new NodeCounters();
     private final SessionRegistry sessions = new SessionRegistry();
+    private @Nullable EventLoops eventLoops;
     private @Nullable Claimed claimed;
-    private @Nullable MonitorServer monitor;
+    private volatile @Nullable MonitorServer monitor;
+    private volatile @Nullable WebSocketDiscovery webSocketDiscovery;
     private volatile boolean serving;
 
     /// What there is when ports are claimed.
-    private record Claimed(ClientServer server, EventLoops loops, StreamSink streams) {}
+    private record Claimed(ClientServer server, EventLoops loops, StreamSink streams, SystemRequests systemRequests) {}
 
     ClientPart(NodeConfig config, Authenticator authenticator, String serverId, NodeParts parts, Steps started) {
         this.config = config;
@@ -60,13 +66,21 @@ final class ClientPart {
 
     /// Claims the ports; clients wait until [#serve].
     void start(StreamSink streams, Optional<ClientRoster> roster, NodeReport report, String clusterName) {
-        EventLoops loops = new EventLoops(EventLoops.THREADS);
+        EventLoops loops = Objects.requireNonNull(eventLoops, "startMonitor comes first");
+        // These loops and the monitoring port are added again, so that they close before the streams they use.
         started.add("event loops", loops);
         ClientServer server = new ClientServer(settings(clusterName), services(streams, roster), loops);
         server.bind();
-        claimed = new Claimed(server, loops, streams);
+        JsonPages pages = new JsonPages(monitorSources(server, report));
+        SystemRequests systemRequests = new SystemRequests(pages);
+        systemRequests.serveAccounts();
+        claimed = new Claimed(server, loops, streams, systemRequests);
         started.add("clients", server);
-        startMonitor(loops, report, clusterName);
+        MonitorServer http = monitor;
+        if (http != null) {
+            http.serve(pages);
+            started.add("monitoring", http);
+        }
     }
 
     private ClientServer.Settings settings(String clusterName) {
@@ -83,7 +97,8 @@ final class ClientPart {
                 terms.advertise(),
                 terms.tls(),
                 terms.webSocketTls(),
-                terms.webPages().orElse(AllowedOrigins.of(config.clientHost(), config.allowedOrigins())::allows));
+                terms.webPages().orElse(AllowedOrigins.of(config.clientHost(), config.allowedOrigins())::allows),
+                terms.webSocketOptions());
     }
 
     private SessionServices services(StreamSink streams, Optional<ClientRoster> roster) {
@@ -101,33 +116,33 @@ final class ClientPart {
                 WallClock.system());
     }
 
-    private void startMonitor(EventLoops loops, NodeReport report, String clusterName) {
-        NodeConfig.Ports ports = config.ports();
-        if (ports.monitor() < 0) {
+    private MonitorSources monitorSources(ClientServer server, NodeReport report) {
+        return new MonitorSources(
+                server,
+                parts.board(),
+                new MonitoredAccounts(terms.accounts(), terms.systemAccount()),
+                report,
+                parts.leafs()::connections,
+                monitorHost(),
+                this::monitorPort,
+                () -> serving,
+                Instant.now());
+    }
+
+    private String monitorHost() {
+        return terms.monitorHost().orElse(config.host());
+    }
+
+    /// Call before the streams are recovered, so that probes see a node that is starting.
+    void startMonitor() {
+        EventLoops loops = new EventLoops(EventLoops.THREADS);
+        eventLoops = loops;
+        started.add("event loops", loops);
+        if (config.ports().monitor() < 0) {
             return;
         }
-        MonitorServer server = new MonitorServer(
-                new MonitorSources(
-                        new MonitorSources.Identity(
-                                serverId,
-                                config.serverName(),
-                                config.host(),
-                                ports.client(),
-                                ports.websocket(),
-                                ports.monitor(),
-                                clusterName,
-                                ports.cluster(),
-                                config.members().size() - 1),
-                        terms.limits(),
-                        counters,
-                        sessions,
-                        parts.board(),
-                        report,
-                        () -> serving,
-                        authenticator.required(),
-                        Instant.now()),
-                loops);
-        server.start(terms.monitorHost().orElse(config.host()), ports.monitor());
+        MonitorServer server = new MonitorServer(loops);
+        server.start(monitorHost(), config.ports().monitor());
         monitor = server;
         started.add("monitoring", server);
     }
@@ -135,6 +150,36 @@ final class ClientPart {
     /// Tells clients of the fixed members of a cluster.
     void announceMembers() {
         announce(config.clusterName(), addresses(true), addresses(false));
+        config.members().stream()
+                .filter(member -> member.node() == config.node())
+                .forEach(own -> announceWebSocket(
+                        config.tls().map(NodeConfig.Tls::reachableHost).orElse(own.host())));
+    }
+
+    /// Exchanges WebSocket addresses with the other nodes, if this one has a WebSocket listener.
+    ///
+    /// @param host at which clients reach it
+    void announceWebSocket(String host) {
+        if (webSocketPort() >= 0) {
+            WebSocketDiscovery discovery = new WebSocketDiscovery(parts.board(), bound().server());
+            discovery.start(
+                    ClientAddresses.of(
+                            host, webSocketPort(), terms.webSocketOptions().advertise()),
+                    parts.timer());
+            webSocketDiscovery = discovery;
+        }
+    }
+
+    SystemRequests systemRequests() {
+        return bound().systemRequests();
+    }
+
+    private Claimed bound() {
+        Claimed open = claimed;
+        if (open == null) {
+            throw new IllegalStateException("The client ports are not bound yet");
+        }
+        return open;
     }
 
     private List<String> addresses(boolean own) {
@@ -157,11 +202,9 @@ final class ClientPart {
 
     /// Clients are taken from now on, those of leaf connections too.
     void serve() throws InterruptedException {
-        Claimed open = claimed;
-        if (open == null) {
-            throw new IllegalStateException("The client ports are not bound yet");
-        }
+        Claimed open = bound();
         parts.leafs().start(config, serverId, parts.board(), authenticator, open.streams(), open.loops(), started);
+        Optional.ofNullable(webSocketDiscovery).ifPresent(WebSocketDiscovery::refresh);
         open.server().start();
         serving = true;
     }
@@ -176,6 +219,7 @@ final class ClientPart {
         log.info(
                 "Entering lame duck mode; closing client connections within {} s",
                 terms.lameDuckDuration().toSeconds());
+        Optional.ofNullable(webSocketDiscovery).ifPresent(WebSocketDiscovery::withdraw);
         open.server().lameDuck(terms.lameDuckGrace(), terms.lameDuckDuration());
         parts.timer()
                 .scheduleWithFixedDelay(

@@ -1,7 +1,6 @@
 package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.NodeConfig;
-import dev.stationmaster.engine.auth.SubjectSpace;
 import dev.stationmaster.engine.auth.SubjectSpaces;
 import dev.stationmaster.engine.contract.Handshakes;
 import dev.stationmaster.engine.contract.TlsFiles;
@@ -9,12 +8,12 @@ import dev.stationmaster.engine.jsapi.Quota;
 import dev.stationmaster.engine.leaf.LeafSettings;
 import dev.stationmaster.engine.net.TlsSettings;
 import dev.stationmaster.engine.net.WebPages;
+import dev.stationmaster.engine.net.WebSocketOptions;
 import dev.stationmaster.engine.session.SessionLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// How a node serves its clients, apart from who they may be.
 ///
@@ -31,6 +30,7 @@ import java.util.function.Function;
 /// @param lameDuckDuration when the last one is ended
 /// @param leafs leaf connections
 /// @param accounts subjects by name of the account
+/// @param systemAccount the account whose users may send `$SYS.REQ.SERVER` requests, `""` for none
 /// @param advertise `host:port` that clients are told instead of the listener's, `""` for none
 record ClientTerms(
         SessionLimits limits,
@@ -49,7 +49,9 @@ record ClientTerms(
         Duration lameDuckGrace,
         Duration lameDuckDuration,
         LeafSettings leafs,
-        Function<String, Optional<SubjectSpace>> accounts) {
+        SubjectSpaces accounts,
+        String systemAccount,
+        WebSocketOptions webSocketOptions) {
 
     private static final Duration GRACE = Duration.ofSeconds(10);
     private static final Duration DURATION = Duration.ofMinutes(2);
@@ -99,6 +101,8 @@ record ClientTerms(
                 GRACE,
                 DURATION,
                 LeafSettings.NONE,
-                SubjectSpaces.none()::ofAccount);
+                SubjectSpaces.none(),
+                "",
+                new WebSocketOptions(true, ""));
     }
 }

@@ -8,17 +8,17 @@ import dev.stationmaster.engine.monitor.StreamsQuery;
 import dev.stationmaster.engine.router.NoStreams;
 import dev.stationmaster.engine.router.StreamSink;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Stands in for the rooms of streams where clients are served before these are open. Thread-safe.
 final class LateStreams implements StreamSink, NodeReport {
     private record Rooms(StreamSink sink, NodeReport report) {}
 
-    private final Supplier<List<Map<String, Object>>> routes;
-    private final Supplier<Map<String, Object>> cluster;
+    private final Supplier<List<RouteReport>> routes;
+    private final Supplier<ClusterListener> cluster;
     private final Optional<String> problemBefore;
     private final StreamSink none = new NoStreams();
     private volatile @Nullable Rooms open;
@@ -26,10 +26,7 @@ final class LateStreams implements StreamSink, NodeReport {
     /// @param routes links with other brokers
     /// @param cluster `/varz`'s `cluster`
     /// @param problemBefore what is wrong as long as the rooms are not open
-    LateStreams(
-            Supplier<List<Map<String, Object>>> routes,
-            Supplier<Map<String, Object>> cluster,
-            Optional<String> problemBefore) {
+    LateStreams(Supplier<List<RouteReport>> routes, Supplier<ClusterListener> cluster, Optional<String> problemBefore) {
         this.routes = routes;
         this.cluster = cluster;
         this.problemBefore = problemBefore;
@@ -46,7 +43,7 @@ final class LateStreams implements StreamSink, NodeReport {
 
     private NodeReport report() {
         Rooms rooms = open;
-        return rooms == null ? NodeReport.silent() : rooms.report();
+        return rooms == null ? NodeReport.NONE : rooms.report();
     }
 
     @Override
@@ -75,27 +72,42 @@ final class LateStreams implements StreamSink, NodeReport {
     }
 
     @Override
+    public Optional<String> metaProblem() {
+        return open == null ? problemBefore : report().metaProblem();
+    }
+
+    @Override
+    public Optional<HealthError> check(String account, String stream, String consumer) {
+        return report().check(account, stream, consumer);
+    }
+
+    @Override
+    public ObjectNode raftGroups(String account, String group) {
+        return report().raftGroups(account, group);
+    }
+
+    @Override
     public Optional<NodeHealth> health() {
         return report().health();
     }
 
     @Override
-    public Map<String, Object> jetStream() {
+    public ObjectNode jetStream() {
         return report().jetStream();
     }
 
     @Override
-    public Optional<Map<String, Object>> streams(StreamsQuery query) {
+    public Optional<ObjectNode> streams(StreamsQuery query) {
         return report().streams(query);
     }
 
     @Override
-    public List<Map<String, Object>> routes() {
+    public List<RouteReport> routes() {
         return routes.get();
     }
 
     @Override
-    public Map<String, Object> cluster() {
-        return cluster.get();
+    public Optional<ClusterListener> cluster() {
+        return Optional.of(cluster.get());
     }
 }

@@ -11,6 +11,7 @@ import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.router.SwitchBoard;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -65,13 +66,18 @@ final class LeafPart {
                         terms.limits().payloadBytesMax()),
                 board,
                 authenticator,
-                terms.accounts(),
+                terms.accounts()::ofAccount,
                 this::offered,
                 sink,
                 loops);
         leafs = opened;
         started.add("leaf connections", opened);
         opened.start();
+    }
+
+    /// Empty where none are configured, and before the start.
+    Optional<Leafs> connections() {
+        return Optional.ofNullable(leafs);
     }
 
     /// -1 when leaf connections are not accepted.

@@ -88,12 +88,13 @@ final class Node implements AutoCloseable {
             if (parts.terms().jetstream()) {
                 started.add("disk ballast", Ballast.start(config.directory()));
             }
+            clients.startMonitor();
             if (routes.isPresent()) {
                 startRouted(routes.get());
             } else if (parts.terms().jetstream()) {
                 startFixed();
             } else {
-                clients.start(new NoStreams(), Optional.empty(), NodeReport.silent(), "");
+                clients.start(new NoStreams(), Optional.empty(), NodeReport.NONE, "");
                 clients.serve();
             }
         } catch (Exception failure) {
@@ -109,6 +110,7 @@ final class Node implements AutoCloseable {
         boolean several = config.members().size() > 1;
         StreamPart streams = openStreams(config, Optional.empty(), started);
         clients.start(streams.sink(), streams.roster(), streams.report(), several ? config.clusterName() : "");
+        streams.serveRoot(clients.systemRequests());
         if (several) {
             clients.announceMembers();
         }

@@ -7,14 +7,13 @@ import dev.stationmaster.engine.link.RouteCard;
 import dev.stationmaster.engine.link.RouteCluster;
 import dev.stationmaster.engine.link.RouteSettings;
 import dev.stationmaster.engine.link.Seat;
+import dev.stationmaster.engine.monitor.NodeReport;
 import dev.stationmaster.engine.router.SwitchBoard;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +142,9 @@ final class RoutedPart implements RouteCluster.Listener {
             refused = NoJetStream.serveForNow(
                     board, terms.homes().getFirst().space().prefix());
         }
+        if (!settings.noAdvertise()) {
+            clients.announceWebSocket(terms.webSocketHost().orElse(alone.host()));
+        }
         cluster.start(settings.noAdvertise() ? List.of() : ownAddresses());
         cluster.awaitLinks(LINK_WAIT_MAX);
     }
@@ -190,6 +192,7 @@ final class RoutedPart implements RouteCluster.Listener {
             board.withdraw(refused);
         }
         StreamPart opened = how.open(member(formed));
+        opened.serveRoot(clients.systemRequests());
         streams.join(opened.sink(), opened.report());
     }
 
@@ -228,27 +231,19 @@ final class RoutedPart implements RouteCluster.Listener {
                 alone.timeouts());
     }
 
-    private List<Map<String, Object>> routes() {
-        return cluster.linked().stream().map(RoutedPart::route).toList();
+    private List<NodeReport.RouteReport> routes() {
+        return cluster.linked().stream()
+                .flatMap(card -> cluster.stats(card.name()).stream()
+                        .map(stats -> new NodeReport.RouteReport(
+                                card.serverId(), card.name(), cluster.isConfigured(card.name()), stats)))
+                .toList();
     }
 
-    private static Map<String, Object> route(RouteCard card) {
-        Map<String, Object> route = new LinkedHashMap<>();
-        route.put("remote_id", card.serverId());
-        route.put("remote_name", card.name());
-        route.put("ip", card.host());
-        route.put("port", card.port());
-        return route;
-    }
-
-    private Map<String, Object> described() {
-        Map<String, Object> described = new LinkedHashMap<>();
-        described.put("name", cluster.name());
-        described.put("addr", settings.host());
-        described.put("cluster_port", cluster.port());
-        described.put(
-                "urls",
+    private NodeReport.ClusterListener described() {
+        return new NodeReport.ClusterListener(
+                cluster.name(),
+                settings.host(),
+                cluster.port(),
                 settings.routes().stream().map(RouteSettings.Target::toString).toList());
-        return described;
     }
 }

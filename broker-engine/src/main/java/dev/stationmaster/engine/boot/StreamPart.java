@@ -23,12 +23,15 @@ import dev.stationmaster.engine.meta.RowSweep;
 import dev.stationmaster.engine.meta.SchemaCopier;
 import dev.stationmaster.engine.meta.StreamRecreation;
 import dev.stationmaster.engine.meta.UserCopier;
+import dev.stationmaster.engine.monitor.SystemRequests;
 import dev.stationmaster.engine.nodeapi.AccountStreams;
+import dev.stationmaster.engine.nodeapi.FeedApi;
 import dev.stationmaster.engine.nodeapi.FollowerReports;
 import dev.stationmaster.engine.nodeapi.GroupReport;
 import dev.stationmaster.engine.nodeapi.HealthMonitor;
 import dev.stationmaster.engine.nodeapi.LeaderFront;
 import dev.stationmaster.engine.nodeapi.NodeApi;
+import dev.stationmaster.engine.nodeapi.RaftPage;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.stationapi.ClientRoster;
@@ -141,7 +144,17 @@ final class StreamPart {
         this.acks = stores.map(open -> new ResentAcks(directory, open.deadLetters(), open.consumers()));
         this.health = new HealthMonitor(config.node(), groups(), this::problems, Ticker.system());
         this.report = new GroupReport(
-                config, directory, groups(), links::isUp, first::flushes, names, this::accounts, health);
+                config,
+                new GroupReport.JetStreamSettings(terms.domain(), terms.room()),
+                links,
+                first::flushes,
+                new RaftPage(
+                        config.node(),
+                        groups(),
+                        first.facts(),
+                        node -> node == config.node() ? config.serverName() : names.apply(node)),
+                this::accounts,
+                health);
     }
 
     private NodeGroups groups() {
@@ -213,6 +226,9 @@ final class StreamPart {
             return known;
         };
         new NodeApi(config, parts.board(), directory, groups(), health, links::isUp, first.publishers(), all).start();
+        if (!config.isBare()) {
+            new FeedApi(parts.board(), config.serverName()).start(parts.timer());
+        }
         new LeaderFront(first.router(), directory, groups()).start();
     }
 
@@ -352,6 +368,16 @@ final class StreamPart {
                         acks.stream().map(ResentAcks::worker),
                         Stream.concat(Stream.of(first), others.stream()).flatMap(AccountRooms::workers))
                 .flatMap(Function.identity());
+    }
+
+    /// Lets root send `$SYS.REQ.SERVER` requests to all members.
+    void serveRoot(SystemRequests requests) {
+        requests.serveRoot(
+                groups().peers(),
+                config.members().stream()
+                        .map(NodeConfig.Member::node)
+                        .filter(node -> node != config.node())
+                        .toList());
     }
 
     GroupReport report() {

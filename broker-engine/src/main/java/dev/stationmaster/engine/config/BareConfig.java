@@ -8,6 +8,7 @@ import dev.stationmaster.engine.leaf.LeafSettings;
 import dev.stationmaster.engine.link.RouteSettings;
 import dev.stationmaster.engine.net.TlsSettings;
 import dev.stationmaster.engine.net.WebPages;
+import dev.stationmaster.engine.net.WebSocketOptions;
 import dev.stationmaster.engine.session.SessionLimits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.OptionalInt;
 /// @param tokenRights what clients with the token may do
 /// @param accounts whose users have subjects of their own; empty: all share one space
 /// @param noAuthUser `""` for none
+/// @param systemAccount the account whose users may send `$SYS.REQ.SERVER` requests, `""` for none
 /// @param serverName `""`: the broker names itself
 /// @param advertise `host:port` that clients are told, `""` for none
 /// @param leafs connections of other brokers that join an account here, and to those that this one joins
@@ -48,12 +50,14 @@ public record BareConfig(
         List<Account> accounts,
         Optional<Operator> operator,
         String noAuthUser,
+        String systemAccount,
         SessionLimits limits,
         String serverName,
         String advertise,
         Optional<TlsSettings> tls,
         Optional<TlsSettings> webSocketTls,
         WebPages webPages,
+        WebSocketOptions webSocketOptions,
         Optional<RouteSettings> cluster,
         Duration lameDuckDuration,
         Duration lameDuckGrace,

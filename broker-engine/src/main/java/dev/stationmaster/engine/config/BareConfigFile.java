@@ -169,12 +169,14 @@ public final class BareConfigFile {
                 authorization.accounts(),
                 authorization.operator(),
                 authorization.noAuthUser(),
+                OperatorSection.systemAccount(root, authorization.accounts()),
                 limits,
                 serverName,
                 advertise,
                 tls,
                 webSocket.tls(),
                 webSocket.pages(),
+                webSocket.options(),
                 cluster,
                 lameDuckDuration,
                 lameDuckGrace,
@@ -183,7 +185,7 @@ public final class BareConfigFile {
     }
 
     /// `host:port` or `""`.
-    private static String advertise(Setting setting) {
+    static String advertise(Setting setting) {
         if (!setting.text().isEmpty() && !ADVERTISED.matcher(setting.text()).matches()) {
             setting.mustBe("a host and a port such as \"broker.example.org:4222\"");
         }

@@ -40,10 +40,17 @@ final class OperatorSection {
         return Optional.of(new Operator(jwt(operator), system.text(), jwts));
     }
 
+    /// The account named by `system_account`, else the one called `$SYS`; `""` if it is not in `accounts`.
+    static String systemAccount(Section root, List<Account> accounts) {
+        String configured = root.get("system_account", "system").text();
+        String name = configured.isEmpty() ? "$SYS" : configured;
+        return accounts.stream().anyMatch(account -> account.name().equals(name)) ? name : "";
+    }
+
     private static void checkSystemAccount(Setting system, List<Account> accounts) {
-        if (accounts.stream().anyMatch(account -> account.name().equals(system.text()))) {
-            system.warn("is treated as an ordinary account: $SYS requests and events are not supported");
-        } else if (!system.text().isEmpty() && !system.is("$sys")) {
+        if (accounts.stream().noneMatch(account -> account.name().equals(system.text()))
+                && !system.text().isEmpty()
+                && !system.is("$sys")) {
             system.mustBe("the name of an account in 'accounts'");
         }
     }

@@ -2,12 +2,13 @@ package dev.stationmaster.engine.config;
 
 import dev.stationmaster.engine.net.TlsSettings;
 import dev.stationmaster.engine.net.WebPages;
+import dev.stationmaster.engine.net.WebSocketOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// `websocket: {listen | host, port, tls, no_tls, same_origin, allowed_origins}`.
-record WebSocketSection(ListenAddress address, Optional<TlsSettings> tls, WebPages pages) {
+/// `websocket: {listen | host, port, tls, no_tls, same_origin, allowed_origins, compression, advertise}`.
+record WebSocketSection(ListenAddress address, Optional<TlsSettings> tls, WebPages pages, WebSocketOptions options) {
 
     static WebSocketSection read(Section root) {
         Setting setting = root.get("websocket", "ws");
@@ -21,7 +22,7 @@ record WebSocketSection(ListenAddress address, Optional<TlsSettings> tls, WebPag
                 "pass_cookie",
                 "token_cookie",
                 "headers");
-        section.ignore("advertise", "compress", "compression", "handshake_timeout", "ping_interval");
+        section.ignore("handshake_timeout", "ping_interval");
         ListenAddress address = ListenAddress.read(section);
         Optional<TlsSettings> tls = TlsSection.read(section);
         Setting noTls = section.get("no_tls");
@@ -42,6 +43,9 @@ record WebSocketSection(ListenAddress address, Optional<TlsSettings> tls, WebPag
         return new WebSocketSection(
                 address,
                 tls,
-                new PageOrigins(tls.isPresent(), section.get("same_origin").flag(), allowed));
+                new PageOrigins(tls.isPresent(), section.get("same_origin").flag(), allowed),
+                new WebSocketOptions(
+                        section.get("compression", "compress").flag(),
+                        BareConfigFile.advertise(section.get("advertise"))));
     }
 }

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /// they
 /// rely on. Nothing of what the levels above 0 stand for is here.
 public final class ApiLevel {
-    private static final int HERE = 0;
+    public static final int HERE = 0;
+
     private static final String REQUIRED = "Nats-Required-Api-Level";
 
     private ApiLevel() {}

@@ -4,18 +4,22 @@ import dev.stationmaster.engine.auth.Permissions;
 import dev.stationmaster.engine.auth.SubjectSpace;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.metrics.TrafficCounter;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +39,6 @@ abstract class LeafSession extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(LeafSession.class);
     private static final List<String> NEVER_CROSS = List.of("$JS.API.>", "$KV.>", "$OBJ.>");
     private static final String LOOP = "$LDS.";
-    private static final long HANDSHAKE_SECONDS = 5;
 
     /// A side that says nothing at all is given up after 60 to 90 s; nats-server takes 4 to 6 minutes.
     static final long PING_SECONDS = 30;
@@ -46,6 +49,13 @@ abstract class LeafSession extends ByteToMessageDecoder {
     final int number;
     private final LeafDecoder decoder;
     private final Map<Heard, Integer> theirs = new HashMap<>();
+    private final TrafficCounter traffic = new TrafficCounter();
+    private final AtomicBoolean slow = new AtomicBoolean();
+    private volatile long roundTripNanos;
+
+    /// When the unanswered ping was sent, 0 without one.
+    private long pingNanos;
+
     private @Nullable Channel channel;
     private @Nullable LeafOutbox outbox;
     /// Without any byte since.
@@ -94,10 +104,10 @@ abstract class LeafSession extends ByteToMessageDecoder {
                 .schedule(
                         () -> {
                             if (joined == null) {
-                                end("handshake timed out after " + HANDSHAKE_SECONDS + " s");
+                                end("handshake timed out after " + Leafs.HANDSHAKE_SECONDS + " s");
                             }
                         },
-                        HANDSHAKE_SECONDS,
+                        Leafs.HANDSHAKE_SECONDS,
                         TimeUnit.SECONDS);
         onConnected();
     }
@@ -161,7 +171,10 @@ abstract class LeafSession extends ByteToMessageDecoder {
             case LeafOp.Connect(byte[] json) -> parse(json, this::onConnect);
             case LeafOp.Ping() -> put(LeafFrames.PONG);
             case LeafOp.Pong() -> {
-                // That something came is all that counts.
+                if (pingNanos != 0) {
+                    roundTripNanos = System.nanoTime() - pingNanos;
+                    pingNanos = 0;
+                }
             }
             case LeafOp.Complaint(String text) -> {
                 LOG.warn("Leaf node {} reported an error: {}", number, text);
@@ -221,6 +234,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
     private void onPublish(Joined with, LeafOp.Publish publish) {
         String route = publish.route();
         Message message = publish.message();
+        traffic.received(message.size());
         boolean may = !isAccepted() || with.granted().mayPublish(route);
         if (!may
                 || SubjectSpace.isApart(route)
@@ -253,6 +267,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
         if (!may || matchesAny(with.denied(), subject)) {
             return;
         }
+        traffic.sent(message.size());
         put(LeafFrames.message(
                 subject,
                 new Message(
@@ -284,6 +299,23 @@ abstract class LeafSession extends ByteToMessageDecoder {
         return with == null ? null : with.space();
     }
 
+    /// Empty before the two have joined. Any thread.
+    final Optional<LeafReport> report() {
+        Joined with = joined;
+        if (with == null || !(peerAddress() instanceof InetSocketAddress address)) {
+            return Optional.empty();
+        }
+        return Optional.of(new LeafReport(
+                number,
+                with.peer(),
+                !isAccepted(),
+                with.space(),
+                address.getAddress().getHostAddress(),
+                address.getPort(),
+                roundTripNanos,
+                traffic.totals()));
+    }
+
     final String peer() {
         Joined with = joined;
         return with == null ? "" : with.peer();
@@ -298,6 +330,9 @@ abstract class LeafSession extends ByteToMessageDecoder {
     final void put(byte[] frame) {
         LeafOutbox out = outbox;
         if (out != null && !out.put(frame)) {
+            if (!slow.getAndSet(true)) {
+                leafs.onSlowConsumer();
+            }
             end("slow consumer (outbound buffer is full)");
         }
     }
@@ -334,6 +369,7 @@ abstract class LeafSession extends ByteToMessageDecoder {
                             if (pings > PINGS_MAX) {
                                 end("stale connection (no response to pings)");
                             } else {
+                                pingNanos = System.nanoTime();
                                 put(LeafFrames.PING);
                                 schedulePing();
                             }

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.leaf;
 
+import dev.stationmaster.engine.auth.SubjectSpace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,10 @@ public record LeafSettings(Optional<Listen> listen, List<Remote> remotes, Durati
             addresses = List.copyOf(addresses);
             denyImports = List.copyOf(denyImports);
             denyExports = List.copyOf(denyExports);
+        }
+
+        public String localAccount() {
+            return account.isEmpty() ? SubjectSpace.ALONE.account() : account;
         }
     }
 

@@ -19,6 +19,7 @@ import dev.stationmaster.metadata.PasswordCheck;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -36,6 +38,9 @@ import org.slf4j.LoggerFactory;
 public final class Leafs implements RemoteDelivery, InterestListener, AutoCloseable {
     /// So many connections at once, dialled ones included.
     public static final int MOST = SwitchBoard.LAST_LEAF - SwitchBoard.FIRST_LEAF + 1;
+
+    /// For the other side to authenticate.
+    public static final long HANDSHAKE_SECONDS = 5;
 
     private static final Logger LOG = LoggerFactory.getLogger(Leafs.class);
     private static final String LOOP = "$LDS.";
@@ -57,6 +62,7 @@ public final class Leafs implements RemoteDelivery, InterestListener, AutoClosea
     /// Bit n: number n is taken.
     private final AtomicLong taken = new AtomicLong();
 
+    private final LongAdder slowConsumers = new LongAdder();
     private volatile int port = -1;
     private final List<Listener> listeners = new ArrayList<>();
 
@@ -139,6 +145,27 @@ public final class Leafs implements RemoteDelivery, InterestListener, AutoClosea
     /// -1 when none is served.
     public int port() {
         return port;
+    }
+
+    public LeafSettings settings() {
+        return settings;
+    }
+
+    /// The open connections, by id.
+    public List<LeafReport> reports() {
+        return joined.values().stream()
+                .flatMap(session -> session.report().stream())
+                .sorted(Comparator.comparingInt(LeafReport::id))
+                .toList();
+    }
+
+    /// Connections closed because the other side did not read fast enough.
+    public long slowConsumers() {
+        return slowConsumers.sum();
+    }
+
+    void onSlowConsumer() {
+        slowConsumers.increment();
     }
 
     /// What this broker serves has changed. Any thread.

@@ -47,6 +47,10 @@ final class FrameQueue {
         return true;
     }
 
+    long pendingBytes() {
+        return pending.get();
+    }
+
     /// Whether frames wait because the operating system takes no more. On the event loop.
     boolean isHeldBack() {
         return !channel.isWritable();

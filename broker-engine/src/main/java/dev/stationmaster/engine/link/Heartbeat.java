@@ -5,6 +5,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,9 @@ final class Heartbeat extends ChannelInboundHandlerAdapter {
 
     private final Duration every;
     private final Silence silence = new Silence();
+    /// When each unanswered ping was sent, oldest first.
+    private final ArrayDeque<Long> pingNanos = new ArrayDeque<>();
+
     private boolean heard;
     private @Nullable FrameQueue asking;
     private @Nullable ScheduledFuture<?> looks;
@@ -50,8 +54,19 @@ final class Heartbeat extends ChannelInboundHandlerAdapter {
     /// @param sent what goes out on this connection
     void ask(ChannelHandlerContext context, FrameQueue sent) {
         asking = sent;
-        context.channel().writeAndFlush(new LinkFrame.Ping());
+        ping(context);
         expect(context);
+    }
+
+    /// Returns the round-trip time in nanoseconds, or 0 for a pong without a ping.
+    long onPong() {
+        Long sentNanos = pingNanos.poll();
+        return sentNanos == null ? 0 : System.nanoTime() - sentNanos;
+    }
+
+    private void ping(ChannelHandlerContext context) {
+        pingNanos.add(System.nanoTime());
+        context.channel().writeAndFlush(new LinkFrame.Ping());
     }
 
     /// The other side may be silent for as long as it likes.
@@ -85,7 +100,7 @@ final class Heartbeat extends ChannelInboundHandlerAdapter {
                     + every.multipliedBy(Silence.LOOKS_MAX).toMillis() + " ms";
             context.pipeline().fireExceptionCaught(new SocketTimeoutException(text));
         } else if (sent != null) {
-            context.channel().writeAndFlush(new LinkFrame.Ping());
+            ping(context);
         }
     }
 

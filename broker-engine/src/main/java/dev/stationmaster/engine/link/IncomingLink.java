@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /// to the receiver. Confined to the connection's event loop.
 final class IncomingLink extends SimpleChannelInboundHandler<LinkFrame> {
     private static final Logger log = LoggerFactory.getLogger(IncomingLink.class);
-    private static final int PROOF_SECONDS_MAX = 5;
+    static final int PROOF_SECONDS_MAX = 5;
     private static final long REPLY_BYTES_MAX = 256L << 20;
 
     private final Membership members;

@@ -5,6 +5,7 @@ import dev.stationmaster.engine.group.BatchTransport;
 import dev.stationmaster.engine.group.GroupHost;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.metrics.TrafficCounter;
 import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.replication.GroupId;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -47,13 +49,28 @@ import org.jspecify.annotations.Nullable;
 /// before a request whose answer needs it. Counts are absolute, so hearing one twice changes nothing.
 /// Thread-safe; one event loop of its own runs all connections.
 public final class Links implements BatchTransport, RemoteDelivery, InterestListener, AutoCloseable {
+    /// Connections that a node opens to each other node: one for each lane.
+    public static final int CONNECTIONS_PER_PEER = 2;
+
+    /// How long a node that connects may take to authenticate.
+    public static final int AUTH_TIMEOUT_SECONDS = IncomingLink.PROOF_SECONDS_MAX;
+
     /// Core messages that wait for a slow node before the next ones are dropped.
     private static final long CORE_BYTES_MAX = 64L << 20;
 
     /// Beyond this, requests and batches are refused, and their senders wait.
     private static final long LOG_BYTES_MAX = 256L << 20;
 
-    private record Peer(OutgoingLink core, OutgoingLink log) {
+    private record Peer(OutgoingLink core, OutgoingLink log, TrafficCounter traffic) {
+        /// Sends a frame that counts as a message of `bytes`; `queuedBytes` count toward the queue's limit.
+        boolean send(OutgoingLink link, LinkFrame frame, int bytes, int queuedBytes) {
+            boolean queued = link.send(frame, queuedBytes);
+            if (queued) {
+                traffic.sent(bytes);
+            }
+            return queued;
+        }
+
         OutgoingLink lane(LinkFrame.Lane lane) {
             return lane == LinkFrame.Lane.CORE ? core : log;
         }
@@ -189,7 +206,8 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
             Predicate<LinkFrame.Lane> wanted) {
         Peer peer = new Peer(
                 outgoing(slot, target, LinkFrame.Lane.CORE, introductions, wanted, CORE_BYTES_MAX),
-                outgoing(slot, target, LinkFrame.Lane.LOG, introductions, wanted, LOG_BYTES_MAX));
+                outgoing(slot, target, LinkFrame.Lane.LOG, introductions, wanted, LOG_BYTES_MAX),
+                new TrafficCounter());
         peers.put(slot, peer);
         peer.core().dial();
         peer.log().dial();
@@ -275,6 +293,22 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
         return peer != null && peer.log().isUp() && peer.core().isUp();
     }
 
+    /// Empty unless the connection for core messages is up.
+    ///
+    /// @param slot the node's number in a cluster with fixed members
+    public Optional<RouteStats> stats(int slot) {
+        return Optional.ofNullable(peers.get(slot))
+                .filter(peer -> peer.core().isUp())
+                .map(peer -> new RouteStats(
+                        slot,
+                        peer.core().target().host(),
+                        peer.core().target().port(),
+                        peer.core().connectedAt(),
+                        peer.core().roundTripNanos(),
+                        peer.core().pendingBytes() + peer.log().pendingBytes(),
+                        peer.traffic().totals()));
+    }
+
     /// Core messages dropped because another node did not take them in time.
     public long coreDropped() {
         return coreDropped.sum();
@@ -283,17 +317,15 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
     @Override
     public boolean sendBatch(int node, Batch batch) {
         Peer peer = peers.get(members.slot(node));
-        return peer != null && peer.log().send(new LinkFrame.Commands(batch), batch.encodedLength());
+        int bytes = batch.encodedLength();
+        return peer != null && peer.send(peer.log(), new LinkFrame.Commands(batch), bytes, bytes);
     }
 
     @Override
     public boolean sendRequest(int node, GroupId group, GroupRequest request) {
         Peer peer = peers.get(members.slot(node));
-        return peer != null
-                && peer.log()
-                        .send(
-                                new LinkFrame.Request(group, request),
-                                200 + request.message().size());
+        int bytes = request.message().size();
+        return peer != null && peer.send(peer.log(), new LinkFrame.Request(group, request), bytes, 200 + bytes);
     }
 
     @Override
@@ -314,7 +346,7 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
     public void send(int slot, String routeSubject, Message message, boolean plain, List<String> queues) {
         Peer peer = peers.get(slot);
         LinkFrame frame = new LinkFrame.Core(routeSubject, plain, queues, message);
-        if (peer == null || !peer.core().send(frame, 200 + message.size())) {
+        if (peer == null || !peer.send(peer.core(), frame, message.size(), 200 + message.size())) {
             coreDropped.increment();
         }
     }
@@ -388,11 +420,13 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
 
         @Override
         public void onCore(int slot, LinkFrame.Core core) {
+            countReceived(slot, core.message().size());
             routes.deliverFromRemote(core.routeSubject(), core.message(), core.plain(), core.queues());
         }
 
         @Override
         public void onBatch(int slot, Batch batch, Consumer<BatchReply> reply) {
+            countReceived(slot, batch.encodedLength());
             streams().groups().host().onBatch(members.node(slot), batch, reply);
         }
 
@@ -403,6 +437,7 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
 
         @Override
         public void onRequest(int slot, GroupId group, GroupRequest request) {
+            countReceived(slot, request.message().size());
             streams().groups().host().onRequest(members.node(slot), group, request);
         }
 
@@ -464,6 +499,13 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
             if (peer != null && lane == LinkFrame.Lane.LOG && peer.log().isUp()) {
                 // It forgot the leaders of this node when its own connection ended.
                 tellGroups(peer.log());
+            }
+        }
+
+        private void countReceived(int slot, int bytes) {
+            Peer peer = peers.get(slot);
+            if (peer != null) {
+                peer.traffic().received(bytes);
             }
         }
 

@@ -11,6 +11,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -51,6 +52,8 @@ final class OutgoingLink {
     private volatile @Nullable Channel channel;
     private volatile Target target;
     private volatile boolean closed;
+    private volatile Instant connectedAt = Instant.EPOCH;
+    private volatile long roundTripNanos;
     private long retryMillis = RETRY_MILLIS_MIN;
     private String lastFailure = "";
 
@@ -175,6 +178,19 @@ final class OutgoingLink {
         return queue != null;
     }
 
+    Instant connectedAt() {
+        return connectedAt;
+    }
+
+    long roundTripNanos() {
+        return roundTripNanos;
+    }
+
+    long pendingBytes() {
+        FrameQueue open = queue;
+        return open == null ? 0 : open.pendingBytes();
+    }
+
     void close() {
         closed = true;
         Channel open = channel;
@@ -242,9 +258,7 @@ final class OutgoingLink {
                 case LinkFrame.RouteWelcome welcome -> welcome(context, welcome);
                 case LinkFrame.Outcomes outcomes -> receiver.onBatchReply(slot, outcomes.reply());
                 case LinkFrame.CallResult result -> receiver.onCallResult(result);
-                case LinkFrame.Pong() -> {
-                    // The heartbeat has seen it come.
-                }
+                case LinkFrame.Pong() -> roundTripNanos = heartbeat.onPong();
                 case LinkFrame.Refusal(String reason) -> {
                     refused(reason);
                     context.close();
@@ -264,6 +278,7 @@ final class OutgoingLink {
                 return;
             }
             FrameQueue open = new FrameQueue(context.channel(), queueBytesMax);
+            connectedAt = Instant.now();
             queue = open;
             retryMillis = RETRY_MILLIS_MIN;
             lastFailure = "";

@@ -72,6 +72,16 @@ public final class RouteCluster implements AutoCloseable {
         return linked;
     }
 
+    /// Empty unless the broker is connected.
+    public Optional<RouteStats> stats(String broker) {
+        return links.stats(routes.slotOf(broker));
+    }
+
+    /// Whether the broker is at an address of the configuration, rather than discovered.
+    public boolean isConfigured(String broker) {
+        return routes.isConfigured(broker);
+    }
+
     /// The cluster's name, which another broker may have brought.
     public String name() {
         return routes.own().cluster();

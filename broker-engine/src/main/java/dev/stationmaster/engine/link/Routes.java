@@ -59,7 +59,7 @@ final class Routes implements Membership {
     private final Map<String, Broker> brokers = new HashMap<>();
 
     /// Who was found behind each configured route, this broker itself included.
-    private final Map<Target, String> found = new HashMap<>();
+    private final Map<Target, String> found = new ConcurrentHashMap<>();
 
     /// Routes where nobody was found at first.
     private final Set<Target> tried = new HashSet<>();
@@ -393,7 +393,16 @@ final class Routes implements Membership {
 
     @Override
     public int slot(int node) {
-        String name = formation.name(node);
+        return slotOf(formation.name(node));
+    }
+
+    /// Whether the broker was found at an address of the configuration. Thread-safe.
+    boolean isConfigured(String name) {
+        return found.containsValue(name);
+    }
+
+    /// 0 for an unknown broker. Thread-safe.
+    int slotOf(String name) {
         for (Map.Entry<Integer, String> each : names.entrySet()) {
             if (each.getValue().equals(name)) {
                 return each.getKey();

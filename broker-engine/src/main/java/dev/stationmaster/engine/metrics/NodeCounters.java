@@ -10,6 +10,8 @@ public final class NodeCounters {
     private final LongAdder outMessages = new LongAdder();
     private final LongAdder outBytes = new LongAdder();
     private final LongAdder slowConsumers = new LongAdder();
+    private final LongAdder staleConnections = new LongAdder();
+    private final LongAdder stalledClients = new LongAdder();
     private final AtomicLong totalConnections = new AtomicLong();
     private final AtomicLong connections = new AtomicLong();
 
@@ -27,6 +29,24 @@ public final class NodeCounters {
     /// A connection was closed because its client did not read fast enough.
     public void slowConsumer() {
         slowConsumers.increment();
+    }
+
+    /// A connection was closed because its client stopped responding or left an operation incomplete.
+    public void staleConnection() {
+        staleConnections.increment();
+    }
+
+    public long staleConnections() {
+        return staleConnections.sum();
+    }
+
+    /// A publisher was paused for a slow subscriber.
+    public void stalledClient() {
+        stalledClients.increment();
+    }
+
+    public long stalledClients() {
+        return stalledClients.sum();
     }
 
     /// @return how many are open now

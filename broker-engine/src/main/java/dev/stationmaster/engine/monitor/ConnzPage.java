@@ -3,13 +3,20 @@ package dev.stationmaster.engine.monitor;
 import dev.stationmaster.engine.session.Session;
 import dev.stationmaster.engine.session.SessionReport;
 import dev.stationmaster.engine.session.SessionReport.Subscribed;
+import dev.stationmaster.engine.subject.SubjectPattern;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Predicate;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// `/connz`: connections, open and lately closed.
 final class ConnzPage implements Page {
@@ -22,26 +29,50 @@ final class ConnzPage implements Page {
     @Override
     public Answer answer(Query query) {
         List<SessionReport> matching = new ArrayList<>(reports(query.text("state")));
-        int cid = query.number("cid", 0);
-        String user = query.text("user");
-        matching.removeIf(each -> (cid > 0 && each.clientId() != cid)
-                || (!user.isEmpty() && !each.user().equals(user)));
+        matching.removeIf(filter(query).negate());
         matching.sort(order(query.text("sort"), query.text("state")));
-        int from = Math.min(query.offset(), matching.size());
-        int to = Math.min(from + query.limit(), matching.size());
+        boolean auth = query.flag("auth") || !query.text("user").isEmpty();
+        boolean subjects = query.subscriptionList();
+        List<SessionReport> shown = query.page(matching);
         Instant now = Instant.now();
-        List<Map<String, Object>> shown = matching.subList(from, to).stream()
-                .map(report -> describe(report, query, now))
-                .toList();
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("server_id", sources.identity().serverId());
-        json.put("now", now.toString());
-        json.put("num_connections", shown.size());
-        json.put("total", matching.size());
-        json.put("offset", query.offset());
-        json.put("limit", query.limit());
-        json.put("connections", shown);
+        ObjectNode json = sources.newPage().put("num_connections", shown.size()).put("total", matching.size());
+        ArrayNode connections =
+                json.put("offset", query.offset()).put("limit", query.limit()).putArray("connections");
+        for (SessionReport report : shown) {
+            ObjectNode connection = connections.addObject();
+            describe(connection, report, now);
+            if (auth) {
+                OptionalFields.put(connection, "authorized_user", report.user());
+                connection.put("account", report.account());
+            }
+            if (subjects) {
+                OptionalFields.put(
+                        connection,
+                        "subscriptions_list",
+                        report.subscriptions().stream().map(Subscribed::subject).toList());
+            } else if (query.subscriptionDetails()) {
+                ArrayNode details = connection.putArray("subscriptions_list_detail");
+                report.subscriptions().forEach(each -> details.add(SubszPage.describe(each, report)));
+            }
+        }
         return Answer.ok(json);
+    }
+
+    private Predicate<SessionReport> filter(Query query) {
+        long cid = query.clientId("cid");
+        String user = query.text("user");
+        String account = sources.accounts().resolve(query.text("acc"));
+        String subject = query.text("filter_subject");
+        if (!subject.isEmpty() && !SubjectPattern.isValidPattern(subject)) {
+            throw new Query.BadParameter("filter_subject", subject, "a valid subject");
+        }
+        return report -> query.text("mqtt_client").isEmpty()
+                && (cid == 0 || report.clientId() == cid)
+                && (user.isEmpty() || report.user().equals(user))
+                && (account.isEmpty() || report.account().equals(account))
+                && (subject.isEmpty()
+                        || report.subscriptions().stream()
+                                .anyMatch(each -> SubjectPattern.overlaps(each.subject(), subject)));
     }
 
     private List<SessionReport> reports(String state) {
@@ -99,10 +130,9 @@ final class ConnzPage implements Page {
         return ascending.reversed();
     }
 
-    private static Map<String, Object> describe(SessionReport report, Query query, Instant now) {
+    private static void describe(ObjectNode json, SessionReport report, Instant now) {
         boolean closed = !report.closedReason().isEmpty();
         Instant end = closed ? report.stop() : now;
-        Map<String, Object> json = new LinkedHashMap<>();
         json.put("cid", report.clientId());
         json.put("kind", "Client");
         json.put("type", report.kind());
@@ -114,9 +144,7 @@ final class ConnzPage implements Page {
             json.put("stop", report.stop().toString());
             json.put("reason", report.closedReason());
         }
-        if (report.roundTripNanos() > 0) {
-            json.put("rtt", Spans.roundTrip(report.roundTripNanos()));
-        }
+        OptionalFields.putRoundTrip(json, report.roundTripNanos());
         json.put("uptime", Spans.uptime(Duration.between(report.start(), end)));
         json.put("idle", Spans.uptime(Duration.between(report.lastActivity(), end)));
         json.put("pending_bytes", report.pendingBytes());
@@ -125,34 +153,29 @@ final class ConnzPage implements Page {
         json.put("in_bytes", report.inBytes());
         json.put("out_bytes", report.outBytes());
         json.put("subscriptions", report.subscriptions().size());
-        putIfAny(json, "name", report.name());
-        putIfAny(json, "lang", report.lang());
-        putIfAny(json, "version", report.version());
-        if (query.flag("auth") || !query.text("user").isEmpty()) {
-            putIfAny(json, "authorized_user", report.user());
-            json.put("account", "$G");
-        }
-        putSubscriptions(json, report, query);
-        return json;
+        OptionalFields.put(json, "stalls", report.stalls());
+        OptionalFields.put(json, "name", report.name());
+        OptionalFields.put(json, "lang", report.lang());
+        OptionalFields.put(json, "version", report.version());
+        report.tls().ifPresent(tls -> describe(json, tls));
     }
 
-    private static void putSubscriptions(Map<String, Object> json, SessionReport report, Query query) {
-        if (query.text("subs").equals("detail")) {
-            json.put(
-                    "subscriptions_list_detail",
-                    report.subscriptions().stream()
-                            .map(each -> SubszPage.describe(each, report.clientId()))
-                            .toList());
-        } else if (query.flag("subs") && !report.subscriptions().isEmpty()) {
-            json.put(
-                    "subscriptions_list",
-                    report.subscriptions().stream().map(Subscribed::subject).toList());
+    private static void describe(ObjectNode json, SessionReport.TlsDetails tls) {
+        json.put("tls_version", tls.protocol().replace("TLSv", "")).put("tls_cipher_suite", tls.cipherSuite());
+        for (X509Certificate certificate : tls.peerCertificates()) {
+            try {
+                json.withArrayProperty("tls_peer_certs")
+                        .addObject()
+                        .put("subject", certificate.getSubjectX500Principal().getName())
+                        .put("spki_sha256", sha256(certificate.getPublicKey().getEncoded()))
+                        .put("cert_sha256", sha256(certificate.getEncoded()));
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("Failed to hash a client certificate", e);
+            }
         }
     }
 
-    private static void putIfAny(Map<String, Object> json, String key, String value) {
-        if (!value.isEmpty()) {
-            json.put(key, value);
-        }
+    private static String sha256(byte[] bytes) throws NoSuchAlgorithmException {
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     }
 }

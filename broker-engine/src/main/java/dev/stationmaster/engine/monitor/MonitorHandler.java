@@ -31,10 +31,12 @@ final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final MonitorPages pages;
     private final Semaphore working;
     private final Strangers strangers;
+    private final RequestTimeout timeout;
 
     /// @param working bounds the requests in work, of all connections together
     /// @param strangers has the connections without a request in work
-    MonitorHandler(MonitorPages pages, Semaphore working, Strangers strangers) {
+    MonitorHandler(MonitorPages pages, Semaphore working, Strangers strangers, RequestTimeout timeout) {
+        this.timeout = timeout;
         this.pages = pages;
         this.working = working;
         this.strangers = strangers;
@@ -56,6 +58,7 @@ final class MonitorHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
             // Half a request is handed over when its connection ends.
             return;
         }
+        timeout.onRequestComplete();
         boolean keepAlive = HttpUtil.isKeepAlive(request);
         boolean head = request.method().equals(HttpMethod.HEAD);
         if (request.decoderResult().isFailure()) {

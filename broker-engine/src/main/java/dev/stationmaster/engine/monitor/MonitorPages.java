@@ -2,10 +2,9 @@ package dev.stationmaster.engine.monitor;
 
 import dev.stationmaster.engine.monitor.Page.Answer;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -13,8 +12,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class MonitorPages {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final Map<String, Page> pages = new LinkedHashMap<>();
-    private final ConcurrentHashMap<String, LongAdder> requests = new ConcurrentHashMap<>();
+    /// Null while the node recovers its streams.
+    private volatile @Nullable JsonPages jsonPages;
 
     record Reply(int status, String contentType, byte[] body) {
         static Reply text(int status, String text) {
@@ -22,34 +21,29 @@ final class MonitorPages {
         }
     }
 
-    MonitorPages(MonitorSources sources) {
-        SmallPages small = new SmallPages(sources);
-        pages.put("/varz", new VarzPage(sources, requests));
-        pages.put("/connz", new ConnzPage(sources));
-        pages.put("/routez", small::routez);
-        pages.put("/gatewayz", small::gatewayz);
-        pages.put("/leafz", small::leafz);
-        pages.put("/subsz", new SubszPage(sources));
-        pages.put("/subscriptionsz", new SubszPage(sources));
-        pages.put("/accountz", small::accountz);
-        pages.put("/accstatz", small::accstatz);
-        pages.put("/jsz", small::jsz);
-        pages.put("/healthz", small::healthz);
-        pages.keySet().forEach(path -> requests.put(path, new LongAdder()));
-        requests.put("/", new LongAdder());
+    void serve(JsonPages pages) {
+        jsonPages = pages;
     }
 
     /// @param path as asked, doubled slashes included
     Reply reply(String path, Map<String, String> parameters) {
         String clean = path.replaceAll("/{2,}", "/");
-        LongAdder count = requests.get(clean);
-        if (count != null) {
-            count.increment();
+        JsonPages pages = jsonPages;
+        if (pages != null) {
+            pages.countHttpRequest(clean);
         }
         if (clean.equals("/")) {
             return new Reply(200, "text/html; charset=utf-8", index().getBytes(StandardCharsets.UTF_8));
         }
-        Page page = pages.get(clean);
+        if (clean.equals("/stacksz")) {
+            return Reply.text(200, ThreadDump.take());
+        }
+        if (pages == null) {
+            return clean.equals("/healthz")
+                    ? json(HealthzPage.recovering(), true, "")
+                    : Reply.text(503, "The node is recovering its streams; try again later\n");
+        }
+        Page page = pages.page(clean).orElse(null);
         if (page == null) {
             return Reply.text(404, "404 page not found\n");
         }
@@ -73,7 +67,7 @@ final class MonitorPages {
     private String index() {
         StringBuilder html = new StringBuilder("<!DOCTYPE html><html><head><title>Stationmaster node</title></head>"
                 + "<body><h1>Stationmaster node</h1><ul>");
-        pages.keySet()
+        Stream.concat(Stream.ofNullable(jsonPages).flatMap(pages -> pages.paths().stream()), Stream.of("/stacksz"))
                 .forEach(path -> html.append("<li><a href=\".")
                         .append(path)
                         .append("\">")

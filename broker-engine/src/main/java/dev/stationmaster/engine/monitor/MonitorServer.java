@@ -6,7 +6,6 @@ import dev.stationmaster.engine.net.Listener;
 import dev.stationmaster.engine.net.Strangers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
-import io.netty.handler.timeout.ReadTimeoutHandler;
 import java.util.concurrent.Semaphore;
 
 /// Serves the monitoring port. Meant to run before anything is recovered, so that probes see a node that is starting.
@@ -14,21 +13,22 @@ public final class MonitorServer implements AutoCloseable {
     private static final int REQUEST_BYTES_MAX = 64 * 1024;
     private static final int REQUESTS_MAX = 32;
     private static final int STRANGERS_MAX = 256;
-    private static final int IDLE_SECONDS_MAX = 300;
 
+    private final MonitorPages pages;
     private final Listener listener;
 
-    public MonitorServer(MonitorSources sources, EventLoops loops) {
-        MonitorPages pages = new MonitorPages(sources);
+    public MonitorServer(EventLoops loops) {
+        pages = new MonitorPages();
         Semaphore working = new Semaphore(REQUESTS_MAX);
         Strangers strangers = new Strangers(STRANGERS_MAX);
         listener = new Listener("monitoring", loops, new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
-                channel.pipeline().addLast("idle", new ReadTimeoutHandler(IDLE_SECONDS_MAX));
+                RequestTimeout timeout = new RequestTimeout();
+                channel.pipeline().addLast("timeout", timeout);
                 HttpRequestLimits.addCodec(channel.pipeline())
                         .addLast("aggregator", new HttpRequestLimits(REQUEST_BYTES_MAX))
-                        .addLast("pages", new MonitorHandler(pages, working, strangers));
+                        .addLast("pages", new MonitorHandler(pages, working, strangers, timeout));
             }
         });
     }
@@ -39,6 +39,11 @@ public final class MonitorServer implements AutoCloseable {
     public void start(String host, int port) {
         listener.bind(host, port);
         listener.start();
+    }
+
+    /// Until this is called, only `/`, `/stacksz` and a failing `/healthz` are served.
+    public void serve(JsonPages jsonPages) {
+        pages.serve(jsonPages);
     }
 
     public int port() {

@@ -1,15 +1,14 @@
 package dev.stationmaster.engine.monitor;
 
-import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
+/// Builds the response of one path. Thread-safe.
 
-/// Makes the answer of one path. Thread-safe.
 @FunctionalInterface
 interface Page {
     Answer answer(Query query);
 
-    /// @param json fields in their order
-    record Answer(int status, Map<String, Object> json) {
-        static Answer ok(Map<String, Object> json) {
+    record Answer(int status, ObjectNode json) {
+        static Answer ok(ObjectNode json) {
             return new Answer(200, json);
         }
     }

@@ -1,10 +1,11 @@
 package dev.stationmaster.engine.monitor;
 
+import java.util.List;
 import java.util.Map;
 
 /// Parameters of one request. Unknown ones are ignored, bad ones refused by name.
 record Query(Map<String, String> values) {
-    static final class BadParameter extends RuntimeException {
+    static class BadParameter extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         BadParameter(String name, String value, String wanted) {
@@ -35,6 +36,30 @@ record Query(Map<String, String> values) {
         } catch (NumberFormatException e) {
             throw new BadParameter(name, value, "an integer");
         }
+    }
+
+    /// A connection id; 0 when absent.
+    long clientId(String name) {
+        String value = text(name);
+        if (!value.matches("\\d{0,18}")) {
+            throw new BadParameter(name, value, "a connection id");
+        }
+        return value.isEmpty() ? 0 : Long.parseLong(value);
+    }
+
+    /// Whether `subs` asks for details, rather than being a boolean.
+    boolean subscriptionDetails() {
+        return text("subs").equals("detail");
+    }
+
+    /// Whether `subs` asks for a list of subjects.
+    boolean subscriptionList() {
+        return !subscriptionDetails() && flag("subs");
+    }
+
+    /// The part of a list that `offset` and `limit` select.
+    <T> List<T> page(List<T> all) {
+        return all.stream().skip(offset()).limit(limit()).toList();
     }
 
     /// `limit`: 1024 when absent or not above 0.

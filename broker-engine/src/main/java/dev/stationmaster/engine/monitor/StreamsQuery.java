@@ -7,6 +7,8 @@ package dev.stationmaster.engine.monitor;
 /// @param offset accounts to pass over
 /// @param limit most accounts to show
 /// @param leaderOnly whether only the meta group's leader may answer
+/// @param raft whether the names of Raft groups are shown
+/// @param streamLeaderOnly whether only the streams that this node leads are shown
 public record StreamsQuery(
         String account,
         boolean accounts,
@@ -15,19 +17,23 @@ public record StreamsQuery(
         boolean config,
         int offset,
         int limit,
-        boolean leaderOnly) {
+        boolean leaderOnly,
+        boolean raft,
+        boolean streamLeaderOnly) {
 
-    static StreamsQuery of(Query query) {
+    static StreamsQuery of(Query query, MonitoredAccounts accounts) {
         boolean consumers = query.flag("consumers");
         boolean streams = query.flag("streams") || consumers;
         return new StreamsQuery(
-                query.text("acc"),
+                accounts.resolve(query.text("acc")),
                 query.flag("accounts") || streams || !query.text("acc").isEmpty(),
                 streams,
                 consumers,
                 query.flag("config"),
                 query.offset(),
                 query.limit(),
-                query.flag("leader-only"));
+                query.flag("leader-only"),
+                query.flag("raft"),
+                query.flag("stream-leader-only"));
     }
 }

@@ -1,16 +1,16 @@
 package dev.stationmaster.engine.monitor;
 
+import dev.stationmaster.engine.session.AccountTraffic;
 import dev.stationmaster.engine.session.Session;
 import dev.stationmaster.engine.session.SessionReport;
-import dev.stationmaster.engine.session.SessionReport.Subscribed;
 import dev.stationmaster.engine.subject.SubjectPattern;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
-/// `/subsz`: the routing table in numbers and, when asked, in full. Our tree has no cache, so those numbers are 0.
+/// `/subsz`: statistics of the routing table and, on request, its client subscriptions. The table has no cache, so the
+/// cache's statistics, fanout included, are 0.
 final class SubszPage implements Page {
     private final MonitorSources sources;
 
@@ -24,57 +24,58 @@ final class SubszPage implements Page {
         if (!test.isEmpty() && !SubjectPattern.isValidSubject(test)) {
             throw new Query.BadParameter("test", test, "a literal subject");
         }
-        Map<String, Object> json = new LinkedHashMap<>();
-        List<Map<String, Object>> all = query.flag("subs") ? list(test) : List.of();
-        if (!all.isEmpty()) {
-            json.put("server_id", sources.identity().serverId());
-            json.put("now", Instant.now().toString());
+        String account = sources.accounts().resolve(query.text("acc"));
+        List<ObjectNode> all =
+                query.subscriptionDetails() || query.subscriptionList() ? list(account, test) : List.of();
+        List<ObjectNode> shown = query.page(all);
+        ObjectNode json = all.isEmpty() ? JsonNodeFactory.instance.objectNode() : sources.newPage();
+        if (account.isEmpty()) {
+            putStatistics(
+                    json,
+                    sources.board().subscriptionCount(),
+                    sources.board().insertCount(),
+                    sources.counters().inMessages());
+        } else {
+            putStatistics(json, sources.sessions().trafficByAccount().getOrDefault(account, AccountTraffic.NONE));
         }
-        json.put("num_subscriptions", sources.board().subscriptionCount());
-        json.put("num_cache", 0);
-        json.put("num_inserts", sources.board().insertCount());
-        json.put("num_removes", sources.board().insertCount() - sources.board().subscriptionCount());
-        json.put("num_matches", sources.counters().inMessages());
-        json.put("cache_hit_rate", 0);
-        json.put("max_fanout", 0);
-        json.put("avg_fanout", 0);
         if (!all.isEmpty()) {
-            int from = Math.min(query.offset(), all.size());
-            List<Map<String, Object>> shown = all.subList(from, Math.min(from + query.limit(), all.size()));
-            json.put("total", shown.size());
-            json.put("offset", query.offset());
-            json.put("limit", query.limit());
-            json.put("subscriptions_list", shown);
+            json.put("total", shown.size()).put("offset", query.offset()).put("limit", query.limit());
+            json.putArray("subscriptions_list").addAll(shown);
         }
         return Answer.ok(json);
     }
 
-    static Map<String, Object> describe(Subscribed subscribed, long clientId) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("account", "$G");
-        json.put("subject", subscribed.subject());
-        if (!subscribed.queue().isEmpty()) {
-            json.put("qgroup", subscribed.queue());
-        }
-        json.put("sid", subscribed.sid());
-        json.put("msgs", subscribed.delivered());
-        if (subscribed.max() > 0) {
-            json.put("max", subscribed.max());
-        }
-        json.put("cid", clientId);
-        return json;
+    static void putStatistics(ObjectNode json, AccountTraffic traffic) {
+        putStatistics(json, traffic.subscriptions(), traffic.subscriptionsAdded(), traffic.inMessages());
     }
 
-    private List<Map<String, Object>> list(String test) {
-        List<Map<String, Object>> all = new ArrayList<>();
-        for (Session session : sources.sessions().sessions()) {
-            SessionReport report = session.report();
-            for (Subscribed each : report.subscriptions()) {
-                if (test.isEmpty() || SubjectPattern.matches(each.subject(), test)) {
-                    all.add(describe(each, report.clientId()));
-                }
-            }
-        }
-        return all;
+    private static void putStatistics(ObjectNode json, long subscriptions, long inserts, long matches) {
+        json.put("num_subscriptions", subscriptions).put("num_cache", 0);
+        json.put("num_inserts", inserts)
+                .put("num_removes", Math.max(0, inserts - subscriptions))
+                .put("num_matches", matches);
+        json.put("cache_hit_rate", 0).put("max_fanout", 0).put("avg_fanout", 0);
+    }
+
+    static ObjectNode describe(SessionReport.Subscribed subscribed, SessionReport client) {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("account", client.account())
+                .put("subject", subscribed.subject());
+        OptionalFields.put(json, "qgroup", subscribed.queue());
+        json.put("sid", subscribed.sid()).put("msgs", subscribed.delivered());
+        OptionalFields.put(json, "max", subscribed.max());
+        return json.put("cid", client.clientId());
+    }
+
+    private List<ObjectNode> list(String account, String test) {
+        return sources.sessions().sessions().stream()
+                .map(Session::report)
+                .filter(client -> account.isEmpty() || client.account().equals(account))
+                .sorted(Comparator.comparingLong(SessionReport::clientId))
+                .flatMap(client -> client.subscriptions().stream()
+                        .filter(each -> test.isEmpty() || SubjectPattern.matches(each.subject(), test))
+                        .map(each -> describe(each, client)))
+                .toList();
     }
 }

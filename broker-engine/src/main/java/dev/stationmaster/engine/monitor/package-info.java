@@ -1,5 +1,5 @@
-/// The monitoring port: `/varz`, `/connz`, `/healthz` and their like over HTTP, with nats-server's field names. Read
-/// only; answers are made on virtual threads. Depends on `net`, `session`, `router`, `metrics`.
+/// nats-server's monitoring pages, such as `/varz`, `/connz` and `/healthz`, with its field names. They are served over
+/// HTTP and as `$SYS` requests, on virtual threads. A field without a value here is omitted.
 @NullMarked
 package dev.stationmaster.engine.monitor;
 

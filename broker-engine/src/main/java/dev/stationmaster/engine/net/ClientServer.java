@@ -58,7 +58,8 @@ public final class ClientServer implements AutoCloseable {
             String advertise,
             Optional<TlsSettings> tls,
             Optional<TlsSettings> webSocketTls,
-            WebPages webPages) {}
+            WebPages webPages,
+            WebSocketOptions webSocketOptions) {}
 
     /// @param own of this node
     private record Addresses(
@@ -116,6 +117,14 @@ public final class ClientServer implements AutoCloseable {
         LOG.info("Listening for client connections on {}:{}", settings.host(), port());
     }
 
+    public Settings settings() {
+        return settings;
+    }
+
+    public SessionServices services() {
+        return services;
+    }
+
     public int port() {
         return tcp.port();
     }
@@ -126,9 +135,19 @@ public final class ClientServer implements AutoCloseable {
     }
 
     /// Tells clients where the nodes of the cluster are, as `host:port`.
-    public void announce(String cluster, List<String> own, List<String> others) {
+    public synchronized void announce(String cluster, List<String> own, List<String> others) {
         Addresses known = addresses;
         change(new Addresses(cluster, List.copyOf(own), List.copyOf(others), known.webSocket(), known.lameDuck()));
+    }
+
+    /// Sets the WebSocket addresses of the cluster, as `host:port`. Only WebSocket clients get a new INFO.
+    public synchronized void announceWebSockets(List<String> urls) {
+        Addresses known = addresses;
+        if (!urls.equals(known.webSocket())) {
+            addresses =
+                    new Addresses(known.cluster(), known.own(), known.others(), List.copyOf(urls), known.lameDuck());
+            services.registry().sessions().stream().filter(Session::isWebSocket).forEach(Session::announceInfo);
+        }
     }
 
     /// Accepts nobody more and asks clients to go elsewhere; after `grace` they are ended one by one, the last before
@@ -136,8 +155,10 @@ public final class ClientServer implements AutoCloseable {
     public void lameDuck(Duration grace, Duration duration) {
         tcp.stopAccepting();
         webSocket.stopAccepting();
-        Addresses known = addresses;
-        change(new Addresses(known.cluster(), known.own(), known.others(), known.webSocket(), true));
+        synchronized (this) {
+            Addresses known = addresses;
+            change(new Addresses(known.cluster(), known.own(), known.others(), known.webSocket(), true));
+        }
         List<Session> sessions = List.copyOf(services.registry().sessions());
         long step = Math.max(0, duration.minus(grace).toMillis()) / Math.max(1, sessions.size());
         for (int i = 0; i < sessions.size(); i++) {
@@ -170,7 +191,8 @@ public final class ClientServer implements AutoCloseable {
         services.registry().sessions().forEach(Session::announceInfo);
     }
 
-    private ServerInfo tcpInfo() {
+    /// What INFO reports on the TCP listener now.
+    public ServerInfo tcpInfo() {
         Addresses known = addresses;
         String told = settings.advertise();
         int colon = told.lastIndexOf(':');
@@ -247,6 +269,7 @@ public final class ClientServer implements AutoCloseable {
                             TlsDoor.handler(
                                     secured.current(), settings.webSocketTls().orElseThrow(), channel));
         }
-        WebSocketUpgrade.install(channel, services, this::webSocketInfo, settings.webPages(), webStrangers);
+        WebSocketUpgrade.install(
+                channel, services, this::webSocketInfo, settings.webPages(), settings.webSocketOptions(), webStrangers);
     }
 }

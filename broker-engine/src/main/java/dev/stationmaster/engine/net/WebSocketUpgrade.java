@@ -28,14 +28,18 @@ import org.jspecify.annotations.Nullable;
 
 /// The HTTP request that turns a connection into a WebSocket: checks it, answers, and puts the session behind it.
 ///
-/// Any path is accepted except those of protocols that we do not speak. No sub-protocol is ever chosen and no extension
-/// is used. A client that sends `Nats-No-Masking: true` may leave its frames unmasked. Who does not finish his request
+/// Any path is accepted except those of protocols that we do not speak. No sub-protocol is ever chosen. The only
+/// extension is [WebSocketCompression].
+/// A client that sends `Nats-No-Masking: true` may leave its frames unmasked. Who does not finish his request
 /// in time is cut off.
 final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final String AGGREGATOR = "aggregator";
     private static final String NO_MASKING = "Nats-No-Masking";
     private static final int REQUEST_BYTES_MAX = 8192;
-    private static final int LINE_BYTES = 8192;
+    private static final String FRAMES = "frames";
+
+    /// Allowed in a frame beside one payload: its control line, and what a client had buffered before it.
+    private static final int FRAME_OVERHEAD_BYTES = 64 * 1024;
 
     /// For the TLS handshake before it too, if there is one.
     static final long REQUEST_SECONDS_MAX = 10;
@@ -43,11 +47,17 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
     private final SessionServices services;
     private final Supplier<ServerInfo> info;
     private final WebPages webPages;
+    private final WebSocketOptions options;
     private final Strangers strangers;
     private @Nullable Future<?> deadline;
 
     private WebSocketUpgrade(
-            SessionServices services, Supplier<ServerInfo> info, WebPages webPages, Strangers strangers) {
+            SessionServices services,
+            Supplier<ServerInfo> info,
+            WebPages webPages,
+            WebSocketOptions options,
+            Strangers strangers) {
+        this.options = options;
         this.services = services;
         this.info = info;
         this.webPages = webPages;
@@ -60,10 +70,11 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
             SessionServices services,
             Supplier<ServerInfo> info,
             WebPages webPages,
+            WebSocketOptions options,
             Strangers strangers) {
         HttpRequestLimits.addCodec(channel.pipeline())
                 .addLast(AGGREGATOR, new HttpRequestLimits(REQUEST_BYTES_MAX))
-                .addLast("upgrade", new WebSocketUpgrade(services, info, webPages, strangers));
+                .addLast("upgrade", new WebSocketUpgrade(services, info, webPages, options, strangers));
     }
 
     @Override
@@ -97,17 +108,21 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
             return;
         }
         boolean unmasked = "true".equals(request.headers().get(NO_MASKING));
+        boolean compressed = options.compression() && WebSocketCompression.isOffered(request.headers());
         WebSocketDecoderConfig config = WebSocketDecoderConfig.newBuilder()
                 .expectMaskedFrames(!unmasked)
                 .allowMaskMismatch(unmasked)
-                .allowExtensions(false)
-                .maxFramePayloadLength(services.limits().payloadBytesMax() + LINE_BYTES)
+                .allowExtensions(compressed)
+                .maxFramePayloadLength(frameBytesMax())
                 .closeOnProtocolViolation(true)
                 .withUTF8Validator(false)
                 .build();
         HttpHeaders extra = request.headers().copy().clear();
         if (unmasked) {
             extra.set(NO_MASKING, "true");
+        }
+        if (compressed) {
+            extra.set(HttpHeaderNames.SEC_WEBSOCKET_EXTENSIONS, WebSocketCompression.RESPONSE);
         }
         Channel channel = context.channel();
         boolean browser =
@@ -118,7 +133,7 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
                 .handshake(channel, request, extra, channel.newPromise())
                 .addListener(done -> {
                     if (done.isSuccess()) {
-                        startSession(channel, browser, address);
+                        startSession(channel, browser, compressed, address);
                     }
                 });
     }
@@ -132,11 +147,17 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
         }
     }
 
-    private void startSession(Channel channel, boolean browser, String address) {
+    private int frameBytesMax() {
+        return services.limits().payloadBytesMax() + FRAME_OVERHEAD_BYTES;
+    }
+
+    private void startSession(Channel channel, boolean browser, boolean compressed, String address) {
+        channel.pipeline().replace(this, FRAMES, new WebSocketFrames(browser && !compressed));
+        if (compressed) {
+            WebSocketCompression.install(channel.pipeline(), FRAMES, frameBytesMax());
+        }
         WebSocketTransport transport = new WebSocketTransport(channel, info, address);
-        channel.pipeline()
-                .replace(this, "frames", new WebSocketFrames(browser))
-                .addLast(SessionHandler.NAME, new SessionHandler(new Session(services, transport)));
+        channel.pipeline().addLast(SessionHandler.NAME, new SessionHandler(new Session(services, transport)));
     }
 
     /// The checks in their order; OK when all pass.

@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.nodeapi;
 
 import dev.stationmaster.engine.auth.AccountLimits;
-import dev.stationmaster.engine.group.GroupHost;
 import dev.stationmaster.engine.group.GroupStatus;
+import dev.stationmaster.engine.group.NodeGroups;
 import dev.stationmaster.engine.jsapi.Inquiries;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.meta.Directory;
@@ -28,14 +28,16 @@ import tools.jackson.databind.node.MissingNode;
 ///
 /// @param calls of the API that came in here
 /// @param refusals that this node answered, beside those of the leaders
+/// @param usage of this node's replicas
 public record AccountStreams(
         String account,
         AccountLimits limits,
         Directory directory,
-        GroupHost groups,
+        NodeGroups groups,
         Inquiries inquiries,
         LongSupplier calls,
-        LongSupplier refusals) {
+        LongSupplier refusals,
+        LocalUsage usage) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final int PAGE = 256;
@@ -90,15 +92,10 @@ public record AccountStreams(
         return infos;
     }
 
-    /// Errors that the API answered here and at the leaders.
-    long errors() {
-        List<CompletableFuture<JsonNode>> asked = here().stream()
-                .map(group -> ask(group, LeaderSubjects.TOTALS, new byte[0]))
-                .toList();
-        return refusals.getAsLong()
-                + asked.stream()
-                        .mapToLong(answer -> answer.join().path("errors").asLong(0))
-                        .sum();
+    /// The leader's response to an info request; missing if there is none.
+    JsonNode consumer(StreamRef stream, String consumer) {
+        return ask(stream.group(), "$JS.API.CONSUMER.INFO." + stream.name() + "." + consumer, new byte[0])
+                .join();
     }
 
     private CompletableFuture<JsonNode> ask(GroupId group, String subject, byte[] body) {

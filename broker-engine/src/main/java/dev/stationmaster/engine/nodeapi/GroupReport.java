@@ -1,52 +1,52 @@
 package dev.stationmaster.engine.nodeapi;
 
+import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.contract.NodeHealth;
-import dev.stationmaster.engine.group.GroupHost;
-import dev.stationmaster.engine.meta.Directory;
+import dev.stationmaster.engine.jsapi.Quota;
+import dev.stationmaster.engine.link.Links;
 import dev.stationmaster.engine.monitor.NodeReport;
 import dev.stationmaster.engine.monitor.StreamsQuery;
+import dev.stationmaster.engine.partition.ReplicaUsage;
 import dev.stationmaster.engine.replication.GroupId;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
-/// What the monitoring pages say of groups, streams and links of this node. Thread-safe.
+/// What the monitoring pages report about the groups, streams and links of this node. Thread-safe.
 public final class GroupReport implements NodeReport {
     private final NodeConfig config;
-    private final Directory directory;
-    private final GroupHost groups;
-    private final IntPredicate linked;
+    private final JetStreamSettings settings;
+    private final Links links;
     private final LongSupplier flushes;
-    private final IntFunction<String> names;
+    private final RaftPage raft;
     private final Supplier<List<AccountStreams>> accounts;
     private final HealthMonitor health;
 
-    /// @param linked whether this node can send to another one
+    /// @param domain `""` for none
+    /// @param limits of the whole broker
+    public record JetStreamSettings(String domain, Quota.Room limits) {}
+
     /// @param flushes how often the logs of this node were flushed
-    /// @param names of the members by number
-    /// @param accounts that keep streams
+    /// @param accounts that keep streams; the first one's meta group spans the cluster
     public GroupReport(
             NodeConfig config,
-            Directory directory,
-            GroupHost groups,
-            IntPredicate linked,
+            JetStreamSettings settings,
+            Links links,
             LongSupplier flushes,
-            IntFunction<String> names,
+            RaftPage raft,
             Supplier<List<AccountStreams>> accounts,
             HealthMonitor health) {
-        this.health = health;
-        this.accounts = accounts;
         this.config = config;
-        this.directory = directory;
-        this.groups = groups;
-        this.linked = linked;
+        this.settings = settings;
+        this.links = links;
         this.flushes = flushes;
-        this.names = names;
+        this.raft = raft;
+        this.accounts = accounts;
+        this.health = health;
     }
 
     /// Name of a supervised node.
@@ -60,68 +60,100 @@ public final class GroupReport implements NodeReport {
     }
 
     @Override
+    public Optional<String> metaProblem() {
+        return health.problemOf(GroupId.META);
+    }
+
+    @Override
+    public Optional<HealthError> check(String account, String stream, String consumer) {
+        return accounts.get().stream()
+                .filter(each -> each.account().equals(account))
+                .findFirst()
+                .map(found -> new AssetHealth(found, health.forGroups(found.groups())).check(stream, consumer))
+                .orElseGet(() -> Optional.of(NodeReport.accountNotFound(account)));
+    }
+
+    @Override
     public Optional<NodeHealth> health() {
         return Optional.of(health.assess());
     }
 
     @Override
-    public Map<String, Object> jetStream() {
-        Map<String, Object> stats = Map.of(
-                "streams",
-                directory.streams().size(),
-                "log_flushes",
-                flushes.getAsLong(),
-                "feature_level",
-                groups.features().current());
-        Map<String, Object> settings = Map.of(
-                "max_memory",
-                0,
-                "max_storage",
-                -1,
-                "store_dir",
-                config.directory().toString());
-        return config.members().size() == 1
-                ? Map.of("config", settings, "stats", stats)
-                : Map.of("config", settings, "stats", stats, "meta", meta());
+    public ObjectNode jetStream() {
+        List<AccountStreams> all = accounts.get();
+        JetStreamStats stats =
+                all.stream().map(JetStreamStats::measure).reduce(JetStreamStats.NONE, JetStreamStats::plus);
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        writeConfig(json.putObject("config"), stats);
+        stats.writeTo(json.putObject("stats"))
+                .put("streams", all.getFirst().directory().streams().size())
+                .put("log_flushes", flushes.getAsLong())
+                .put("feature_level", all.getFirst().groups().features().current());
+        return isAlone() ? json : json.set("meta", raft.metaCluster());
     }
 
     @Override
-    public Optional<Map<String, Object>> streams(StreamsQuery query) {
-        if (query.leaderOnly() && groups.leader(GroupId.META) != config.node()) {
+    public Optional<ObjectNode> streams(StreamsQuery query) {
+        List<AccountStreams> all = accounts.get();
+        if (query.leaderOnly() && all.getFirst().groups().leader(GroupId.META) != config.node()) {
             return Optional.empty();
         }
-        boolean alone = config.members().size() == 1;
-        Map<String, Object> json =
-                StreamsPage.of(query, accounts.get(), jetStream().getOrDefault("config", Map.of()), alone);
-        if (!alone) {
-            json.put("meta_cluster", meta());
-        }
-        return Optional.of(json);
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        writeConfig(json.putObject("config"), new StreamsPage(query, config.node()).writeTo(json, all));
+        return Optional.of(isAlone() ? json : json.set("meta_cluster", raft.metaCluster()));
     }
 
-    private Map<String, Object> meta() {
-        return Map.of(
-                "name",
-                config.clusterName(),
-                "leader",
-                names.apply(groups.leader(GroupId.META)),
-                "cluster_size",
-                config.members().size());
+    private void writeConfig(ObjectNode json, JetStreamStats stats) {
+        // Memory streams are stored in files too, so the same free space bounds both kinds.
+        long freeBytes = DiskReserve.freeBytes(config.directory());
+        ReplicaUsage used = stats.usage().orElse(ReplicaUsage.NONE);
+        json.put("max_memory", capacity(settings.limits().memory(), used.memoryBytes(), freeBytes));
+        json.put("max_storage", capacity(settings.limits().storage(), used.fileBytes(), freeBytes));
+        json.put("store_dir", config.directory().toString())
+                .put("sync_interval", config.syncInterval().toNanos());
+        json.put("sync_always", config.sync() == NodeConfig.Sync.ALWAYS).put("strict", true);
+        if (!settings.domain().isEmpty()) {
+            json.put("domain", settings.domain());
+        }
+    }
+
+    /// The usage at which the node rejects messages; -1 if there is no limit and the volume's size is unknown.
+    ///
+    /// @param limitBytes -1 for none
+    private static long capacity(long limitBytes, long usedBytes, long freeBytes) {
+        if (freeBytes == Long.MAX_VALUE) {
+            return limitBytes;
+        }
+        return limitBytes < 0 ? usedBytes + freeBytes : Math.min(limitBytes, usedBytes + freeBytes);
     }
 
     @Override
-    public List<Map<String, Object>> routes() {
+    public ObjectNode raftGroups(String account, String group) {
+        return raft.groups(accounts.get(), account, group);
+    }
+
+    @Override
+    public List<RouteReport> routes() {
         return config.members().stream()
-                .filter(member -> linked.test(member.node()))
-                .map(member -> Map.<String, Object>of(
-                        "rid",
-                        member.node(),
-                        "remote_name",
-                        names.apply(member.node()),
-                        "ip",
-                        member.host(),
-                        "port",
-                        member.linkPort()))
+                .map(NodeConfig.Member::node)
+                .flatMap(node -> links.stats(node).stream())
+                .map(stats -> new RouteReport(raft.nodeName(stats.slot()), raft.nodeName(stats.slot()), true, stats))
                 .toList();
+    }
+
+    @Override
+    public Optional<ClusterListener> cluster() {
+        List<String> urls = config.members().stream()
+                .filter(member -> member.node() != config.node())
+                .map(member -> member.host() + ":" + member.linkPort())
+                .toList();
+        return isAlone()
+                ? Optional.empty()
+                : Optional.of(new ClusterListener(
+                        config.clusterName(), config.host(), config.ports().cluster(), urls));
+    }
+
+    private boolean isAlone() {
+        return config.members().size() == 1;
     }
 }

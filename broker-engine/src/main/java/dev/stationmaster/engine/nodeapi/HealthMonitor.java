@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,21 @@ public final class HealthMonitor {
         otherProblems.get().forEach(problems::add);
         problems.sort(Comparator.comparingInt(problem -> SEVERITY.indexOf(problem.kind())));
         return new NodeHealth(problems, replicas);
+    }
+
+    /// What is wrong with this node's replica of one group; empty when it is in sync.
+    Optional<String> problemOf(GroupId group) {
+        GroupStatus status = groups.status().stream()
+                .filter(each -> each.group().equals(group))
+                .findFirst()
+                .orElse(null);
+        Replica replica = replica(group, status);
+        return replica.state().equals(Replica.IN_SYNC) ? Optional.empty() : Optional.of(describe(replica, status));
+    }
+
+    /// This monitor for its own groups. Those of other accounts have one replica, so a new monitor needs no history.
+    HealthMonitor forGroups(GroupHost host) {
+        return host.equals(groups) ? this : new HealthMonitor(node, host, Stream::empty, ticker);
     }
 
     /// @param status null while the replica is not open

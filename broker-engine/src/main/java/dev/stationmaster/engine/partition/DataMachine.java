@@ -653,6 +653,12 @@ public final class DataMachine implements GroupMachine, Partitions {
 
     @Override
     public byte[] onReplicaRequest(byte[] request) {
+        if (request.length == 1 && request[0] == RepairProtocol.USAGE) {
+            return streams.values().stream()
+                    .map(held -> ReplicaUsage.of(held.partition))
+                    .reduce(ReplicaUsage.NONE, ReplicaUsage::plus)
+                    .toBytes();
+        }
         return repair.answer(request);
     }
 

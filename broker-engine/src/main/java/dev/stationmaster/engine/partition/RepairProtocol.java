@@ -13,11 +13,14 @@ import java.util.List;
 ///  IDS      kind:u8 | stream id:u64 | file:u64 | position:u32 | entries:u32
 ///           reply: the entries, or nothing
 ///  DIGEST   kind:u8 | stream id:u64 | see ReplicaDigest
+///  USAGE    kind:u8
+///           reply: the components of ReplicaUsage, each u64
 /// ```
 final class RepairProtocol {
     static final byte RECORDS = 1;
     static final byte IDS = 2;
     static final byte DIGEST = 3;
+    static final byte USAGE = 4;
     static final int BATCH_RECORDS_MAX = 256;
 
     /// A batch ends with the record that passes this.

@@ -56,6 +56,11 @@ public final class ClientOpDecoder {
         connectFirst = only;
     }
 
+    /// Whether only the beginning of an operation has arrived.
+    public boolean hasPartialOperation() {
+        return state != State.LINE || line.length() > 0;
+    }
+
     /// The next operation, or null when `in` holds no whole one; then all of `in` has been read.
     public @Nullable ClientOp next(ByteBuf in) {
         while (in.isReadable()) {

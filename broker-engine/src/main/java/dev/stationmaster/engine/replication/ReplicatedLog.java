@@ -82,7 +82,12 @@ public interface ReplicatedLog {
     }
 
     /// @param matchIndex highest entry known to be on that node
-    record Follower(int node, long matchIndex, boolean reachable) {}
+    /// @param silentMillis since its last response, -1 when unknown
+    record Follower(int node, long matchIndex, boolean reachable, long silentMillis) {
+        public Follower(int node, long matchIndex, boolean reachable) {
+            this(node, matchIndex, reachable, -1);
+        }
+    }
 
     /// @param lastIndex last entry in this replica's log
     /// @param leaderCommitIndex the leader's commit index as this replica last heard it, or [#UNKNOWN]. A

@@ -82,6 +82,14 @@ final class Interest {
         }
     }
 
+    /// Whether another node has a subscription of any kind.
+    boolean hasRemote(int node) {
+        return (remoteNodes & 1L << node) != 0
+                || Arrays.stream(groups)
+                        .flatMap(group -> Arrays.stream(group.remote()))
+                        .anyMatch(members -> members.node() == node);
+    }
+
     boolean isEmpty() {
         return plain.length == 0 && remoteNodes == 0 && groups.length == 0;
     }

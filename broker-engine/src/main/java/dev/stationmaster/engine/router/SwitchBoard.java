@@ -197,6 +197,22 @@ public final class SwitchBoard implements Router, RemoteRoutes {
         return inserts.sum();
     }
 
+    /// The patterns under these tokens that are subscribed to on any node, without the tokens.
+    public List<String> patternsUnder(String tokens) {
+        return interest.patternsUnder(tokens);
+    }
+
+    /// The patterns that another node or a leaf node subscribes to. Visits every pattern.
+    public List<String> remotePatterns(int node) {
+        List<String> patterns = new ArrayList<>();
+        interest.forEachPattern((pattern, subscribers) -> {
+            if (subscribers.hasRemote(node)) {
+                patterns.add(pattern);
+            }
+        });
+        return patterns;
+    }
+
     /// Number of distinct patterns with interest, other nodes' included.
     public int patternCount() {
         return interest.size();

@@ -6,11 +6,13 @@ import dev.stationmaster.engine.router.Subscription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// The subscriptions of one client by sid. Changed on the session's event loop, read by reports.
 final class ClientSubscriptions {
     private final Router router;
     private final ConcurrentHashMap<String, ClientSubscription> bySid = new ConcurrentHashMap<>(4);
+    private final AtomicLong added = new AtomicLong();
 
     ClientSubscriptions(Router router) {
         this.router = router;
@@ -20,11 +22,17 @@ final class ClientSubscriptions {
         return bySid.size();
     }
 
+    /// Number of subscriptions ever made.
+    long added() {
+        return added.get();
+    }
+
     /// Adds one; a sid that is in use keeps what it has.
     void add(ClientSubscription subscription, SubjectSpace space) {
         if (bySid.putIfAbsent(subscription.sidText(), subscription) != null) {
             return;
         }
+        added.incrementAndGet();
         String queue = subscription.queue();
         subscription.registered(
                 space.isAlone()
@@ -38,6 +46,7 @@ final class ClientSubscriptions {
     /// Adds one to an inbox, with the mark that says whose that is.
     void addMarked(ClientSubscription subscription, String mark) {
         if (bySid.putIfAbsent(subscription.sidText(), subscription) == null) {
+            added.incrementAndGet();
             Subscription marking = router.subscribe(mark, "", (_, _) -> {});
             subscription.registered(
                     List.of(router.subscribe(subscription.pattern(), subscription.queue(), subscription), marking));

@@ -18,6 +18,7 @@ import dev.stationmaster.engine.protocol.ServerOpEncoder;
 import dev.stationmaster.engine.session.Outgoing.Delivery;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +58,7 @@ public final class Session {
     private final ReadGate gate;
     private final ClientSubscriptions subscriptions;
     private final KeepAlive keepAlive;
+    private final OperationTimeout operationTimeout;
     private final ClientOpDecoder decoder;
     /// What a client with a key must sign; `""` when there are none.
     private final String nonce;
@@ -90,6 +93,7 @@ public final class Session {
     private volatile long lastInboundNanos;
     private volatile long inMessages;
     private volatile long inBytes;
+    private final AtomicLong stalls = new AtomicLong();
 
     public Session(SessionServices services, Transport transport) {
         this.clientId = services.registry().nextId();
@@ -108,7 +112,8 @@ public final class Session {
                 transport.channel().eventLoop(),
                 services.limits(),
                 () -> outbox.put(ServerOpEncoder.PING),
-                () -> close(ClosedReason.STALE_CONNECTION, "Stale Connection"));
+                this::closeStale);
+        this.operationTimeout = new OperationTimeout(transport.channel().eventLoop(), gate::isShut, this::closeStale);
         this.decoder = new ClientOpDecoder(
                 services.limits().controlLineBytesMax(), services.limits().payloadBytesMax());
     }
@@ -195,6 +200,10 @@ public final class Session {
         return letIn != null && !services.authenticator().stillGrants(letIn);
     }
 
+    public boolean isWebSocket() {
+        return transport.kind().equals("websocket");
+    }
+
     public long clientId() {
         return clientId;
     }
@@ -227,7 +236,17 @@ public final class Session {
                 said.lang(),
                 said.version(),
                 identity.user(),
+                space.account(),
+                stalls.get(),
+                subscriptions.added(),
+                tls(),
                 subscriptions.reports());
+    }
+
+    private Optional<SessionReport.TlsDetails> tls() {
+        return Optional.ofNullable(transport.channel().pipeline().get(SslHandler.class))
+                .filter(handler -> handler.handshakeFuture().isSuccess())
+                .map(handler -> SessionReport.TlsDetails.of(handler.engine().getSession()));
     }
 
     /// Puts a delivery into the outbox. Any thread.
@@ -253,7 +272,7 @@ public final class Session {
         transport.channel().eventLoop().execute(() -> subscriptions.remove(subscription));
     }
 
-    Permissions permissions() {
+    public Permissions permissions() {
         return permissions;
     }
 
@@ -274,10 +293,14 @@ public final class Session {
     }
 
     private void read(ByteBuf in) {
+        int bytes = in.readableBytes();
+        boolean completed = false;
         ClientOp op;
         while (!gate.isShut() && !isEnding() && (op = decoder.next(in)) != null) {
+            completed = true;
             handle(op);
         }
+        operationTimeout.onRead(bytes, completed, !isEnding() && decoder.hasPartialOperation());
         if (chunkMessages > 0) {
             count();
             slowDownIfNeeded();
@@ -303,12 +326,15 @@ public final class Session {
         }
         Outbox stalled = services.stalls().take();
         if (stalled != null && stalled != outbox && !gate.isShutFor(ReadGate.STALL)) {
+            stalls.incrementAndGet();
+            services.counters().stalledClient();
             gate.shutWhileStalled(stalled, () -> open(ReadGate.STALL));
         }
     }
 
     private void open(int reason) {
         if (!isEnding()) {
+            operationTimeout.restart();
             gate.open(reason, this::read);
         }
     }
@@ -371,7 +397,7 @@ public final class Session {
 
     private boolean mayPublish(String subject) {
         if (SubjectSpace.isApart(subject)) {
-            return answers.use(subject);
+            return identity.internal() || answers.use(subject);
         }
         if (permissions.mayPublish(subject) || isOwnInbox(subject)) {
             return true;
@@ -381,6 +407,10 @@ public final class Session {
     }
 
     private boolean mayAskAnswerOn(String reply) {
+        // A subscriber may publish to the reply subject, so one in another account can only be passed on, not made up.
+        if (SubjectSpace.isApart(reply)) {
+            return answers.use(reply);
+        }
         return !isReserved(reply) && (isOwnInbox(reply) || permissions.mayAskAnswerOn(reply));
     }
 
@@ -410,7 +440,7 @@ public final class Session {
         String queue = subscribe.queue();
         int most = services.limits().subscriptionsMax();
         String mark = inboxes != null && inboxes.isOpen(pattern) ? inboxes.mark(pattern) : null;
-        if (!SubjectPattern.isValidPattern(pattern)) {
+        if (!SubjectPattern.isValidPattern(pattern) || (SubjectSpace.isApart(pattern) && !identity.internal())) {
             error("Invalid Subject");
         } else if (mark == null && !permissions.maySubscribe(pattern, queue)) {
             error("Permissions Violation for Subscription to \"" + pattern + "\""
@@ -571,6 +601,11 @@ public final class Session {
         transport.channel().eventLoop().schedule(() -> transport.channel().close(), 3, TimeUnit.SECONDS);
     }
 
+    private void closeStale() {
+        services.counters().staleConnection();
+        close(ClosedReason.STALE_CONNECTION, "Stale Connection");
+    }
+
     /// The client does not read: nothing that could be said would reach it.
     private void closeSlow(ClosedReason reason) {
         transport.channel().eventLoop().execute(() -> {
@@ -597,6 +632,7 @@ public final class Session {
     private void stopTimers() {
         stopAuthTimer();
         keepAlive.stop();
+        operationTimeout.stop();
     }
 
     private void stopAuthTimer() {

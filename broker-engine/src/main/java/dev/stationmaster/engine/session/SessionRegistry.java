@@ -2,7 +2,9 @@ package dev.stationmaster.engine.session;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,9 @@ public final class SessionRegistry {
     /// Guarded by itself.
     private final ArrayDeque<SessionReport> closed = new ArrayDeque<>();
 
+    /// Of all closed connections, by account. Guarded by `closed`.
+    private final Map<String, AccountTraffic> closedTraffic = new HashMap<>();
+
     /// A number that no other connection of this process has had, from 1.
     public long nextId() {
         return lastId.incrementAndGet();
@@ -26,8 +31,9 @@ public final class SessionRegistry {
     }
 
     void remove(Session session, SessionReport last) {
-        open.remove(session.clientId());
         synchronized (closed) {
+            open.remove(session.clientId());
+            closedTraffic.merge(last.account(), AccountTraffic.of(last), AccountTraffic::plus);
             if (closed.size() == CLOSED_MAX) {
                 closed.removeFirst();
             }
@@ -49,5 +55,20 @@ public final class SessionRegistry {
         synchronized (closed) {
             return List.copyOf(closed);
         }
+    }
+
+    /// By account name; an account that never had a connection is absent.
+    public Map<String, AccountTraffic> trafficByAccount() {
+        Map<String, AccountTraffic> traffic;
+        List<Session> sessions;
+        synchronized (closed) {
+            traffic = new HashMap<>(closedTraffic);
+            sessions = List.copyOf(open.values());
+        }
+        for (Session session : sessions) {
+            SessionReport report = session.report();
+            traffic.merge(report.account(), AccountTraffic.of(report), AccountTraffic::plus);
+        }
+        return traffic;
     }
 }

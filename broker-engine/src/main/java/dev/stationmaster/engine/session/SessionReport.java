@@ -1,12 +1,19 @@
 package dev.stationmaster.engine.session;
 
+import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 /// What can be said of one connection at a moment. Counters of a living one may be a little old.
 ///
 /// @param closedReason `""` while open
 /// @param roundTripNanos 0 when not measured yet
+/// @param stalls how often it was paused for a slow subscriber
+/// @param subscriptionsAdded since it connected
 public record SessionReport(
         long clientId,
         String kind,
@@ -26,8 +33,27 @@ public record SessionReport(
         String lang,
         String version,
         String user,
+        String account,
+        long stalls,
+        long subscriptionsAdded,
+        Optional<TlsDetails> tls,
         List<Subscribed> subscriptions) {
 
     /// @param max deliveries after which it ends, 0 for none
     public record Subscribed(String subject, String queue, String sid, long delivered, long max) {}
+
+    /// @param peerCertificates the client's chain; empty if it presented none
+    public record TlsDetails(String protocol, String cipherSuite, List<X509Certificate> peerCertificates) {
+        static TlsDetails of(SSLSession session) {
+            List<X509Certificate> chain;
+            try {
+                chain = Arrays.stream(session.getPeerCertificates())
+                        .map(X509Certificate.class::cast)
+                        .toList();
+            } catch (SSLPeerUnverifiedException _) {
+                chain = List.of();
+            }
+            return new TlsDetails(session.getProtocol(), session.getCipherSuite(), chain);
+        }
+    }
 }

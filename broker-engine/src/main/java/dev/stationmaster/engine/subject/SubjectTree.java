@@ -119,6 +119,17 @@ public final class SubjectTree<V> {
         forEachPattern(root, "", visitor);
     }
 
+    /// The patterns that begin with these tokens, without them and the dot that follows.
+    public List<String> patternsUnder(String tokens) {
+        List<String> patterns = new ArrayList<>();
+        Node<V> node = nodeOf(tokens);
+        if (node != null) {
+            forEachPattern(node, "", (pattern, _) -> patterns.add(pattern));
+        }
+        patterns.remove("");
+        return patterns;
+    }
+
     private static boolean isApart(String subject) {
         return !subject.isEmpty() && subject.charAt(0) == SubjectPattern.APART;
     }

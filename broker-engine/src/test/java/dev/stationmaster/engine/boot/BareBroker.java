@@ -4,9 +4,15 @@ import dev.stationmaster.engine.TestTimeouts;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// One bare broker on free ports in this process, for tests with unmodified clients.
 record BareBroker(Program.Running running) implements AutoCloseable {
@@ -51,6 +57,26 @@ record BareBroker(Program.Running running) implements AutoCloseable {
     private int port(String name) {
         String address = String.valueOf(running.ready().get(name));
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
+
+    /// A page of the monitoring port, whatever its status.
+    JsonNode page(String path) throws IOException {
+        HttpURLConnection http = request(path);
+        try (InputStream body = http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream()) {
+            return JsonMapper.shared().readTree(body);
+        }
+    }
+
+    int status(String path) throws IOException {
+        HttpURLConnection http = request(path);
+        int status = http.getResponseCode();
+        http.disconnect();
+        return status;
+    }
+
+    private HttpURLConnection request(String path) throws IOException {
+        return (HttpURLConnection)
+                URI.create("http://127.0.0.1:" + monitorPort() + path).toURL().openConnection();
     }
 
     Connection connect() throws Exception {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /// A broker that is a leaf of another, with unmodified clients at both.
 @IntegrationTest
@@ -80,6 +81,13 @@ class LeafNodesTest {
         await().ignoreExceptions()
                 .untilAsserted(() -> assertThat(text(atHub.request("ask.leaf", bytes("b"), PATIENCE)))
                         .isEqualTo("ask.leaf b"));
+        JsonNode reported = hub.page("/leafz?subs=1").at("/leafs/0");
+        assertThat(reported.path("name").asString()).isEqualTo("leaf");
+        assertThat(reported.path("in_msgs").asInt()).isGreaterThanOrEqualTo(2);
+        assertThat(reported.path("subscriptions_list").toString()).contains("ask.leaf");
+        assertThat(hub.page("/leafz?acc=none").path("leafs")).isEmpty();
+        assertThat(leaf.status("/healthz?leaf-remotes-connected=1&js-server-only=1"))
+                .isEqualTo(200);
         Subscription all = atHub.subscribe("news.>");
         Subscription same = atHub.subscribe("news.*");
         awaitLink(atLeaf, atHub);

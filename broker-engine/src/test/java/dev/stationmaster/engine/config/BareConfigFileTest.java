@@ -170,12 +170,12 @@ class BareConfigFileTest {
 
     @Test
     void unknownKeysAreIgnoredWithAWarning() throws IOException {
-        assertThat(read("{\"prot\": 1, \"debug\": null, \"websocket\": {\"compress\": true}}")
+        assertThat(read("{\"prot\": 1, \"debug\": null, \"websocket\": {\"ping_interval\": 5}}")
                         .warnings())
                 .extracting(warning -> warning.substring(warning.indexOf("line 1: ")))
                 .containsExactlyInAnyOrder(
                         "line 1: 'prot' is not a known key and is ignored; did you mean 'port'?",
-                        "line 1: 'websocket.compress' is not supported and is ignored");
+                        "line 1: 'websocket.ping_interval' is not supported and is ignored");
     }
 
     @ParameterizedTest

@@ -2,14 +2,13 @@ package dev.stationmaster.engine.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.auth.SubjectSpaces;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.metrics.NodeCounters;
-import dev.stationmaster.engine.net.EventLoops;
+import dev.stationmaster.engine.net.TestServer;
 import dev.stationmaster.engine.router.Subscriber;
 import dev.stationmaster.engine.router.Subscription;
 import dev.stationmaster.engine.router.SwitchBoard;
-import dev.stationmaster.engine.session.SessionLimits;
-import dev.stationmaster.engine.session.SessionRegistry;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.Socket;
@@ -29,12 +28,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 @IntegrationTest
 class MonitorServerTest {
-    private final NodeCounters counters = new NodeCounters();
-    private final SwitchBoard board = new SwitchBoard();
-    private final EventLoops loops = new EventLoops(1);
+    private final TestServer broker = new TestServer();
+    private final NodeCounters counters = broker.counters;
+    private final SwitchBoard board = broker.board;
     private final HttpClient http = HttpClient.newHttpClient();
     private volatile boolean serving = true;
     private volatile String problem = "";
@@ -43,24 +43,25 @@ class MonitorServerTest {
     @BeforeEach
     void start() {
         MonitorSources sources = new MonitorSources(
-                new MonitorSources.Identity("NX", "memphis-0", "127.0.0.1", 6666, 7770, 8222, "c", 6222, 2),
-                SessionLimits.ofPayload(1 << 20),
-                counters,
-                new SessionRegistry(),
+                broker.server,
                 board,
+                new MonitoredAccounts(SubjectSpaces.none(), ""),
                 new FakeReport(),
+                Optional::empty,
+                "127.0.0.1",
+                () -> server.port(),
                 () -> serving,
-                true,
                 Instant.now().minusSeconds(3723));
-        server = new MonitorServer(sources, loops);
+        server = new MonitorServer(broker.loops);
         server.start("127.0.0.1", 0);
+        server.serve(new JsonPages(sources));
     }
 
     @AfterEach
     void stop() {
         http.close();
         server.close();
-        loops.close();
+        broker.close();
     }
 
     @Test
@@ -71,7 +72,7 @@ class MonitorServerTest {
         counters.connected();
         board.subscribe("a", "", new Deaf());
         JsonNode varz = json("/varz");
-        assertThat(varz.path("server_name").stringValue()).isEqualTo("memphis-0");
+        assertThat(varz.path("server_name").stringValue()).isEqualTo("test-1");
         assertThat(varz.path("in_msgs").intValue()).isEqualTo(3);
         assertThat(varz.path("out_bytes").intValue()).isEqualTo(200);
         assertThat(varz.path("slow_consumers").intValue()).isEqualTo(1);
@@ -126,6 +127,17 @@ class MonitorServerTest {
     }
 
     @Test
+    void aRecoveringNodeIsAliveButNotHealthy() throws Exception {
+        server.close();
+        server = new MonitorServer(broker.loops);
+        server.start("127.0.0.1", 0);
+        assertThat(get("/").statusCode()).isEqualTo(200);
+        assertThat(get("/healthz").statusCode()).isEqualTo(500);
+        assertThat(get("/varz").statusCode()).isEqualTo(503);
+        assertThat(get("/stacksz").body()).contains("aRecoveringNodeIsAliveButNotHealthy");
+    }
+
+    @Test
     void pathsAreCleanedAndUnknownOnesNamed() throws Exception {
         assertThat(get("//varz").statusCode()).isEqualTo(200);
         assertThat(get("/").headers().firstValue("content-type")).hasValue("text/html; charset=utf-8");
@@ -139,6 +151,8 @@ class MonitorServerTest {
         assertThat(get("/connz?limit=x").statusCode()).isEqualTo(400);
         assertThat(get("/connz?sort=nope").body()).contains("sort", "nope");
         assertThat(get("/connz?sort=stop").statusCode()).isEqualTo(400);
+        assertThat(get("/connz?cid=-1").statusCode()).isEqualTo(400);
+        assertThat(get("/routez?subs=maybe").statusCode()).isEqualTo(400);
         assertThat(get("/subsz?subs=maybe").statusCode()).isEqualTo(400);
         assertThat(get("/subsz?test=a.*").statusCode()).isEqualTo(400);
     }
@@ -159,7 +173,7 @@ class MonitorServerTest {
 
     @Test
     void theOtherPagesAnswer() throws Exception {
-        assertThat(json("/routez").path("num_routes").intValue()).isEqualTo(1);
+        assertThat(json("/routez").path("num_routes").intValue()).isZero();
         assertThat(json("/jsz?streams=1").path("asked").stringValue()).isEqualTo("1");
         assertThat(get("/jsz?leader-only=true").statusCode()).isEqualTo(400);
         assertThat(get("/jsz?streams=maybe").statusCode()).isEqualTo(400);
@@ -215,18 +229,20 @@ class MonitorServerTest {
         }
 
         @Override
-        public Map<String, Object> jetStream() {
-            return Map.of("stats", Map.of("storage", 5));
+        public ObjectNode jetStream() {
+            return JsonMapper.shared().valueToTree(Map.of("stats", Map.of("storage", 5)));
         }
 
         @Override
-        public Optional<Map<String, Object>> streams(StreamsQuery query) {
-            return query.leaderOnly() ? Optional.empty() : Optional.of(Map.of("asked", query.streams() ? "1" : "0"));
+        public Optional<ObjectNode> streams(StreamsQuery query) {
+            return query.leaderOnly()
+                    ? Optional.empty()
+                    : Optional.of(JsonMapper.shared().createObjectNode().put("asked", query.streams() ? "1" : "0"));
         }
 
         @Override
-        public List<Map<String, Object>> routes() {
-            return List.of(Map.of("rid", 1));
+        public Optional<ClusterListener> cluster() {
+            return Optional.of(new ClusterListener("c", "127.0.0.1", 6222, List.of()));
         }
     }
 

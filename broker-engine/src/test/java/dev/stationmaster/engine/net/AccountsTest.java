@@ -111,6 +111,17 @@ class AccountsTest {
     }
 
     @Test
+    void aReplySubjectCannotOpenAnotherAccount() {
+        try (RawClient a = client("a");
+                RawClient b = client("b")) {
+            b.send("SUB in.1 1\r\nPING\r\n").untilPong();
+            a.send("SUB own 1\r\nPUB own \u00012.in.1 0\r\n\r\nPUB \u00012.in.1 0\r\n\r\nPING\r\n");
+            assertThat(a.untilPong()).startsWith("-ERR 'Permissions Violation for Publish with Reply");
+            assertThat(b.send("PING\r\n").untilPong()).isEqualTo("PONG|");
+        }
+    }
+
+    @Test
     void anImportedStreamIsHeardUnderItsNameHere() {
         try (RawClient a = client("a");
                 RawClient b = client("b");

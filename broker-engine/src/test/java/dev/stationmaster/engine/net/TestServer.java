@@ -21,16 +21,16 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The client-facing part of a broker, on free ports, without streams.
-final class TestServer implements AutoCloseable {
-    final SwitchBoard board = new SwitchBoard();
-    final NodeCounters counters = new NodeCounters();
+public final class TestServer implements AutoCloseable {
+    public final SwitchBoard board = new SwitchBoard();
+    public final NodeCounters counters = new NodeCounters();
     final SessionRegistry registry = new SessionRegistry();
     final List<String> comings = new CopyOnWriteArrayList<>();
     final FakeStreams streams = new FakeStreams();
-    final EventLoops loops = new EventLoops(2);
-    final ClientServer server;
+    public final EventLoops loops = new EventLoops(2);
+    public final ClientServer server;
 
-    TestServer() {
+    public TestServer() {
         this(Authenticator.open(), SessionLimits.ofPayload(1 << 20));
     }
 
@@ -77,7 +77,8 @@ final class TestServer implements AutoCloseable {
                         "",
                         tls,
                         tls,
-                        AllowedOrigins.of("127.0.0.1", List.of("https://shop.example"))::allows),
+                        AllowedOrigins.of("127.0.0.1", List.of("https://shop.example"))::allows,
+                        new WebSocketOptions(true, "")),
                 services,
                 loops);
         server.bind();

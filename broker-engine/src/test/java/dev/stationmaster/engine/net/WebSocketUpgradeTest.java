@@ -40,7 +40,8 @@ class WebSocketUpgradeTest {
     private static EmbeddedChannel halfRequest(Strangers strangers) {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
-        WebSocketUpgrade.install(channel, null, () -> null, (origin, host) -> true, strangers);
+        WebSocketUpgrade.install(
+                channel, null, () -> null, (origin, host) -> true, new WebSocketOptions(false, ""), strangers);
         channel.writeInbound(Unpooled.copiedBuffer("GET / HTTP/1.1\r\nHost: x\r\n", StandardCharsets.US_ASCII));
         return channel;
     }

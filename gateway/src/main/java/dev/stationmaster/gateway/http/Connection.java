@@ -3,7 +3,9 @@ package dev.stationmaster.gateway.http;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.socket.SocketChannel;
@@ -73,6 +75,9 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private volatile boolean isCut;
     private boolean isEnding;
 
+    /// No byte of the next request has arrived yet.
+    private boolean isIdle;
+
     /// @param threads run the work
     Connection(SocketChannel channel, Admission admission, Site site, Unpacking unpacking, ExecutorService threads) {
         this.channel = channel;
@@ -103,6 +108,21 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         if (current != null && current.isAnswerClaimed()) {
             close();
         }
+    }
+
+    /// A handler for the front of the codec, which replaces the idle timeout with the head timeout when a request
+    /// begins.
+    ChannelHandler headTimer() {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+                if (isIdle) {
+                    isIdle = false;
+                    deadline.set(times.head(), Connection.this::close);
+                }
+                ctx.fireChannelRead(bytes);
+            }
+        };
     }
 
     @Override
@@ -200,6 +220,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void begin(HttpRequest request) {
+        isIdle = false;
         if (request.headers().size() > FIELDS_MAX) {
             refuse(
                     431,
@@ -400,6 +421,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void awaitNext() {
         isUnread = !channel.isWritable();
+        isIdle = !isUnread;
         deadline.set(isUnread ? times.reader() : times.idle(), this::close);
     }
 
@@ -431,6 +453,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     /// still sends, and he would never see the answer.
     private void end(ChannelFuture written) {
         isEnding = true;
+        isIdle = false;
         discardedBytes = 0;
         dropAhead();
         deadline.set(times.reader(), this::close);

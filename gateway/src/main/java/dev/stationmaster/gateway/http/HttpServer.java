@@ -117,8 +117,10 @@ public final class HttpServer implements AutoCloseable {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         tls.ifPresent(shown -> channel.pipeline().addLast("tls", shown.handler(channel)));
+                        Connection connection = new Connection(channel, admission, site, unpacking, workers);
+                        channel.pipeline().addLast("head timer", connection.headTimer());
                         RequestHeadMeter.addCodec(channel.pipeline(), "codec", decoder)
-                                .addLast("requests", new Connection(channel, admission, site, unpacking, workers));
+                                .addLast("requests", connection);
                     }
                 });
     }

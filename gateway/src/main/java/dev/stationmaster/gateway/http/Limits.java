@@ -31,7 +31,7 @@ public record Limits(
 
     /// How long things may take.
     ///
-    /// @param head for the first head of a connection to come
+    /// @param head for the head of a request, from its first byte or, for the first request, from the connect
     /// @param body for a body to come, and once more for every MiB of it
     /// @param idle for a connection between two requests
     /// @param reader for a caller who reads nothing of what we send

@@ -87,8 +87,11 @@ final class GroupMembers {
                 .filter(node -> node != self)
                 .map(node -> replicas.stream()
                         .filter(replica -> replica.node() == node)
-                        .map(replica ->
-                                new Follower(node, replica.matchIndex(), replica.silentMillis() < REACHABLE_MILLIS))
+                        .map(replica -> new Follower(
+                                node,
+                                replica.matchIndex(),
+                                replica.silentMillis() < REACHABLE_MILLIS,
+                                replica.silentMillis()))
                         .findFirst()
                         .orElse(new Follower(node, -1, false)))
                 .toList();

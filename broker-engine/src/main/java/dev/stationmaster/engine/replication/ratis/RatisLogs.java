@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
@@ -46,6 +47,10 @@ import org.slf4j.LoggerFactory;
 /// configuration, whatever Raft stored of them; which disk of a node is a group's peer is in the group's log.
 public final class RatisLogs implements ReplicatedLogs {
     private static final Logger LOG = LoggerFactory.getLogger(RatisLogs.class);
+
+    /// For a peer to send its HTTP/2 preface; gRPC's default is two minutes.
+    private static final int HANDSHAKE_SECONDS_MAX = 10;
+
     private static final Duration PREPARE_MAX = Duration.ofSeconds(1);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(3);
     private static final long OPEN_FREE_BYTES_MIN = 256 * 1024;
@@ -90,7 +95,8 @@ public final class RatisLogs implements ReplicatedLogs {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, types) -> builder.intercept(new NoBlindCommits())
+                (builder, types) -> builder.handshakeTimeout(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS)
+                        .intercept(new NoBlindCommits())
                         .intercept(new SnapshotNotificationThrottle())
                         .intercept(leaderCommits)
                         .intercept(new NoSnapshotWhileOpening(id -> id.equals(opening)))
