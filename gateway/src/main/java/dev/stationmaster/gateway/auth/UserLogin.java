@@ -62,6 +62,11 @@ public final class UserLogin {
         return tokens.checkAccess(token);
     }
 
+    /// A user whom a node has authenticated, as the holder of a token. Never blocks.
+    public Optional<AdminTokens.Holder> holderNamed(String name) {
+        return known.find(name).map(user -> new AdminTokens.Holder(name, user.stamp()));
+    }
+
     /// What a token's holder may do now. A database that is away locks nobody out who was known, and never root.
     ///
     /// @throws Refusal `UNAUTHORIZED` when he was removed, or has another password

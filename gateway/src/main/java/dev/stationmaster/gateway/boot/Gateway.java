@@ -23,6 +23,7 @@ import dev.stationmaster.gateway.deadletter.ResendKind;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.export.ExporterSite;
 import dev.stationmaster.gateway.export.OwnMetrics;
+import dev.stationmaster.gateway.feed.Feed;
 import dev.stationmaster.gateway.http.HttpServer;
 import dev.stationmaster.gateway.http.Limits;
 import dev.stationmaster.gateway.http.Route;
@@ -185,6 +186,8 @@ public final class Gateway implements AutoCloseable {
         HttpServer.Port apiPort =
                 http.open(host, config.ports().api(), Limits.of(this::bodyBytesMax, 6), management, tls(secured));
         ports.api = apiPort.port();
+        Feed feed = new Feed(brokers.internal(), management::get, clock);
+        sweeper.scheduleWithFixedDelay(feed::maybeStart, 0, 250, TimeUnit.MILLISECONDS);
         return new Addresses(restPort.url(), apiPort.url(), exporterPort.url() + "/metrics");
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.boot;
 
+import dev.stationmaster.engine.contract.FeedTicket;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.api.DashboardEndpoints;
@@ -148,7 +149,16 @@ final class Sites {
                 () -> settings.oldestLogEntry(clock.instant()));
         SchemaForms schemaForms = new SchemaForms(metadata, stationSchemas);
         MessageRemoval removal = new MessageRemoval(brokers.internal(), stations);
-        SessionRoutes users = new SessionRoutes(login, new SignUp(userAdmin), settings, this::endpoints);
+        SessionRoutes users = new SessionRoutes(
+                login,
+                new SignUp(userAdmin),
+                settings,
+                user -> FeedTicket.issue(
+                        config.internalPassword(),
+                        user.name(),
+                        user.passwordHash(),
+                        clock.instant().plus(AdminTokens.REFRESH_LIFETIME)),
+                this::endpoints);
         CompatStationRoutes compatStations = new CompatStationRoutes(
                 stations, stationSchemas, forms, deadLetters, browser, new LetterForms(watch, metadata));
         MonitoringRoutes monitoring = new MonitoringRoutes(watch, forms, overview, deadLetters, VERSION);

@@ -46,7 +46,8 @@ public record SessionView(
     /// Where clients find the services.
     public record Endpoints(String host, int api, int clients, int rest, int websocket, boolean hasTls) {}
 
-    public static SessionView of(UserLogin.LoggedIn login, ClusterSettings.ForSession settings, Endpoints at) {
+    public static SessionView of(
+            UserLogin.LoggedIn login, ClusterSettings.ForSession settings, String feedTicket, Endpoints at) {
         User user = login.user();
         ClusterConfigForm config = settings.config();
         return new SessionView(
@@ -74,7 +75,7 @@ public record SessionView(
                 "",
                 1,
                 at.host + ":" + at.websocket,
-                "",
+                feedTicket,
                 Math.toIntExact(config.dlsRetention()),
                 config.logsRetention(),
                 config.tieredStorageTimeSec(),

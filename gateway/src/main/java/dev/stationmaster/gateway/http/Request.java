@@ -2,6 +2,8 @@ package dev.stationmaster.gateway.http;
 
 import dev.stationmaster.gateway.endpoint.ParameterSource;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.util.Map;
 import java.util.Optional;
 
 /// One admitted request. Belongs to the virtual thread that answers it.
@@ -18,6 +20,30 @@ public final class Request implements ParameterSource {
         this.body = body;
         this.stream = stream;
         this.presence = presence;
+    }
+
+    /// A GET request that the gateway makes to itself; empty if the target is malformed or has no route.
+    ///
+    /// @param target path and query
+    public static Optional<Request> internalGet(Router router, String target, Object caller) {
+        Head head;
+        try {
+            head = new Head(
+                    "GET",
+                    Target.of(target),
+                    Headers.NONE,
+                    new Client(InetAddress.getLoopbackAddress(), Optional.empty()));
+        } catch (Target.MalformedTargetException _) {
+            return Optional.empty();
+        }
+        return router.match(head) instanceof Router.Match.Found(Route route, Map<String, String> values)
+                ? Optional.of(new Request(
+                        head,
+                        new Verdict.Admitted(route, values, Optional.of(caller)),
+                        new byte[0],
+                        InputStream.nullInputStream(),
+                        new Presence()))
+                : Optional.empty();
     }
 
     public Head head() {

@@ -124,6 +124,17 @@ public final class ManagementSite implements Site {
         return crossSite.open(response, request.head());
     }
 
+    /// Runs a GET route for the feed, with the user's current permissions. Empty for any status but 200.
+    public Optional<byte[]> get(String user, String target) {
+        return login.holderNamed(user)
+                .flatMap(holder -> Request.internalGet(router.router(), target, new Caller(holder, login)))
+                .map(request -> handle(request, router.endpointOf(request.route())))
+                .flatMap(response ->
+                        response.status() == 200 && response.body() instanceof Response.Body.Bytes(byte[] body)
+                                ? Optional.of(body)
+                                : Optional.empty());
+    }
+
     @Override
     public Response refusal(int status, String text) {
         return Response.json(status, Json.bytes(new ErrorView("SM-HTTP-" + status, text)));

@@ -12,8 +12,10 @@ import dev.stationmaster.gateway.compat.SessionView;
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.http.Response;
 import dev.stationmaster.gateway.user.SignUp;
+import dev.stationmaster.metadata.User;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,12 +28,19 @@ public final class SessionRoutes {
     private final SignUp signUp;
     private final ClusterSettings settings;
     private final Supplier<SessionView.Endpoints> endpoints;
+    private final Function<User, String> feedTickets;
 
+    /// @param feedTickets issues a user's password for the feed
     public SessionRoutes(
-            UserLogin login, SignUp signUp, ClusterSettings settings, Supplier<SessionView.Endpoints> endpoints) {
+            UserLogin login,
+            SignUp signUp,
+            ClusterSettings settings,
+            Function<User, String> feedTickets,
+            Supplier<SessionView.Endpoints> endpoints) {
         this.login = login;
         this.signUp = signUp;
         this.settings = settings;
+        this.feedTickets = feedTickets;
         this.endpoints = endpoints;
     }
 
@@ -71,9 +80,11 @@ public final class SessionRoutes {
     }
 
     private Response session(ApiRequest<?> request, UserLogin.LoggedIn loggedIn) {
+        SessionView view =
+                SessionView.of(loggedIn, settings.forSession(), feedTickets.apply(loggedIn.user()), endpoints.get());
         return withCookies(
                 request,
-                Response.json(200, Json.bytes(SessionView.of(loggedIn, settings.forSession(), endpoints.get()))),
+                Response.json(200, Json.bytes(view)),
                 loggedIn.refreshToken(),
                 AdminTokens.REFRESH_LIFETIME.toSeconds());
     }
