@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.auth;
 
 import dev.stationmaster.engine.contract.FeedSubscription;
-/// What a connection that logged in with a [FeedTicket] may do: register keys and receive their snapshots.
 
+/// What a connection that logged in with a feed ticket may do: register keys and receive their snapshots.
 final class FeedPermissions implements Permissions {
     static final FeedPermissions INSTANCE = new FeedPermissions();
 

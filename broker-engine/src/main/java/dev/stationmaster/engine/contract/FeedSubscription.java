@@ -3,6 +3,7 @@ package dev.stationmaster.engine.contract;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HexFormat;
+
 /// One connection's subscription to a key of the management feed. A node lists those of the whole cluster, as a JSON
 /// array on [#LIST_SUBJECT], four times a second while there are any and once when the last one ends.
 ///
@@ -12,7 +13,6 @@ import java.util.HexFormat;
 /// @param connection a random token that identifies the connection
 /// @param key such as `station_overview_data.orders.1`
 /// @param server the last token of the client's subject
-
 public record FeedSubscription(String user, String connection, String key, String server) {
     /// Only the product's own connections can subscribe to a subject with this first character.
     public static final String LIST_SUBJECT = "\u0001gateway.feed";

@@ -2,8 +2,8 @@ package dev.stationmaster.engine.metrics;
 
 import java.time.Instant;
 import java.util.concurrent.atomic.LongAdder;
-/// Counts the messages exchanged with another server. Thread-safe.
 
+/// Counts the messages exchanged with another server. Thread-safe.
 public final class TrafficCounter {
     private final LongAdder inMessages = new LongAdder();
     private final LongAdder inBytes = new LongAdder();

@@ -2,8 +2,8 @@ package dev.stationmaster.engine.monitor;
 
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
-/// Writes the fields that nats-server omits when they are zero, false or empty.
 
+/// Writes the fields that nats-server omits when they are zero, false or empty.
 final class OptionalFields {
     private OptionalFields() {}
 

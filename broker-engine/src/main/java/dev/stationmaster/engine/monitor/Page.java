@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.monitor;
 
 import tools.jackson.databind.node.ObjectNode;
-/// Builds the response of one path. Thread-safe.
 
+/// Builds the response of one path. Thread-safe.
 @FunctionalInterface
 interface Page {
     Answer answer(Query query);

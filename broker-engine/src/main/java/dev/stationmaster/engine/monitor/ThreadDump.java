@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.monitor;
 
 import java.util.Comparator;
-/// The text of `/stacksz`.
 
+/// The text of `/stacksz`.
 final class ThreadDump {
     private ThreadDump() {}
 

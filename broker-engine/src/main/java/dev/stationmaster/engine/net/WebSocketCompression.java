@@ -12,9 +12,9 @@ import io.netty.handler.codec.http.websocketx.extensions.compression.PerMessageD
 import java.util.Arrays;
 import java.util.Set;
 import java.util.zip.Deflater;
+
 /// The `permessage-deflate` extension (RFC 7692) of one connection. Neither side keeps its context between messages, so
 /// an idle connection holds no zlib buffers.
-
 final class WebSocketCompression {
     static final String RESPONSE = "permessage-deflate; server_no_context_takeover; client_no_context_takeover";
 

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.monitor.NodeReport;
 import dev.stationmaster.engine.monitor.StreamsQuery;
 import dev.stationmaster.engine.partition.ReplicaUsage;
 import dev.stationmaster.engine.replication.GroupId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -18,6 +19,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// What the monitoring pages report about the groups, streams and links of this node. Thread-safe.
 public final class GroupReport implements NodeReport {
+    /// For a busy replica to report its usage. Scrapers give `/varz` little time.
+    private static final Duration VARZ_TIMEOUT = Duration.ofMillis(500);
+
     private final NodeConfig config;
     private final JetStreamSettings settings;
     private final Links links;
@@ -81,8 +85,9 @@ public final class GroupReport implements NodeReport {
     @Override
     public ObjectNode jetStream() {
         List<AccountStreams> all = accounts.get();
-        JetStreamStats stats =
-                all.stream().map(JetStreamStats::measure).reduce(JetStreamStats.NONE, JetStreamStats::plus);
+        JetStreamStats stats = all.stream()
+                .map(account -> JetStreamStats.measure(account, VARZ_TIMEOUT))
+                .reduce(JetStreamStats.NONE, JetStreamStats::plus);
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         writeConfig(json.putObject("config"), stats);
         stats.writeTo(json.putObject("stats"))

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.nodeapi;
 
 import dev.stationmaster.engine.jsapi.ApiLevel;
 import dev.stationmaster.engine.partition.ReplicaUsage;
+import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,8 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 record JetStreamStats(Optional<ReplicaUsage> usage, int accounts, long haAssets, long apiCalls, long apiErrors) {
     static final JetStreamStats NONE = new JetStreamStats(Optional.of(ReplicaUsage.NONE), 0, 0, 0, 0);
 
-    static JetStreamStats measure(AccountStreams account) {
-        LocalUsage.Totals totals = account.usage().measure();
+    static JetStreamStats measure(AccountStreams account, Duration timeout) {
+        LocalUsage.Totals totals = account.usage().measure(timeout);
         return new JetStreamStats(
                 totals.replicas(),
                 1,

@@ -21,8 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// node, so it works without a quorum. A replica that does not respond in time counts with its last values.
 /// Thread-safe.
 public final class LocalUsage {
-    private static final Duration TIMEOUT = Duration.ofMillis(500);
-
     private final int node;
     private final GroupHost groups;
     private final Inquiries inquiries;
@@ -45,8 +43,8 @@ public final class LocalUsage {
         this.inquiries = inquiries;
     }
 
-    /// Waits up to [#TIMEOUT].
-    Totals measure() {
+    /// Waits up to `timeout`.
+    Totals measure(Duration timeout) {
         List<GroupStatus> held = groups.status().stream()
                 .filter(status -> !status.group().equals(GroupId.META))
                 .toList();
@@ -56,7 +54,7 @@ public final class LocalUsage {
             requests.add(ReplicaUsage.ask(groups, group, node).thenAccept(usage -> lastUsage.put(group, usage)));
             if (status.leader() == node) {
                 requests.add(inquiries
-                        .ask(group, LeaderSubjects.TOTALS, new byte[0], TIMEOUT)
+                        .ask(group, LeaderSubjects.TOTALS, new byte[0], timeout)
                         .thenAccept(totals -> addErrors(
                                 status,
                                 JsonMapper.shared()
@@ -66,7 +64,7 @@ public final class LocalUsage {
             }
         }
         CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new))
-                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(_ -> null)
                 .join();
         boolean complete = held.stream().allMatch(status -> lastUsage.containsKey(status.group()));

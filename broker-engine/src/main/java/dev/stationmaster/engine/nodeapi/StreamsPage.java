@@ -4,6 +4,7 @@ import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.monitor.StreamsQuery;
 import dev.stationmaster.engine.replication.GroupId;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class StreamsPage {
     /// What nats-server reports where nothing is reserved for an account.
     private static final BigInteger NO_LIMIT = BigInteger.TWO.pow(Long.SIZE).subtract(BigInteger.ONE);
+
+    private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(2);
 
     private final StreamsQuery query;
     private final int node;
@@ -30,7 +33,8 @@ final class StreamsPage {
     JetStreamStats writeTo(ObjectNode json, List<AccountStreams> accounts) {
         List<AccountFigures> all = accounts.stream()
                 .sorted(Comparator.comparing(AccountStreams::account))
-                .map(account -> new AccountFigures(account, JetStreamStats.measure(account), account.infos()))
+                .map(account ->
+                        new AccountFigures(account, JetStreamStats.measure(account, USAGE_TIMEOUT), account.infos()))
                 .toList();
         JetStreamStats stats =
                 all.stream().map(AccountFigures::stats).reduce(JetStreamStats.NONE, JetStreamStats::plus);

@@ -1,8 +1,8 @@
 package dev.stationmaster.gateway.feed;
 
 import java.util.Optional;
-/// Runs a GET route of the management API with a user's permissions.
 
+/// Runs a GET route of the management API with a user's permissions.
 @FunctionalInterface
 public interface ApiReader {
     /// Returns the response body; empty for any status but 200.
