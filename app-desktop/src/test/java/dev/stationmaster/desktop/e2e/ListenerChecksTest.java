@@ -12,6 +12,7 @@ import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ class ListenerChecksTest {
         List<Socket> sockets = new ArrayList<>();
         try {
             for (Map.Entry<Integer, String> request : requests.entrySet()) {
-                Socket socket = new Socket("127.0.0.1", request.getKey());
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), request.getKey());
                 sockets.add(socket);
                 socket.setSoTimeout(90_000);
                 socket.getOutputStream().write(request.getValue().getBytes(US_ASCII));

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// A node's leaf connections, if its file names any, and what it offers over them. Thread-safe after [#open].
+/// A node's leaf connections, if its file names any, and what it offers over them. Thread-safe after [#start].
 final class LeafPart {
     private final ClientTerms terms;
     /// Streams of each account that keeps some, by what stands before its subjects.
