@@ -87,11 +87,13 @@ class FeedFlowTest {
 
     @Test
     @LongRunOnly
-    void everyKeyHasASnapshotAndResumesAfterNodeRestarts() throws Exception {
+    void keysHaveSnapshotsAndResumeAfterNodeRestarts() throws Exception {
         try (Connection root = connect(ticket("root", "memphis"), 1)) {
-            for (String key :
-                    List.of("main_overview_data", "get_all_schema_data", "get_async_tasks", "get_system_messages")) {
-                awaitSnapshot(subscribe(root, key), "");
+            awaitSnapshot(subscribe(root, "main_overview_data"), "total_stations");
+            awaitSnapshot(subscribe(root, "get_graph_overview"), "stations");
+            awaitSnapshot(subscribe(root, "syslogs_data"), "logs");
+            for (String key : List.of("get_all_schema_data", "get_async_tasks", "get_system_messages")) {
+                assertThat(awaitSnapshot(subscribe(root, key), "]")).as(key).startsWith("[");
             }
             Subscription stations = subscribe(root, STATIONS);
             // One of them also serves the gateway.

@@ -20,8 +20,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,8 @@ import tools.jackson.databind.JsonNode;
 @LongRunOnly
 class ListenerChecksTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(6);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     @Test
     void everyPortClosesAHalfSentRequest() throws IOException {
@@ -91,17 +95,34 @@ class ListenerChecksTest {
     }
 
     @Test
-    void theManagementPortRespondsOnlyWhenStoredStationsAreUsable() {
+    void aRestartIsAliveAtOnceAndReadyOnlyWhenStoredStationsAreUsable() throws IOException {
         RunningCluster cluster = SharedClusters.singleNode();
         NpmClient.flow(cluster.clientPort(1), "before-restart", 1, 10);
         String api = "http://127.0.0.1:" + apiPort(cluster) + "/";
+        String monitor = "http://127.0.0.1:" + cluster.nodePort(1, "monitor");
         int clientPort = cluster.clientPort(1);
         cluster.killEverything();
         CompletableFuture<RunningCluster> restart =
                 CompletableFuture.supplyAsync(SharedClusters::singleNode, Thread.ofPlatform()::start);
         try {
-            await().atMost(TIMEOUT)
-                    .pollInterval(Duration.ofMillis(20))
+            await().atMost(START_TIMEOUT)
+                    .pollInterval(POLL_INTERVAL)
+                    .ignoreExceptions()
+                    .until(() -> status(monitor + "/") > 0);
+            Set<Integer> health = new LinkedHashSet<>();
+            await().atMost(START_TIMEOUT)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(POLL_INTERVAL)
+                    .pollInSameThread()
+                    .until(() -> {
+                        health.add(status(monitor + "/healthz"));
+                        return status(monitor + "/") != 200 || health.contains(200);
+                    });
+            System.out.println("/healthz during recovery: " + health);
+            assertThat(health).isSubsetOf(500, 503, 200).contains(200);
+            assertThat(status(monitor + "/")).isEqualTo(200);
+            await().atMost(START_TIMEOUT)
+                    .pollInterval(POLL_INTERVAL)
                     .ignoreExceptions()
                     .until(() -> status(api) == 200);
             assertThat(RawClient.readAll(clientPort, "before-restart$1")).hasSize(10);
