@@ -18,7 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +51,7 @@ class InstallLinesTest {
     /// Installs from the real registries. A snippet that is marked as an untested example is skipped if its tools or
     /// packages are not available.
     @LongRunOnly
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     @ParameterizedTest
     @ValueSource(strings = {"Node.js", "Python", "Go", "Java", ".NET", "curl", "WebSocket", "NATS"})
     void aSnippetRunsInAnEmptyDirectoryAfterItsInstallLine(String name) throws Exception {
