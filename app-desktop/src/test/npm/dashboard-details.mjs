@@ -34,7 +34,7 @@ async function openMessageAndGroup() {
   await page.locator('.json', { hasText: '"parcel": "opened"' }).waitFor();
   assert.match(await mainText(), /trace\s+7f3a\s+msg-id\s+parcel-1/);
   await page.getByRole('link', { name: GROUP }).click();
-  await page.locator('h1', { hasText: `${GROUP}: ` }).waitFor();
+  await page.locator('h1', { hasText: `${GROUP} · ` }).waitFor();
   await shows('ack floor');
 }
 

@@ -63,7 +63,7 @@ function view(figures, _place, width) {
   const lag = `${isPartial ? '≥\u00a0' : ''}${count(summary.lag)}`;
   const crumb = html`<span class="crumb"><a class="crumb" href="${ROOT}/groups">${t.places.groups}</a> ·
     <a class="crumb" href=${stationAddress(summary.station)}>${shownName(summary.station)}</a></span>`;
-  return html`${head(`${summary.group}: ${t.diagnosis(summary.diagnosis, now())}`, t.group.settings(settings), nothing, crumb)}
+  return html`${head(`${summary.group} · ${t.diagnosis(summary.diagnosis, now())}`, t.group.settings(settings), nothing, crumb)}
     ${missingBanner(missing.map(partition => `${shownName(summary.station)}/${partition}`))}
     ${summary.deadLetters ? html`<ul class="card wants"><li>${mark('bad')}<span><b>${t.station.deadLetters(summary.deadLetters)}</b></span>
       <a href="${ROOT}/dead-letters?station=${part(summary.station)}">${t.look}</a></li></ul>` : nothing}

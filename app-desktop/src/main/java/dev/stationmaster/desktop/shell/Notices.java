@@ -46,6 +46,11 @@ public final class Notices {
         show(Glyph.CHECK, "ok", text, "", () -> {}, () -> {}, SHORT);
     }
 
+    /// Reports an action that had no error but did not have the intended effect.
+    public void warn(String text) {
+        show(Glyph.TRIANGLE, "warn", text, "", () -> {}, () -> {}, LONG);
+    }
+
     public void failed(Throwable failure) {
         Problem problem = Problem.of(failure);
         show(Glyph.CROSS, "bad", problem.message() + "  " + problem.code(), "", () -> {}, () -> {}, LONG);

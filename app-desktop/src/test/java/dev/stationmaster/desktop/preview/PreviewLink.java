@@ -609,8 +609,9 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public ProduceRequest.Produced produce(String station, ProduceRequest request) {
         answer("produce " + station);
+        boolean isDuplicate = request.messageId() != null && request.equals(sent);
         sent = request;
-        return new ProduceRequest.Produced(1, 12_412);
+        return new ProduceRequest.Produced(1, 12_412, isDuplicate);
     }
 
     @Override

@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import javafx.collections.ListChangeListener;
+import javafx.collections.ObservableList;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -217,6 +220,39 @@ class ConsoleWindowTest extends WindowTest {
         robot.interact(() -> robot.lookup("#act-message-send").queryButton().fire());
         assertThat(robot.lookup("#send-body").<TextArea>query().getText()).isEqualTo("{\"n\": ${seq}}");
         assertThat(robot.lookup("#send-key").<TextField>query().getText()).isEqualTo("c9");
+    }
+
+    @Test
+    void aDuplicateIsReportedAsAWarning(FxRobot robot) {
+        go(robot, Place.Messages.newest("payments"));
+        seen(robot, "#act-message-send");
+        // Notices expire, so they are recorded as they appear.
+        List<Boolean> warnings = new CopyOnWriteArrayList<>();
+        ObservableList<Node> notices = rooms.desk().notices().node().getChildrenUnmodifiable();
+        robot.interact(() -> notices.addListener((ListChangeListener<Node>) change -> {
+            while (change.next()) {
+                change.getAddedSubList().forEach(notice -> warnings.add(notice.lookup(".tone-warn") != null));
+            }
+        }));
+        for (int count : List.of(1, 2)) {
+            robot.interact(() -> robot.lookup("#act-message-send").queryButton().fire());
+            robot.interact(() -> robot.lookup("#send-id").<TextField>query().setText("payment-1"));
+            robot.interact(() -> robot.lookup("#dialog-act").queryButton().fire());
+            await().atMost(Duration.ofSeconds(60)).until(() -> warnings.size() == count);
+        }
+        assertThat(warnings).containsExactly(false, true);
+    }
+
+    @Test
+    void theFiguresOfANodeAreNotTruncated(FxRobot robot) {
+        seen(robot, "#act-node-3-kill");
+        robot.interact(() -> {
+            rooms.shell().applyCss();
+            rooms.shell().layout();
+            assertThat(robot.lookup(".node-value").queryAllAs(Label.class))
+                    .isNotEmpty()
+                    .allSatisfy(value -> assertThat(value.getWidth()).isGreaterThanOrEqualTo(value.prefWidth(-1)));
+        });
     }
 
     @Test

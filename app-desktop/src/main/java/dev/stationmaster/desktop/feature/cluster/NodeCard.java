@@ -14,6 +14,7 @@ import dev.stationmaster.gateway.contract.ClusterView.Node;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class NodeCard extends VBox {
     /// The memory that a node is given: heap and buffers.
     private static final double MEMORY = 768e6;
+
+    private static final double VALUE_WIDTH = 68;
 
     private final Circle signal = new Circle(9);
     private final Label name = Labels.text("", "node-name");
@@ -73,7 +76,7 @@ final class NodeCard extends VBox {
             Label key = Labels.text(t(keys[i]), "key-value");
             key.setMinWidth(52);
             HBox.setHgrow(meters[i], Priority.ALWAYS);
-            HBox row = Labels.row(8, key, meters[i], values[i]);
+            HBox row = Labels.row(8, key, meters[i], valueCell(values[i]));
             row.getStyleClass().add("node-row");
             getChildren().add(row);
         }
@@ -215,6 +218,15 @@ final class NodeCard extends VBox {
         Long used = node.diskBytes();
         Long free = node.diskFreeBytes();
         return used == null || free == null || used + free == 0 ? null : used / (double) (used + free);
+    }
+
+    /// The same width in every row, so that the meters line up, unless a value needs more.
+    private static HBox valueCell(Label value) {
+        HBox cell = new HBox(value);
+        cell.setAlignment(Pos.CENTER_RIGHT);
+        cell.setPrefWidth(VALUE_WIDTH);
+        HBox.setHgrow(cell, Priority.SOMETIMES);
+        return cell;
     }
 
     private static Label value() {

@@ -123,19 +123,24 @@ final class SendMessage {
         }
         desk.dialogs().close();
         desk.navigator().go(Place.Messages.newest(model.name()));
-        model.repeat(
-                sending,
-                last -> desk.notices()
-                        .done(
-                                last.duplicate()
-                                        ? describe("station.sent.stopped", last)
-                                        : t("station.sent.all", sending.times(), StationName.of(model.name()))),
-                desk.notices()::failed);
+        model.repeat(sending, last -> onAllSent(sending, last), desk.notices()::failed);
+    }
+
+    private void onAllSent(Sending sending, Produced last) {
+        if (last.duplicate()) {
+            desk.notices().warn(describe("station.sent.stopped", last));
+        } else {
+            desk.notices().done(t("station.sent.all", sending.times(), StationName.of(model.name())));
+        }
     }
 
     private void onSent(Produced stored) {
         desk.dialogs().close();
-        desk.notices().done(describe(stored.duplicate() ? "station.sent.duplicate" : "station.sent", stored));
+        if (stored.duplicate()) {
+            desk.notices().warn(describe("station.sent.duplicate", stored));
+        } else {
+            desk.notices().done(describe("station.sent", stored));
+        }
         messages.showNewest(stored.partition(), stored.sequence());
         desk.navigator().go(Place.Messages.newest(model.name()));
     }
