@@ -145,6 +145,7 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
                 .query(MessageEndpoints.PARTITION, query.partition())
                 .query(MessageEndpoints.FROM, query.from())
                 .query(MessageEndpoints.LIMIT, query.limit())
+                .query(MessageEndpoints.UNAVAILABLE, "skip")
                 .query(MessageEndpoints.WHERE, query.isSearch() ? query.where() : null));
     }
 

@@ -29,6 +29,10 @@ public final class MessageEndpoints {
             .or(0)
             .means(
                     "Long polling: seconds to wait for a new message when reading forward. The response then always includes `next`");
+    public static final Parameter.Text UNAVAILABLE = Parameter.oneOf("unavailable", "fail", "skip")
+            .or("fail")
+            .means(
+                    "What to do if a partition cannot be read. With `skip`, it is listed in `missing` and left out of `next`. `skip` cannot be combined with `wait`");
     public static final Parameter.Whole SEQUENCE = Parameter.whole("sequence", 0, Long.MAX_VALUE);
     public static final Parameter.Whole EXPORT_PARTITION =
             Parameter.count("partition").or(0).means("Partition number; 0 selects all partitions");
@@ -45,7 +49,7 @@ public final class MessageEndpoints {
     public static final ApiEndpoint<Void, MessagesView> LIST = ApiEndpoint.get(
                     "/api/console/stations/{name}/messages", new Read(path("name")))
             .summary("List stored messages without consuming them")
-            .parameters(PARTITION, FROM, LIMIT, WHERE, WAIT)
+            .parameters(PARTITION, FROM, LIMIT, WHERE, WAIT, UNAVAILABLE)
             .returns(MessagesView.class)
             .errors(400, 404);
 

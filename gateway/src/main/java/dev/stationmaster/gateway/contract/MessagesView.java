@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/stations/{name}/messages`: a page of stored messages; reading moves no cursor.
@@ -12,11 +13,19 @@ import org.jspecify.annotations.Nullable;
 /// @param next pass it as `from` for the next page in the same direction; null at the end
 /// @param searched where only some messages were asked for; such a page may be empty although there are more
 /// @param ends the sequence that each partition had reached when the page was begun
+/// @param missing the partitions that were skipped because they could not be read
 public record MessagesView(
         List<Message> messages,
         @Nullable String next,
         @Nullable Searched searched,
-        Map<Integer, Long> ends) {
+        Map<Integer, Long> ends,
+        List<Integer> missing) {
+
+    /// A page with all its partitions.
+    public MessagesView(
+            List<Message> messages, @Nullable String next, @Nullable Searched searched, Map<Integer, Long> ends) {
+        this(messages, next, searched, ends, List.of());
+    }
 
     /// Messages that nobody filtered.
     public MessagesView(List<Message> messages, @Nullable String next) {
@@ -25,6 +34,19 @@ public record MessagesView(
 
     public MessagesView(List<Message> messages, @Nullable String next, @Nullable Searched searched) {
         this(messages, next, searched, Map.of());
+    }
+
+    /// This view, which also lacks the given partitions.
+    public MessagesView alsoMissing(List<Integer> partitions) {
+        return new MessagesView(
+                messages,
+                next,
+                searched,
+                ends,
+                Stream.concat(missing.stream(), partitions.stream())
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     /// Pass it as `from` for the messages that were stored later.
@@ -101,5 +123,7 @@ public record MessagesView(
     public MessagesView {
         messages = List.copyOf(messages);
         ends = Map.copyOf(ends);
+        // Gateways of earlier releases do not send the field.
+        missing = missing == null ? List.of() : List.copyOf(missing);
     }
 }

@@ -43,7 +43,8 @@ public final class MessageRoutes {
                 MessageEndpoints.FROM.of(request),
                 MessageEndpoints.LIMIT.countOf(request),
                 MessageEndpoints.WHERE.of(request),
-                Duration.ofSeconds(MessageEndpoints.WAIT.of(request)));
+                Duration.ofSeconds(MessageEndpoints.WAIT.of(request)),
+                MessageEndpoints.UNAVAILABLE.of(request).equals("skip"));
     }
 
     private Response get(ApiRequest<Void> request) throws InterruptedException {

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.message;
 import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.BrowseRequest.Direction;
+import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class Lane {
     private long reachedNanos;
     private boolean more = true;
     private long last = -1;
+    private boolean isSkipped;
 
     /// @param first asks for the first piece; those after it are as large
     Lane(int partition, Function<BrowseRequest, BrowsePage> reader, BrowseRequest first) {
@@ -58,6 +60,23 @@ final class Lane {
         lookedBefore += looked.all();
         looked = piece.looked();
         reachedNanos = looked.all() == 0 ? reachedNanos : looked.lastNanos();
+    }
+
+    /// Reads the next piece, or ends the lane if its partition is unavailable.
+    void readOrSkip() {
+        try {
+            read();
+        } catch (Refusal e) {
+            if (e.kind() != Refusal.Kind.UNAVAILABLE) {
+                throw e;
+            }
+            isSkipped = true;
+            more = false;
+        }
+    }
+
+    boolean isSkipped() {
+        return isSkipped;
     }
 
     /// Whether the next piece is to be read before anything can be taken.

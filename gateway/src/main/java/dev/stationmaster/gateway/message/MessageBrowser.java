@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -48,12 +50,16 @@ public final class MessageBrowser {
     /// most.
     private static final Duration SEARCH = Duration.ofMillis(100);
 
+    /// How long the other partitions wait for one that is already known not to respond.
+    private static final Duration SUSPECT_TIMEOUT = Duration.ofSeconds(1);
+
     /// @param next cursor, empty when there is no more
     /// @param position cursor for what comes later; upwards only
     /// @param damaged messages that are missing, because their bytes are not those that were written
     /// @param looked messages that were looked at, in a search more than were found
     /// @param reachedMillis up to which stored time all were looked at; empty when there is no more
     /// @param ends the sequence that each partition had reached when the page was begun
+    /// @param missing partitions that were skipped; they are not in the cursors or in `ends`
     public record Page(
             List<StoredMessage> messages,
             Optional<String> next,
@@ -61,13 +67,15 @@ public final class MessageBrowser {
             List<MessagePlace> damaged,
             long looked,
             OptionalLong reachedMillis,
-            Map<Integer, Long> ends) {}
+            Map<Integer, Long> ends,
+            List<Integer> missing) {}
 
     /// Where a page ends.
     ///
     /// @param headBytes how much of each payload is read
     /// @param isOfWhole whether `bytes` are those of whole messages, not of what was read of them
-    private record Extent(int messages, int headBytes, int bytes, boolean isOfWhole) {}
+    /// @param skipsUnavailable whether the page is returned without the partitions that cannot be read
+    private record Extent(int messages, int headBytes, int bytes, boolean isOfWhole, boolean skipsUnavailable) {}
 
     private final BrokerLink link;
     private final MessageSchemas schemas;
@@ -95,6 +103,24 @@ public final class MessageBrowser {
         return page(station, partition, from, limit, headBytes, PAGE_BYTES, where);
     }
 
+    /// Like [#search], but skips the partitions that cannot be read instead of failing.
+    ///
+    /// @param suspects partitions that did not respond to the last poll, and so get a short timeout
+    Page searchAvailable(
+            StationsReply.Station station,
+            int partition,
+            BrowsePosition from,
+            int limit,
+            int headBytes,
+            String where,
+            Set<Integer> suspects)
+            throws InterruptedException {
+        List<PartitionReader> readers = readers(station, partition).stream()
+                .map(reader -> suspects.contains(reader.number()) ? reader.withTimeout(SUSPECT_TIMEOUT) : reader)
+                .toList();
+        return page(readers, from, new Extent(limit, headBytes, PAGE_BYTES, false, true), where);
+    }
+
     /// @param pageBytes after which the page ends
     Page page(
             StationsReply.Station station,
@@ -105,21 +131,24 @@ public final class MessageBrowser {
             int pageBytes,
             String where)
             throws InterruptedException {
-        return page(station, partition, from, new Extent(limit, headBytes, pageBytes, false), where);
+        return page(readers(station, partition), from, new Extent(limit, headBytes, pageBytes, false, false), where);
     }
 
     /// The next messages that match, for who then asks for the rest of each that is large: the page ends by what
     /// they have as a whole.
     Page toBeCompleted(StationsReply.Station station, int partition, BrowsePosition from, String where)
             throws InterruptedException {
-        return page(station, partition, from, new Extent(BrowseRequest.MESSAGES_MAX, HEAD, PAGE_BYTES, true), where);
+        return page(
+                readers(station, partition),
+                from,
+                new Extent(BrowseRequest.MESSAGES_MAX, HEAD, PAGE_BYTES, true, false),
+                where);
     }
 
-    private Page page(StationsReply.Station station, int partition, BrowsePosition from, Extent extent, String where)
+    private Page page(List<PartitionReader> selected, BrowsePosition from, Extent extent, String where)
             throws InterruptedException {
-        List<PartitionReader> readers = readers(station, partition).stream()
-                .filter(reader -> from.names(reader.number()))
-                .toList();
+        List<PartitionReader> readers =
+                selected.stream().filter(reader -> from.names(reader.number())).toList();
         room.acquire();
         try {
             long endTicks = where.isEmpty() ? Long.MAX_VALUE : System.nanoTime() + SEARCH.toNanos();
@@ -156,7 +185,8 @@ public final class MessageBrowser {
         Comparator<Lane> order = down ? Lane.DOWN : Lane.UP;
         List<StoredMessage> rows = new ArrayList<>();
         long bytes = 0;
-        readFirstPieces(lanes);
+        Consumer<Lane> read = extent.skipsUnavailable() ? Lane::readOrSkip : Lane::read;
+        readFirstPieces(lanes, read);
         Optional<Lane> first = first(lanes, order);
         while (first.isPresent() && rows.size() < extent.messages() && bytes < extent.bytes()) {
             if (!first.get().isBehind()) {
@@ -164,13 +194,14 @@ public final class MessageBrowser {
                 bytes += extent.isOfWhole() ? row.size() : row.stored().headerBytes() + row.payload().length;
                 rows.add(row);
             } else if (endTicks == Long.MAX_VALUE || System.nanoTime() - endTicks < 0) {
-                first.get().read();
+                read.accept(first.get());
             } else {
                 break;
             }
             first = first(lanes, order);
         }
-        String position = cursor(lanes, down);
+        List<Lane> available = lanes.stream().filter(lane -> !lane.isSkipped()).toList();
+        String position = cursor(available, down);
         return new Page(
                 rows,
                 first.isPresent() ? Optional.of(position) : Optional.empty(),
@@ -181,17 +212,18 @@ public final class MessageBrowser {
                         ? OptionalLong.of(
                                 TimeUnit.NANOSECONDS.toMillis(first.get().nanos()))
                         : OptionalLong.empty(),
-                lanes.stream().collect(Collectors.toMap(Lane::partition, Lane::last)));
+                available.stream().collect(Collectors.toMap(Lane::partition, Lane::last)),
+                lanes.stream().filter(Lane::isSkipped).map(Lane::partition).toList());
     }
 
     private static Optional<Lane> first(List<Lane> lanes, Comparator<Lane> order) {
         return lanes.stream().filter(Lane::hasMore).min(order);
     }
 
-    private static void readFirstPieces(List<Lane> lanes) {
+    private static void readFirstPieces(List<Lane> lanes, Consumer<Lane> read) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             CompletableFuture.allOf(lanes.stream()
-                            .map(lane -> CompletableFuture.runAsync(lane::read, threads))
+                            .map(lane -> CompletableFuture.runAsync(() -> read.accept(lane), threads))
                             .toArray(CompletableFuture[]::new))
                     .join();
         } catch (CompletionException e) {

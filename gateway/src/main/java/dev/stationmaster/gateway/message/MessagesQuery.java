@@ -27,6 +27,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Messages of a station for the console: a page of them, one whole, and one more.
 public final class MessagesQuery {
@@ -66,6 +68,17 @@ public final class MessagesQuery {
     /// @param wait how long to wait for a message where there is none yet; the answer then always has a `next`
     public MessagesView page(String name, int partition, String from, int limit, String where, Duration wait)
             throws InterruptedException {
+        return page(name, partition, from, limit, where, wait, false);
+    }
+
+    /// @param skipsUnavailable whether partitions that cannot be read are listed as missing instead of failing the page
+    public MessagesView page(
+            String name, int partition, String from, int limit, String where, Duration wait, boolean skipsUnavailable)
+            throws InterruptedException {
+        if (skipsUnavailable && wait.isPositive()) {
+            // A follower would lose the skipped partition for good, because the cursor leaves it out.
+            throw Refusal.invalid("unavailable=skip cannot be combined with wait");
+        }
         Optional<StationFigures> figures = watch.look().station(name);
         // The picture lacks the terms of its schemas.
         StationsReply.Station station = stations.get(name);
@@ -74,7 +87,10 @@ public final class MessagesQuery {
         BrowsePosition position = BrowsePosition.parse(from);
         boolean isFollowing = wait.isPositive() && !position.isDown();
         long endTicks = System.nanoTime() + wait.toNanos();
-        MessageBrowser.Page page = browser.search(station, partition, position, atMost, HEAD_BYTES, filter);
+        MessageBrowser.Page page = skipsUnavailable
+                ? browser.searchAvailable(
+                        station, partition, position, atMost, HEAD_BYTES, filter, unresponsive(figures))
+                : browser.search(station, partition, position, atMost, HEAD_BYTES, filter);
         while (isFollowing && page.messages().isEmpty() && System.nanoTime() - endTicks < 0) {
             if (page.next().isEmpty()) {
                 Thread.sleep(REST);
@@ -92,7 +108,16 @@ public final class MessagesQuery {
                         .toList(),
                 isFollowing ? page.position() : page.next().orElse(null),
                 where.isEmpty() ? null : searched(page),
-                page.ends());
+                page.ends(),
+                page.missing());
+    }
+
+    private static Set<Integer> unresponsive(Optional<StationFigures> figures) {
+        return figures.stream()
+                .flatMap(station -> station.partitions().stream())
+                .filter(one -> one.stream() == null)
+                .map(one -> one.partition().partition())
+                .collect(Collectors.toSet());
     }
 
     private static MessagesView.Searched searched(MessageBrowser.Page page) {

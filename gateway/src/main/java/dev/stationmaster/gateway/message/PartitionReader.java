@@ -10,8 +10,17 @@ import dev.stationmaster.gateway.broker.BrokerLink;
 import java.time.Duration;
 
 /// One partition of a station, read at its leader a page at a time: no cursor moves, nothing is consumed. Thread-safe.
-record PartitionReader(BrokerLink link, StationsReply.Station station, StationsReply.Partition partition) {
+record PartitionReader(
+        BrokerLink link, StationsReply.Station station, StationsReply.Partition partition, Duration timeout) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    PartitionReader(BrokerLink link, StationsReply.Station station, StationsReply.Partition partition) {
+        this(link, station, partition, TIMEOUT);
+    }
+
+    PartitionReader withTimeout(Duration other) {
+        return new PartitionReader(link, station, partition, other);
+    }
 
     int number() {
         return partition.partition();
@@ -32,7 +41,7 @@ record PartitionReader(BrokerLink link, StationsReply.Station station, StationsR
 
     private byte[] ask(byte[] request) {
         try {
-            return link.request(BrowseRequest.SUBJECTS + partition.stream(), request, TIMEOUT);
+            return link.request(BrowseRequest.SUBJECTS + partition.stream(), request, timeout);
         } catch (BrokerException e) {
             if (e.kind() == BrokerException.Kind.TIMEOUT) {
                 throw unavailable("has no reachable leader");

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BareBroker;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.broker.NatsBrokers;
 import dev.stationmaster.gateway.broker.Outgoing;
@@ -34,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -266,6 +268,43 @@ class MessageBrowserTest {
                                     == Integer.MAX_VALUE) {
                         asked.countDown();
                         answered.await();
+                    }
+                    return method.invoke(link, arguments);
+                });
+    }
+
+    @Test
+    void aPartitionThatTimesOutFailsThePageUnlessItMayBeSkipped() throws InterruptedException {
+        StationsReply.Station gap = station("gap", 3);
+        for (String text : List.of("1a", "2a", "3a", "1b", "2b", "3b")) {
+            publish("gap-" + text.charAt(0), text.getBytes(StandardCharsets.UTF_8))
+                    .join();
+        }
+        MessageBrowser partial = new MessageBrowser(timingOut("gap-2"), SCHEMAS);
+        BrowsePosition newest = BrowsePosition.parse("newest");
+        assertThatThrownBy(() -> partial.search(gap, 0, newest, 3, 10, ""))
+                .hasMessageStartingWith("Partition 2 of station gap has no reachable leader");
+
+        MessageBrowser.Page all = partial.searchAvailable(gap, 0, newest, 10, 10, "", Set.of());
+        assertThat(texts(all.messages())).containsExactlyInAnyOrder("1a", "3a", "1b", "3b");
+        assertThat(all.missing()).containsExactly(2);
+        assertThat(all.ends()).containsOnlyKeys(1, 3);
+
+        MessageBrowser.Page first =
+                partial.searchAvailable(gap, 0, BrowsePosition.parse("oldest"), 1, 10, "", Set.of());
+        assertThat(BrowsePosition.parse(first.next().orElseThrow()).next()).containsOnlyKeys(1, 3);
+
+        MessageBrowser.Page only = partial.searchAvailable(gap, 2, newest, 10, 10, "", Set.of(2));
+        assertThat(only.messages()).isEmpty();
+        assertThat(only.next()).isEmpty();
+        assertThat(only.missing()).containsExactly(2);
+    }
+
+    private static BrokerLink timingOut(String stream) {
+        return (BrokerLink) Proxy.newProxyInstance(
+                BrokerLink.class.getClassLoader(), new Class<?>[] {BrokerLink.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("request") && arguments[0].equals(BrowseRequest.SUBJECTS + stream)) {
+                        throw new BrokerException(BrokerException.Kind.TIMEOUT, "timeout");
                     }
                     return method.invoke(link, arguments);
                 });

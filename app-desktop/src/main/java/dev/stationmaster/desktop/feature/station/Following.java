@@ -47,6 +47,7 @@ final class Following {
     /// How many messages the last question had room for.
     private int room;
     private Pace pace = Pace.UNKNOWN;
+    private boolean isPartitionSilent;
 
     Following(Clock clock) {
         this.clock = clock;
@@ -54,6 +55,11 @@ final class Following {
 
     Pace pace() {
         return pace;
+    }
+
+    /// Whether the last response lacked a partition.
+    boolean isPartitionSilent() {
+        return isPartitionSilent;
     }
 
     /// Whether it is known which messages are new.
@@ -64,6 +70,7 @@ final class Following {
     /// Takes what is stored later than this page as new.
     void begin(MessagesView page) {
         ends = page.ends();
+        isPartitionSilent = !page.missing().isEmpty();
         next = page.later();
         answeredMillis = clock.millis();
     }
@@ -81,7 +88,7 @@ final class Following {
             MessagesView page = cluster.messages(station, first);
             while (page.messages().isEmpty() && page.next() != null) {
                 // Nothing in this stretch does not mean that there is nothing.
-                page = cluster.messages(station, first.after(page.next()));
+                page = cluster.messages(station, first.after(page.next())).alsoMissing(page.missing());
             }
             return page;
         };
@@ -92,11 +99,13 @@ final class Following {
         List<Message> found = new ArrayList<>(page.messages());
         long looked = looked(page);
         for (int pages = 1; pages < PAGES_MAX && page.next() != null && found.size() < query.limit(); pages++) {
-            page = cluster.messages(station, query.after(page.next()).atMost(query.limit() - found.size()));
+            page = cluster.messages(station, query.after(page.next()).atMost(query.limit() - found.size()))
+                    .alsoMissing(page.missing());
             found.addAll(page.messages());
             looked += looked(page);
         }
-        return new MessagesView(found.reversed(), page.next(), new MessagesView.Searched(looked, null), page.ends());
+        return new MessagesView(
+                found.reversed(), page.next(), new MessagesView.Searched(looked, null), page.ends(), page.missing());
     }
 
     private static long looked(MessagesView page) {
@@ -123,7 +132,11 @@ final class Following {
         if (goesOnWhereItStopped(answer)) {
             next = Objects.requireNonNull(answer.next());
         }
-        return merged(list, answer);
+        boolean hasRecovered = answer.searched() == null && !answer.missing().containsAll(list.missing());
+        // The older rows lack the messages of a partition that is back, so the list starts over.
+        return hasRecovered && !isStill
+                ? answer
+                : merged(list, answer).alsoMissing(list.missing()).alsoMissing(answer.missing());
     }
 
     /// Where time ran out, but not where there are too many matches to show.
@@ -155,10 +168,11 @@ final class Following {
         Map<MessagesModel.Key, Message> now = new HashMap<>();
         answer.messages().forEach(message -> now.put(MessagesModel.Key.of(message), message));
         return new MessagesView(
-                list.messages().stream()
-                        .map(message -> now.getOrDefault(MessagesModel.Key.of(message), message))
-                        .toList(),
-                list.next());
+                        list.messages().stream()
+                                .map(message -> now.getOrDefault(MessagesModel.Key.of(message), message))
+                                .toList(),
+                        list.next())
+                .alsoMissing(list.missing());
     }
 
     private static MessagesView merged(MessagesView list, MessagesView answer) {

@@ -99,6 +99,11 @@ public final class MessagesModel extends LiveModel<MessagesView> {
         return isLive() && !isPaused && state().best().flatMap(this::chosen).isEmpty();
     }
 
+    /// Whether a partition did not respond to the last request for new messages.
+    boolean isPartitionSilent() {
+        return isLive() && following.isPartitionSilent();
+    }
+
     Following.Pace pace() {
         return following.pace();
     }
@@ -136,6 +141,11 @@ public final class MessagesModel extends LiveModel<MessagesView> {
         } else {
             ask(asked);
         }
+    }
+
+    /// Reads the same messages from their start, including the partitions that were skipped.
+    void reload() {
+        ask(query.get());
     }
 
     private void ask(MessageQuery next) {
@@ -176,7 +186,7 @@ public final class MessagesModel extends LiveModel<MessagesView> {
     private static MessagesView joined(MessagesView before, MessagesView page) {
         List<Message> all = new ArrayList<>(before.messages());
         all.addAll(page.messages());
-        return new MessagesView(all, page.next());
+        return new MessagesView(all, page.next()).alsoMissing(before.missing()).alsoMissing(page.missing());
     }
 
     /// Goes to the newest messages and chooses one, as after sending it.
@@ -274,10 +284,11 @@ public final class MessagesModel extends LiveModel<MessagesView> {
 
     private static MessagesView without(Set<Key> gone, MessagesView view) {
         return new MessagesView(
-                view.messages().stream()
-                        .filter(message -> !gone.contains(Key.of(message)))
-                        .toList(),
-                view.next());
+                        view.messages().stream()
+                                .filter(message -> !gone.contains(Key.of(message)))
+                                .toList(),
+                        view.next())
+                .alsoMissing(view.missing());
     }
 
     /// Gives a message with its whole payload; waits for the cluster where only the head came.
@@ -315,6 +326,10 @@ public final class MessagesModel extends LiveModel<MessagesView> {
 
     @Override
     protected ViewState.@Nullable Reason emptiness(MessagesView view) {
+        if (!view.missing().isEmpty()) {
+            // Whether the skipped partitions have messages is unknown.
+            return null;
+        }
         if (!view.messages().isEmpty() || search.get() != null) {
             // Who searches is told how far that got, whatever was found.
             return null;

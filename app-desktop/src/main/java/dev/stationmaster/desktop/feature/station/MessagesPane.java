@@ -76,6 +76,7 @@ final class MessagesPane {
     private final SearchBar search;
     private final MessageDeeds deeds;
     private final ColumnChooser chooser;
+    private final MissingPartitionsBanner missing;
     private final VBox root;
     private List<String> fields = List.of();
     /// A time without a day is one of today.
@@ -120,7 +121,8 @@ final class MessagesPane {
         Card rows = new Card(table, foot);
         Inspected split = new Inspected(rows, inspector.node(), 0.63);
         VBox.setVgrow(split, Priority.ALWAYS);
-        root = new VBox(12, new VBox(6, tools(), search.below()), search.strip(), split);
+        missing = new MissingPartitionsBanner(model::reload);
+        root = new VBox(12, missing.node(), new VBox(6, tools(), search.below()), search.strip(), split);
         root.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         table.addEventFilter(ScrollEvent.SCROLL, event -> {
             // Who goes down wants to read what is there.
@@ -209,6 +211,7 @@ final class MessagesPane {
 
     private void show(MessagesView view) {
         search.show(view);
+        missing.show(view.missing());
         List<String> wanted = model.queryProperty().get().isSearch()
                 ? search.filter().map(MessageFilter::bodyFields).orElse(List.of())
                 : List.of();

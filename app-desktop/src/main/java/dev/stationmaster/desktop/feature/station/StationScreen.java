@@ -110,6 +110,7 @@ public final class StationScreen implements Screen {
         root = new VBox(12, new VBox(8, head, tabs), content);
         root.setId("screen-station-" + (isReading ? "messages" : "overview"));
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
+        life.follow(messages.stateProperty(), _ -> model.state().best().ifPresent(this::show));
     }
 
     @Override
@@ -190,22 +191,33 @@ public final class StationScreen implements Screen {
                 .allMatch(partition -> partition.leader() != 0 && partition.copiesAlive() >= partition.copies());
         boolean served = view.partitions().stream().allMatch(partition -> partition.leader() != 0);
         boolean full = view.partitions().stream().anyMatch(StationView.Partition::full);
-        List<Object> facts = List.of(whole, served, full, settings);
-        headDrawing.of(facts, () -> beside(settings, whole, served, full));
+        boolean silent = !view.missing().isEmpty() || messages.isPartitionSilent();
+        List<Object> facts = List.of(whole, served, full, silent, settings);
+        headDrawing.of(facts, () -> beside(settings, health(whole, served, full, silent)));
         Long dead = view.deadLetters();
         deadLetters.setVisible(dead != null && dead > 0);
         deadLetters.setText(Figures.count(dead));
     }
 
-    private void beside(StationView.Settings settings, boolean whole, boolean served, boolean full) {
+    private static Node health(boolean whole, boolean served, boolean full, boolean silent) {
+        if (!served) {
+            return Labels.pill(Glyph.CROSS, t("station.no.leader"), "bad");
+        }
+        if (full) {
+            return Labels.pill(Glyph.CROSS, t("station.full"), "bad");
+        }
+        if (silent) {
+            return Labels.pill(Glyph.TRIANGLE, t("messages.silent"), "warn");
+        }
+        if (!whole) {
+            return Labels.pill(Glyph.TRIANGLE, t("station.no.spare"), "warn");
+        }
+        return Labels.pill(Glyph.DOT, t("station.healthy"), "ok");
+    }
+
+    private void beside(StationView.Settings settings, Node health) {
         head.beside(
-                full && served
-                        ? Labels.pill(Glyph.CROSS, t("station.full"), "bad")
-                        : whole
-                                ? Labels.pill(Glyph.DOT, t("station.healthy"), "ok")
-                                : served
-                                        ? Labels.pill(Glyph.TRIANGLE, t("station.no.spare"), "warn")
-                                        : Labels.pill(Glyph.CROSS, t("station.no.leader"), "bad"),
+                health,
                 isStream
                         ? Labels.pill(t("station.stream"), "accent")
                         : Labels.pill(t("station.shape", settings.partitions(), settings.replicas()), "accent"),
