@@ -2,8 +2,9 @@ package dev.stationmaster.gateway;
 
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderFinding.Kind;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,7 +53,7 @@ public final class OrderJudge {
     private final Map<String, Map<Long, String>> holdersOfKey = new HashMap<>();
     private final Set<String> members = new HashSet<>();
     private final EnumMap<Kind, Long> counts = new EnumMap<>(Kind.class);
-    private final List<OrderFinding> examples = new ArrayList<>();
+    private final Deque<OrderFinding> examples = new ArrayDeque<>();
     private long deliveries;
 
     public OrderJudge(Explanation explanation) {
@@ -169,9 +170,10 @@ public final class OrderJudge {
 
     private void add(OrderFinding finding) {
         counts.merge(finding.kind(), 1L, Long::sum);
-        if (examples.size() < EXAMPLES_MAX) {
-            examples.add(finding);
+        if (examples.size() == EXAMPLES_MAX) {
+            examples.removeFirst();
         }
+        examples.addLast(finding);
     }
 
     public long deliveries() {
@@ -187,8 +189,8 @@ public final class OrderJudge {
         return Collections.unmodifiableMap(counts);
     }
 
-    /// The first thousand, in the order in which they were found.
+    /// The newest thousand, in the order in which they were found.
     public List<OrderFinding> findings() {
-        return Collections.unmodifiableList(examples);
+        return List.copyOf(examples);
     }
 }

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway;
 
 import static dev.stationmaster.gateway.RunningGateway.call;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DeliveryEvents;
@@ -12,10 +13,17 @@ import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.JourneyView.What;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
+import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationView;
+import dev.stationmaster.metadata.DeadLetter;
+import dev.stationmaster.metadata.NewDeadLetter;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
@@ -36,6 +44,9 @@ class OrderTest {
 
     private volatile int leader = 1;
 
+    /// What the leader was last told about recording by default.
+    private volatile long suspendMillis = -1;
+
     @BeforeEach
     void aGroupWhoseDeliveriesAreRecorded() throws IOException {
         gateway = new RunningGateway();
@@ -55,6 +66,9 @@ class OrderTest {
     }
 
     private DeliveryEvents.Page page(DeliveryEvents asked) {
+        if (asked.suspendMillis() != null) {
+            suspendMillis = asked.suspendMillis();
+        }
         return new DeliveryEvents.Page(
                 ConsumerResult.DONE,
                 leader,
@@ -176,6 +190,130 @@ class OrderTest {
         assertThat(ask("POST", "stations/orders/recording", "{\"recording\":\"maybe\"}")
                         .statusCode())
                 .isEqualTo(400);
+    }
+
+    @Test
+    void recordingIsAStationSettingThatReachesTheLeader() {
+        assertThat(read("stations/orders", StationView.class).settings().recording())
+                .isEqualTo("always");
+        HttpResponse<String> invalid = ask("POST", "stations/orders", "{\"recording\":\"maybe\",\"addTags\":[\"a\"]}");
+        assertThat(invalid.statusCode()).isEqualTo(400);
+        assertThat(invalid.body()).contains("Invalid recording mode 'maybe'");
+
+        String done = ask("POST", "stations/orders", "{\"recording\":\"off\"}").body();
+        StationView.Settings settings =
+                Json.mapper().readValue(done, StationChange.Done.class).settings();
+        assertThat(settings.recording()).isEqualTo("off");
+        assertThat(settings.tags()).isEmpty();
+        Awaitility.await().until(() -> suspendMillis > 0);
+        ask("POST", "stations/orders", "{\"recording\":\"always\"}");
+        Awaitility.await().until(() -> suspendMillis == 0);
+    }
+
+    @Test
+    void aModeStoredByAnOlderReleaseAppliesButOneOfADeletedStationDoesNot() {
+        gateway.metadata.settings().put("delivery_record.orders", "watched");
+        assertThat(order().recording()).isEqualTo(OrderView.Recording.WATCHED);
+        gateway.metadata.settings().put("delivery_record_created.orders", "2020-01-01T00:00:00Z");
+        assertThat(order().recording()).isEqualTo(OrderView.Recording.ALWAYS);
+    }
+
+    @Test
+    void theNewestFindingsAreKeptAndEarlierMarksCanBeRequested() {
+        List<Event> all = new ArrayList<>();
+        for (long pair = 0; pair < 1_100; pair++) {
+            long low = 2 * pair + 1;
+            for (long sequence : new long[] {low, low + 1, -low - 1, -low}) {
+                long number = all.size() + 1;
+                Kind kind = sequence > 0 ? Kind.DELIVERED : Kind.ACKED;
+                all.add(new Event(number, kind, Math.abs(sequence), 0, 0, 1, (1_000 + number) * MILLI));
+            }
+        }
+        events.addAll(all);
+        OrderView order = read("groups/orders/billing/order?marks=3&until=1010", OrderView.class);
+        assertThat(order.findings()).hasSize(1_000);
+        assertThat(order.findings().getLast().sequence()).isEqualTo(2_199);
+        assertThat(order.lanes().getFirst().marks())
+                .extracting(OrderView.Mark::sequence)
+                .containsExactly(4L, 5L, 6L);
+        assertThat(order.lanes().getFirst().earlier()).isEqualTo(3);
+    }
+
+    @Test
+    void aNegativeAckOfTheLastDeliveryIsMarkedAsGivenUp() {
+        for (int delivery = 1; delivery <= 2; delivery++) {
+            happens(Kind.DELIVERED, 1, 0, delivery);
+            happens(Kind.NAKED, 1, 0, delivery);
+        }
+        happens(Kind.EXHAUSTED, 1, 0, 2);
+        assertThat(order().lanes().getFirst().marks())
+                .extracting(OrderView.Mark::outcome)
+                .containsExactly(OrderView.Outcome.AGAIN, OrderView.Outcome.GIVEN_UP);
+    }
+
+    @Test
+    void deliveriesUnderEarlierSettingsAreNoEvidence() {
+        happens(Kind.DELIVERED, 1, 0, 1);
+        happens(Kind.DELIVERED, 2, 0, 1);
+        happens(Kind.DELIVERED, 1, 0, 2);
+        happens(Kind.MOVED, 0, -1, DeliveryEvents.RECONFIGURED);
+        happens(Kind.DELIVERED, 3, 0, 1);
+        OrderView order = order();
+        assertThat(order.findings()).isEmpty();
+        assertThat(order.deliveries()).isEqualTo(1);
+        assertThat(order.lanes().getFirst().marks()).hasSize(4);
+    }
+
+    /// Message 99 is not stored, and the leader has recorded only its second delivery.
+    @Test
+    void aDeadLettersJourneyHasMemberAndReasonWithoutTheMessage() {
+        happens(Kind.DELIVERED, 99, 0, 2);
+        happens(Kind.GIVEN_UP, 99, 0, 2);
+        Instant stored = Instant.ofEpochMilli(100);
+        gateway.metadata
+                .deadLetters()
+                .add(new NewDeadLetter(
+                                "orders",
+                                1,
+                                1,
+                                99,
+                                DeadLetter.Kind.POISON,
+                                "billing",
+                                "card declined",
+                                2,
+                                "shop",
+                                Map.of(),
+                                new byte[3],
+                                stored,
+                                Instant.ofEpochMilli(1_001))
+                        .withTrail(List.of(
+                                new DeadLetter.Delivery(
+                                        "billing",
+                                        Instant.ofEpochMilli(200),
+                                        "b-2",
+                                        DeadLetter.Delivery.Outcome.EXPIRED),
+                                new DeadLetter.Delivery(
+                                        "billing",
+                                        Instant.ofEpochMilli(1_001),
+                                        "b-1",
+                                        DeadLetter.Delivery.Outcome.GIVEN_UP))));
+        order(); // waits until the groups are seen
+        JourneyView journey = read("stations/orders/messages/1/99/journey", JourneyView.class);
+        assertThat(journey.deleted()).isTrue();
+        assertThat(journey.message().storedMillis()).isEqualTo(100);
+        assertThat(journey.groups().getFirst().steps())
+                .extracting(
+                        JourneyView.Step::what,
+                        JourneyView.Step::member,
+                        JourneyView.Step::deliveries,
+                        JourneyView.Step::reason)
+                .containsExactly(
+                        tuple(What.DELIVERED, "b-2", 1, "ack wait expired"),
+                        tuple(What.DELIVERED, "b-1", 2, ""),
+                        tuple(What.GIVEN_UP, "b-1", 2, ""),
+                        tuple(What.DEAD_LETTER, "b-1", 2, "card declined"));
+        assertThat(ask("GET", "stations/orders/messages/1/98/journey", "").statusCode())
+                .isEqualTo(404);
     }
 
     @Test

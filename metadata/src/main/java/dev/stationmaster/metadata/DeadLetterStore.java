@@ -29,6 +29,9 @@ public interface DeadLetterStore {
     /// With its whole payload.
     Optional<DeadLetter> byId(long id);
 
+    /// The poison row of a message, without its payload.
+    Optional<DeadLetter> byMessage(long streamId, long sequence);
+
     /// Newest last time first.
     List<DeadLetter> list(Filter filter);
 

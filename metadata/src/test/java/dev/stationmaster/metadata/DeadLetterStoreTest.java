@@ -82,6 +82,11 @@ class DeadLetterStoreTest {
         assertThat(row.sentAt()).isEqualTo(NOON);
         assertThat(row.firstAt()).isEqualTo(NOON.plusSeconds(1));
         assertThat(letters.byId(id + 1)).isEmpty();
+        assertThat(letters.byMessage(9_000_000_000L, 8_000_000_000L))
+                .map(DeadLetter::id)
+                .contains(id);
+        assertThat(letters.byMessage(9_000_000_000L, 1)).isEmpty();
+        assertThat(letters.byMessage(1, 8_000_000_000L)).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.account.AccountSink;
 import dev.stationmaster.engine.account.AccountUsage;
 import dev.stationmaster.engine.auth.SubjectSpaces.Home;
 import dev.stationmaster.engine.deadletter.DeadLetterWriter;
+import dev.stationmaster.engine.delivery.RecordingBudget;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.BatchTransport;
 import dev.stationmaster.engine.group.GroupMachine;
@@ -67,6 +68,7 @@ final class AccountRooms implements AutoCloseable {
     private final Router router;
     private final AccountUsage usage;
     private final DeadLetterWriter office;
+    private final RecordingBudget recordingBudget;
     private final FollowerReports followerReports;
     private final ClusterFacts facts;
     private final List<LeaderDuty> duties = new ArrayList<>();
@@ -117,6 +119,7 @@ final class AccountRooms implements AutoCloseable {
         this.router = AccountRouter.of(parts.board(), home.space());
         this.usage = new AccountUsage(home.limits());
         this.office = new DeadLetterWriter(directory, router, deadLetters, config.node());
+        this.recordingBudget = RecordingBudget.ofHeap(deadLetters.isPresent());
         this.followerReports = new FollowerReports(config.node(), Ticker.system());
         this.facts = isAlone()
                 ? ClusterFacts.NONE
@@ -199,7 +202,16 @@ final class AccountRooms implements AutoCloseable {
 
     private GroupLeader leader(GroupScope group, Partitions streams) {
         return new GroupLeader(
-                group, streams, router, office, config.node(), config.serverName(), terms.domain(), usage, facts);
+                group,
+                streams,
+                router,
+                office,
+                recordingBudget,
+                config.node(),
+                config.serverName(),
+                terms.domain(),
+                usage,
+                facts);
     }
 
     /// One more thing that only the meta group's leader does; before [#start].

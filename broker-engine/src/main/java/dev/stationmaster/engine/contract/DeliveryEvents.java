@@ -2,6 +2,7 @@ package dev.stationmaster.engine.contract;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Asks the leader of a stream what happened to its deliveries, and has it go on recording that for a while.
 /// Sent on [#SUBJECTS] with the stream's name behind; a [Page] answers.
@@ -9,10 +10,21 @@ import java.util.List;
 /// @param after number of the last event that the asker has from this leader's record, 0 for none
 /// @param limit events at most, 1 to [#EVENTS_MAX]
 /// @param keepMillis how long to go on recording when nobody asks again, at most [#KEEP_MILLIS_MAX]
-public record DeliveryEvents(long after, int limit, long keepMillis) {
+/// @param suspendMillis how long the leader records only on request instead of by default, at most
+///     [#KEEP_MILLIS_MAX]; 0 ends a suspension and null leaves it unchanged. Older nodes ignore it.
+public record DeliveryEvents(
+        long after, int limit, long keepMillis, @Nullable Long suspendMillis) {
     public static final String SUBJECTS = "$SM.API.CONSUMER.DELIVERIES.";
     public static final int EVENTS_MAX = 10_000;
     public static final long KEEP_MILLIS_MAX = 600_000;
+
+    /// [Event#deliveries()] of a [Kind#MOVED] after which earlier deliveries are no evidence of the consumer's order:
+    /// it was deleted, or its limit of unacknowledged messages changed.
+    public static final int RECONFIGURED = 1;
+
+    public DeliveryEvents(long after, int limit, long keepMillis) {
+        this(after, limit, keepMillis, null);
+    }
 
     public enum Kind {
         DELIVERED,

@@ -310,7 +310,6 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return readers.all();
     }
 
-    /// Puts it on record, if anybody looks.
     private void note(Kind kind, @Nullable Reader reader, long sequence, int deliveries, long ticks) {
         stream.note(kind, name(), reader, sequence, deliveries, ticks);
     }

@@ -16,6 +16,8 @@ public interface DeliveryHost {
 
     DeadLetterSink deadLetters();
 
+    RecordingBudget recordingBudget();
+
     /// Whether deliveries may be made now; if not, the consumer's `deliver` runs again when they may.
     boolean mayServe(ConsumerDelivery consumer);
 

@@ -5,139 +5,152 @@ import dev.stationmaster.engine.contract.DeliveryEvents;
 import dev.stationmaster.engine.contract.DeliveryEvents.Event;
 import dev.stationmaster.engine.contract.DeliveryEvents.Kind;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/// What happened to the deliveries of one stream since somebody looks: a ring of numbered events, the newest of
-/// them. Costs a few words of memory for each event and no objects. Confined to the group loop.
+/// The newest delivery events of one stream: a numbered ring buffer that grows within a [RecordingBudget]. An event
+/// allocates no object, and a name is retained only as long as its events. Confined to the group loop.
 ///
 /// ```
-///   words:  | sequence | ticks | kind:4 consumer:14 reader:14 deliveries:32 |  × capacity
+///   words:  | sequence | ticks | kind:32 deliveries:32 |  × capacity
+///   names:  | consumer | client |                         × capacity
 /// ```
-public final class DeliveryRecord {
-    /// Events kept; it grows up to there.
+final class DeliveryRecord {
+    static final int EVENTS_MIN = 32;
     static final int EVENTS_MAX = 1 << 15;
 
-    /// While more happens than is kept, the record is samples between holes: small ones tell as much.
+    /// Three words and two compressed references.
+    static final int EVENT_BYTES = 32;
+
+    /// The page size for a reader that cannot keep up with the ring.
     static final int SAMPLE_EVENTS = 1_000;
 
     private static final int WORDS = 3;
-    private static final int NAMES_MAX = (1 << 14) - 1;
-    private static final int UNKNOWN = NAMES_MAX;
+    private static final int NAMES = 2;
     private static final List<Kind> KINDS = List.of(Kind.values());
 
     private final String name = Long.toString(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE), 36);
+    private final RecordingBudget budget;
     private final long sinceNanos;
-    private final Map<Object, Integer> consumerNumbers = new HashMap<>();
-    private final List<String> consumers = new ArrayList<>();
-    private final Map<Object, Integer> readerNumbers = new HashMap<>();
-    private final List<String> readers = new ArrayList<>();
-    private long[] words = new long[1024 * WORDS];
+    private long[] words = new long[0];
+    private @Nullable String[] names = new String[0];
+
+    /// A power of two, or 0 before the first event.
+    private int capacity;
+
+    private long first = 1;
     private long last;
     private long lastTicks = Long.MIN_VALUE;
-    private long untilTicks;
-    private String lastConsumer = "";
-    private @Nullable Reader lastReader;
-    private long lastWho = (long) UNKNOWN << 46 | (long) UNKNOWN << 32;
 
-    DeliveryRecord(long sinceNanos) {
+    DeliveryRecord(RecordingBudget budget, long sinceNanos) {
+        this.budget = budget;
         this.sinceNanos = sinceNanos;
     }
 
-    /// Goes on at least until then.
-    void keepUntil(long ticks) {
-        untilTicks = Math.max(untilTicks, ticks);
-    }
-
-    boolean isOver(long nowTicks) {
-        return nowTicks > untilTicks;
+    int capacity() {
+        return capacity;
     }
 
     @SuppressWarnings("EnumOrdinal") // it never leaves this ring
-    void add(Kind kind, String consumer, @Nullable Reader reader, long sequence, int deliveries, long ticks) {
-        long number = ++last;
-        if (number > capacity() && capacity() < EVENTS_MAX) {
-            words = Arrays.copyOf(words, words.length * 2);
+    void add(Kind kind, String consumer, @Nullable String client, long sequence, int deliveries, long ticks) {
+        if (last - first + 1 == capacity) {
+            makeRoom();
         }
-        int at = at(number);
-        words[at] = sequence;
+        int slot = slot(++last, capacity);
         // Deliveries of one turn share the time of its beginning, which an event between them may have passed.
         lastTicks = Math.max(lastTicks, ticks);
-        words[at + 1] = lastTicks;
-        words[at + 2] = (long) kind.ordinal() << 60 | who(consumer, reader) | deliveries;
+        words[slot * WORDS] = sequence;
+        words[slot * WORDS + 1] = lastTicks;
+        words[slot * WORDS + 2] = (long) kind.ordinal() << 32 | deliveries;
+        names[slot * NAMES] = consumer;
+        names[slot * NAMES + 1] = client;
     }
 
-    /// Consumer and reader as they stand in an event. Mostly they are those of the event before.
-    private long who(String consumer, @Nullable Reader reader) {
-        if (!consumer.equals(lastConsumer) || reader != lastReader) {
-            int who = reader == null
-                    ? UNKNOWN
-                    : number(readerNumbers, readers, reader, reader.client().name());
-            int whose = number(consumerNumbers, consumers, consumer, consumer);
-            lastWho = (long) whose << 46 | (long) who << 32;
-            lastConsumer = consumer;
-            lastReader = reader;
+    /// A full ring asks the shared budget only once in [#EVENTS_MIN] events.
+    private void makeRoom() {
+        if (capacity == 0) {
+            budget.join(EVENTS_MIN);
+            resize(EVENTS_MIN);
+        } else if (capacity < EVENTS_MAX && last % EVENTS_MIN == 0 && budget.tryGrow(capacity, capacity * 2)) {
+            resize(capacity * 2);
+        } else {
+            first++;
         }
-        return lastWho;
     }
 
-    /// Index of a name; those beyond the last that fits have none.
-    private static int number(Map<Object, Integer> numbers, List<String> names, Object key, String name) {
-        Integer known = numbers.get(key);
-        if (known != null) {
-            return known;
+    /// Drops the oldest events while other records need the memory.
+    void maybeShrink() {
+        while (capacity > EVENTS_MIN && budget.mustShrink(capacity)) {
+            budget.release(capacity / 2);
+            resize(capacity / 2);
         }
-        if (names.size() == UNKNOWN) {
-            return UNKNOWN;
+    }
+
+    /// Returns the memory to the budget; the record is not used afterward.
+    void close() {
+        if (capacity > 0) {
+            budget.leave(capacity);
         }
-        numbers.put(key, names.size());
-        names.add(name);
-        return names.size() - 1;
     }
 
-    /// A power of two.
-    private int capacity() {
-        return words.length / WORDS;
+    private void resize(int newCapacity) {
+        long[] newWords = new long[newCapacity * WORDS];
+        @Nullable String[] newNames = new String[newCapacity * NAMES];
+        first = Math.max(first, last - newCapacity + 1);
+        for (long number = first; number <= last; number++) {
+            int from = slot(number, capacity);
+            int to = slot(number, newCapacity);
+            System.arraycopy(words, from * WORDS, newWords, to * WORDS, WORDS);
+            System.arraycopy(names, from * NAMES, newNames, to * NAMES, NAMES);
+        }
+        words = newWords;
+        names = newNames;
+        capacity = newCapacity;
     }
 
-    private int at(long number) {
-        return (int) ((number - 1) & (capacity() - 1)) * WORDS;
+    private static int slot(long number, int capacity) {
+        return (int) ((number - 1) & (capacity - 1));
     }
 
-    private long first() {
-        return Math.max(1, last - capacity() + 1);
-    }
-
-    /// The events after one that the asker has, the oldest first. Whom the ring has overtaken gets a sample of the
-    /// newest: he would lose the older ones as well while he reads them.
+    /// The events after number `after`, oldest first. A reader that the ring has overtaken gets a sample of the newest,
+    /// because it would also lose the older ones while reading them.
     ///
-    /// @param offsetNanos what makes ticks a time since 1970
+    /// @param offsetNanos converts ticks to nanoseconds since 1970
     DeliveryEvents.Page page(int node, long after, int limit, long offsetNanos) {
+        boolean isOvertaken = after > 0 && after < first - 1;
+        long oldest = isOvertaken ? Math.max(first, last - Math.min(limit, SAMPLE_EVENTS) + 1) : first;
+        Map<String, Integer> consumers = new LinkedHashMap<>();
+        Map<String, Integer> clients = new LinkedHashMap<>();
         List<Event> events = new ArrayList<>();
-        boolean isOvertaken = after > 0 && after + 1 < first();
-        long first = isOvertaken ? last - Math.min(limit, SAMPLE_EVENTS) + 1 : first();
-        for (long number = Math.max(first, after + 1); number <= last && events.size() < limit; number++) {
-            int at = at(number);
-            long packed = words[at + 2];
+        long from = Math.max(oldest, Math.min(after, last) + 1);
+        for (long number = from; number <= last && events.size() < limit; number++) {
+            int slot = slot(number, capacity);
+            long packed = words[slot * WORDS + 2];
             events.add(new Event(
                     number,
-                    KINDS.get((int) (packed >>> 60)),
-                    words[at],
-                    known(packed >>> 46),
-                    known(packed >>> 32),
+                    KINDS.get((int) (packed >>> 32)),
+                    words[slot * WORDS],
+                    index(consumers, names[slot * NAMES]),
+                    index(clients, names[slot * NAMES + 1]),
                     (int) packed,
-                    words[at + 1] + offsetNanos));
+                    words[slot * WORDS + 1] + offsetNanos));
         }
         return new DeliveryEvents.Page(
-                ConsumerResult.DONE, node, name, sinceNanos, first, last, consumers, readers, events);
+                ConsumerResult.DONE,
+                node,
+                name,
+                sinceNanos,
+                oldest,
+                last,
+                List.copyOf(consumers.keySet()),
+                List.copyOf(clients.keySet()),
+                events);
     }
 
-    private static int known(long shifted) {
-        int number = (int) (shifted & NAMES_MAX);
-        return number == UNKNOWN ? -1 : number;
+    private static int index(Map<String, Integer> indexes, @Nullable String name) {
+        return name == null ? -1 : indexes.computeIfAbsent(name, _ -> indexes.size());
     }
 }

@@ -7,7 +7,10 @@ public final class Reader {
     /// So many acknowledgements make up the mean.
     private static final int MEAN_OF = 16;
 
+    private static final int RECORDED_NAME_MAX = 128;
+
     private final ClientIdentity client;
+    private final String recordedName;
     private long lastPull;
     private long lastAck;
     private long delivered;
@@ -21,6 +24,13 @@ public final class Reader {
 
     Reader(ClientIdentity client) {
         this.client = client;
+        this.recordedName = client.name()
+                .substring(0, Math.min(RECORDED_NAME_MAX, client.name().length()));
+    }
+
+    /// The client's name, truncated because a [DeliveryRecord] retains it after the connection has closed.
+    String recordedName() {
+        return recordedName;
     }
 
     void pulled(long nowTicks) {

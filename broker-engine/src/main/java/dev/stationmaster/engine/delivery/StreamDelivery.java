@@ -27,18 +27,20 @@ public final class StreamDelivery {
     private final PartitionView partition;
     private final TreeMap<String, ConsumerDelivery> consumers = new TreeMap<>();
     private final StreamCopiers copies;
+    private final DeliveryRecorder deliveryRecorder;
     private long storedCount;
     private boolean closed;
-    private @Nullable DeliveryRecord record;
 
     public StreamDelivery(DeliveryHost host, PartitionView partition) {
         this.host = host;
         this.partition = partition;
         this.copies = new StreamCopiers(host.context(), partition, host.router(), host.node());
+        this.deliveryRecorder = new DeliveryRecorder(host.context(), host.recordingBudget());
     }
 
     /// Opens a desk for each replicated consumer, and copies what the stream copies.
     public void open() {
+        deliveryRecorder.open();
         copies.follow();
         for (ConsumerView view : partition.consumers()) {
             openReplicated(view);
@@ -121,6 +123,9 @@ public final class StreamDelivery {
             openReplicated(view);
             tell(view.config(), Advisories.Action.CREATED);
         } else {
+            if (desk.config().maxAckPending() != view.config().maxAckPending()) {
+                noteReconfigured(name);
+            }
             desk.configure(view.config());
         }
     }
@@ -135,7 +140,6 @@ public final class StreamDelivery {
         }
     }
 
-    /// Puts it on record while somebody looks. Most messages pass here twice, so the clock is not read again.
     void note(
             DeliveryEvents.Kind kind,
             String consumer,
@@ -143,26 +147,12 @@ public final class StreamDelivery {
             long sequence,
             int deliveries,
             long ticks) {
-        if (record == null) {
-            return;
-        }
-        if (record.isOver(ticks)) {
-            record = null;
-        } else {
-            record.add(kind, consumer, reader, sequence, deliveries, ticks);
-        }
+        deliveryRecorder.add(kind, consumer, reader, sequence, deliveries, ticks);
     }
 
-    /// Tells what happened to deliveries, and has it recorded for a while longer.
+    /// Returns recorded delivery events, and extends or suspends the recording as requested.
     public DeliveryEvents.Page events(DeliveryEvents request) {
-        DeliveryRecord current = record;
-        if (current == null || current.isOver(context().ticker())) {
-            current = new DeliveryRecord(context().leaderTimeNanos());
-            record = current;
-        }
-        current.keepUntil(context().ticker() + request.keepMillis() * 1_000_000);
-        long offset = context().leaderTimeNanos() - context().ticker();
-        return current.page(host.node(), request.after(), request.limit(), offset);
+        return deliveryRecorder.page(host.node(), request);
     }
 
     private void openReplicated(ConsumerView view) {
@@ -205,9 +195,20 @@ public final class StreamDelivery {
         if (desk != null) {
             desk.close(reason);
             if (reason == CloseReason.DELETED) {
+                noteReconfigured(name);
                 tell(desk.config(), Advisories.Action.DELETED);
             }
         }
+    }
+
+    private void noteReconfigured(String consumer) {
+        note(
+                DeliveryEvents.Kind.MOVED,
+                consumer,
+                null,
+                0,
+                DeliveryEvents.RECONFIGURED,
+                context().ticker());
     }
 
     private void tell(ConsumerConfig consumer, Advisories.Action action) {
@@ -254,6 +255,7 @@ public final class StreamDelivery {
 
     public void closeAll(CloseReason reason) {
         closed = true;
+        deliveryRecorder.close();
         copies.close();
         List.copyOf(consumers.keySet()).forEach(name -> close(name, reason));
     }

@@ -84,7 +84,10 @@ final class ConsumerAdmin {
                 .filter(asked -> asked.limit() > 0
                         && asked.limit() <= DeliveryEvents.EVENTS_MAX
                         && asked.keepMillis() > 0
-                        && asked.keepMillis() <= DeliveryEvents.KEEP_MILLIS_MAX);
+                        && asked.keepMillis() <= DeliveryEvents.KEEP_MILLIS_MAX
+                        && (asked.suspendMillis() == null
+                                || (asked.suspendMillis() >= 0
+                                        && asked.suspendMillis() <= DeliveryEvents.KEEP_MILLIS_MAX)));
         if (stream == null || request.isEmpty()) {
             return DeliveryEvents.Page.without(stream == null ? ConsumerResult.UNKNOWN_STREAM : ConsumerResult.INVALID);
         }

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.ConsumerDelivery.CloseReason;
 import dev.stationmaster.engine.delivery.DeadLetterSink;
 import dev.stationmaster.engine.delivery.FailedDelivery;
+import dev.stationmaster.engine.delivery.RecordingBudget;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
@@ -42,6 +43,7 @@ public final class GroupLeader implements LeaderSide {
     private final Partitions partitions;
     private final Router router;
     private final DeadLetterSink deadLetters;
+    private final RecordingBudget recordingBudget;
     private final int node;
     private final String serverName;
     private final LeaderApi calls;
@@ -73,6 +75,7 @@ public final class GroupLeader implements LeaderSide {
             Partitions partitions,
             Router router,
             DeadLetterSink deadLetters,
+            RecordingBudget recordingBudget,
             int node,
             String serverName,
             String domain,
@@ -85,6 +88,7 @@ public final class GroupLeader implements LeaderSide {
         this.serverName = serverName;
         this.router = router;
         this.deadLetters = deadLetters;
+        this.recordingBudget = recordingBudget;
         this.advisories = new Advisories(new Events(router, node, context::leaderTimeNanos, domain));
         this.republisher = new Republisher(router, node);
         this.guards =
@@ -106,6 +110,10 @@ public final class GroupLeader implements LeaderSide {
 
     DeadLetterSink deadLetters() {
         return deadLetters;
+    }
+
+    RecordingBudget recordingBudget() {
+        return recordingBudget;
     }
 
     Advisories advisories() {

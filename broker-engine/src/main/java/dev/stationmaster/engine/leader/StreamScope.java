@@ -5,6 +5,7 @@ import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.ConsumerDelivery.CloseReason;
 import dev.stationmaster.engine.delivery.DeadLetterSink;
 import dev.stationmaster.engine.delivery.DeliveryHost;
+import dev.stationmaster.engine.delivery.RecordingBudget;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupRequest;
@@ -78,6 +79,11 @@ final class StreamScope implements GroupScope, DeliveryHost {
     @Override
     public DeadLetterSink deadLetters() {
         return leader.deadLetters();
+    }
+
+    @Override
+    public RecordingBudget recordingBudget() {
+        return leader.recordingBudget();
     }
 
     @Override

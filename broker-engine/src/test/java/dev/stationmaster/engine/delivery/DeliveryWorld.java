@@ -41,7 +41,16 @@ public final class DeliveryWorld implements DeadLetterSink {
 
     public void takeOver() {
         desk = new GroupLeader(
-                group, group, router, this, 1, "node-1", "", AccountUsage.unlimited(), ClusterFacts.NONE);
+                group,
+                group,
+                router,
+                this,
+                RecordingBudget.ofHeap(true),
+                1,
+                "node-1",
+                "",
+                AccountUsage.unlimited(),
+                ClusterFacts.NONE);
         group.lead(desk);
     }
 

@@ -152,7 +152,51 @@ class ConsumerAdminTest {
     }
 
     @Test
-    void whatHappensIsOnRecordWhileSomebodyLooks() {
+    void deliveriesAreRecordedWithoutARequest() {
+        pull(1).forEach(message -> world.ack(message, "+ACK"));
+        world.group.advance(240_000);
+        assertThat(events(0).events())
+                .map(event -> event.kind() + " " + event.sequence())
+                .containsExactly("DELIVERED 1", "ACKED 1");
+    }
+
+    @Test
+    void recordingResumesWhenASuspensionExpires() {
+        suspend(1_000);
+        pull(1);
+        world.group.advance(1_000);
+        pull(1);
+        assertThat(events(0).events())
+                .extracting(DeliveryEvents.Event::sequence)
+                .containsExactly(2L);
+    }
+
+    @Test
+    void aRequestOfAnOlderGatewayIsServed() {
+        pull(1);
+        assertThat(world.call(DeliveryEvents.SUBJECTS + "S", "{\"after\":0,\"limit\":9,\"keepMillis\":9}")
+                        .path("events"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aNewLimitOfUnacknowledgedMessagesIsRecorded() {
+        world.consumer("S", "d", "");
+        assertThat(events(0).events()).isEmpty();
+        world.consumer("S", "d", "\"max_ack_pending\":1");
+        assertThat(events(0).events())
+                .map(event -> event.kind() + " " + event.deliveries())
+                .containsExactly("MOVED " + DeliveryEvents.RECONFIGURED);
+    }
+
+    private void suspend(long millis) {
+        ask(DeliveryEvents.SUBJECTS, new DeliveryEvents(0, 1, 1, millis), DeliveryEvents.Page.class);
+        world.group.advance(2);
+    }
+
+    @Test
+    void aSuspendedStreamIsRecordedOnlyOnRequest() {
+        suspend(120_000);
         pull(1).forEach(message -> world.ack(message, "+ACK"));
         DeliveryEvents.Page page = events(0);
         assertThat(page.events()).isEmpty();
@@ -184,9 +228,9 @@ class ConsumerAdminTest {
         world.group.abdicate();
         world.takeOver();
         world.ack(messages.get(1), "+ACK");
-        events(0);
+        long before = events(0).last();
         pull(2);
-        assertThat(events(0).events())
+        assertThat(events(before).events())
                 .map(event -> event.kind() + " " + event.sequence())
                 .containsExactly("DELIVERED 11", "MOVED 0", "DELIVERED 13");
     }

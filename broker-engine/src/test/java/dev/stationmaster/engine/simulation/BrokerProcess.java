@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.simulation;
 
 import dev.stationmaster.engine.account.AccountUsage;
+import dev.stationmaster.engine.delivery.RecordingBudget;
 import dev.stationmaster.engine.group.GroupMachine;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
@@ -107,6 +108,7 @@ final class BrokerProcess implements SteppedReplica.Host {
                 partitions,
                 simulation.seams.router(gateway, this::request),
                 gateway,
+                RecordingBudget.ofHeap(true),
                 node(),
                 "node-" + node(),
                 "",

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.deadletter.DeadLetterWriter;
 import dev.stationmaster.engine.deadletter.Resend;
 import dev.stationmaster.engine.delivery.FakeGroup;
 import dev.stationmaster.engine.delivery.FakeRouter;
+import dev.stationmaster.engine.delivery.RecordingBudget;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.GroupClient;
@@ -89,7 +90,16 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
         users.put("root", new UserRef("root", "root", "", false, List.of(), List.of(), List.of(), List.of()));
         office = new DeadLetterWriter(this, router, Optional.of(stores.deadLetters()), 1);
         desk = new GroupLeader(
-                group, group, router, office, 1, "node-1", "", AccountUsage.unlimited(), ClusterFacts.NONE);
+                group,
+                group,
+                router,
+                office,
+                RecordingBudget.ofHeap(true),
+                1,
+                "node-1",
+                "",
+                AccountUsage.unlimited(),
+                ClusterFacts.NONE);
         group.lead(desk);
         ClientChanges changes = new ClientChanges(entry -> stores.audit().addAll(List.of(entry)), Instant::now);
         Inquiries inquiries = new Inquiries(router, this, 1);

@@ -27,6 +27,12 @@ public final class GroupEndpoints {
             Parameter.count("limit").or(1_000).means("Maximum number of groups; `total` reports the full count");
     public static final Parameter.Whole PARTITION = Parameter.count("partition").means("Partition number");
     public static final Parameter.Whole SEQUENCE = Parameter.whole("sequence", 0, Long.MAX_VALUE);
+    public static final Parameter.Whole MARKS = Parameter.whole("marks", 1, OrderView.MARKS_MAX)
+            .or(OrderView.MARKS_DEFAULT)
+            .means("Maximum number of deliveries for each partition; the newest are returned");
+    public static final Parameter.Whole UNTIL = Parameter.whole("until", 0, Long.MAX_VALUE)
+            .or(0)
+            .means("Leave out deliveries after this time, in milliseconds since 1970; 0 for no limit");
     public static final Parameter.Whole ID = Parameter.whole("id", 0, Long.MAX_VALUE);
 
     public static final ApiEndpoint<Void, GroupsView> LIST = ApiEndpoint.get("/api/console/groups", AUTHENTICATED)
@@ -73,8 +79,9 @@ public final class GroupEndpoints {
     public static final ApiEndpoint<Void, OrderView> GET_ORDER = ApiEndpoint.get(
                     "/api/console/groups/{station}/{group}/order", new Read(path("station")))
             .summary("Get the recorded deliveries of a consumer group and an analysis of their order")
+            .parameters(MARKS, UNTIL)
             .returns(OrderView.class)
-            .errors(404);
+            .errors(400, 404);
 
     public static final ApiEndpoint<Void, JourneyView> GET_JOURNEY = ApiEndpoint.get(
                     "/api/console/stations/{name}/messages/{partition}/{sequence}/journey", new Read(path("name")))

@@ -251,7 +251,15 @@ final class Sites {
         StationQuery station =
                 new StationQuery(watch, watching.history(), stations, metadata, deadLetters, brokers.internal());
         return new StationRoutes(
-                list, station, stations, new StationEditor(brokers.internal(), stations, station, metadata.tags()));
+                list,
+                station,
+                stations,
+                new StationEditor(
+                        brokers.internal(),
+                        stations,
+                        station,
+                        metadata.tags(),
+                        watching.recordings().settings()));
     }
 
     private SessionView.Endpoints endpoints() {

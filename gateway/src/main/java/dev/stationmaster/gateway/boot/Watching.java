@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.events.Events;
 import dev.stationmaster.gateway.group.Recordings;
 import dev.stationmaster.gateway.history.History;
 import dev.stationmaster.gateway.notify.Notifier;
+import dev.stationmaster.gateway.station.RecordingSettings;
 import dev.stationmaster.gateway.watch.RowWatch;
 import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.MetadataStores;
@@ -45,7 +46,7 @@ record Watching(
         return new Watching(
                 watch,
                 rows,
-                new Recordings(brokers.internal(), watch, metadata.settings()),
+                new Recordings(brokers.internal(), watch, new RecordingSettings(metadata.settings())),
                 new Notifier(metadata, events, watch::look, seal, folder),
                 history,
                 events,

@@ -7,14 +7,30 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param leader node that leads the partition now, 0 for none
 /// @param recordedSinceMillis deliveries before this are not known; null when none are recorded
+/// @param deleted whether the station no longer stores the message. `message` then has no headers or payload, and its
+///     `storedMillis` is 0 unless a dead letter has kept it.
 public record JourneyView(
-        MessagesView.Message message, int leader, @Nullable Long recordedSinceMillis, List<Line> groups) {
+        MessagesView.Message message,
+        int leader,
+        @Nullable Long recordedSinceMillis,
+        List<Line> groups,
+        boolean deleted) {
+
+    public JourneyView(
+            MessagesView.Message message, int leader, @Nullable Long recordedSinceMillis, List<Line> groups) {
+        this(message, leader, recordedSinceMillis, groups, false);
+    }
 
     /// The message as one consumer group has it.
     ///
     /// @param state as in [MessagesView.Delivery]
     /// @param steps that are on record, old to new
-    public record Line(String group, int members, String state, List<Step> steps) {
+    /// @param overtakenBy newer messages that were first delivered between its first and last recorded delivery
+    public record Line(String group, int members, String state, List<Step> steps, int overtakenBy) {
+        public Line(String group, int members, String state, List<Step> steps) {
+            this(group, members, state, steps, 0);
+        }
+
         public Line {
             steps = List.copyOf(steps);
         }
@@ -23,7 +39,18 @@ public record JourneyView(
     /// @param member `""` when it is not known
     /// @param deliveries so far
     /// @param node that recorded it
-    public record Step(What what, long atMillis, String member, int deliveries, int node) {}
+    /// @param reason why the message became a dead letter, or how a delivery failed if no later step reports that;
+    ///     otherwise `""`
+    public record Step(What what, long atMillis, String member, int deliveries, int node, String reason) {
+        public Step {
+            // Older gateways send none.
+            reason = reason == null ? "" : reason;
+        }
+
+        public Step(What what, long atMillis, String member, int deliveries, int node) {
+            this(what, atMillis, member, deliveries, node, "");
+        }
+    }
 
     public enum What {
         DELIVERED,

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/groups/{station}/{group}/order`: the deliveries to a consumer group, and what they say of
 /// its order.
-/// Asking has them recorded for a while, unless the station's record is off.
+/// In the mode `WATCHED`, a request starts the recording.
 ///
 /// @param recording whether deliveries are on record at all
 /// @param sinceMillis when the record begins, since 1970; null while there is none
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param members that got them
 /// @param maxAckPending how many messages of a partition may be out; -1 for any number
 /// @param counts findings by kind
-/// @param findings the first thousand, in the order of time
+/// @param findings the newest thousand, oldest first
 /// @param otherGroups that read the station too: order holds in each of them, not between them
 public record OrderView(
         Recording recording,
@@ -29,11 +29,18 @@ public record OrderView(
         List<Hole> holes,
         List<String> otherGroups) {
 
+    /// Marks of each lane, unless the request asks for another number.
+    public static final int MARKS_DEFAULT = 400;
+
+    /// Marks of all lanes together.
+    public static final int MARKS_MAX = 20_000;
+
     /// When a station's deliveries are recorded.
     public enum Recording {
         OFF,
         /// While somebody looks, and a little longer.
         WATCHED,
+        /// The default.
         ALWAYS
     }
 
@@ -41,7 +48,12 @@ public record OrderView(
     ///
     /// @param marks the newest deliveries, old to new
     /// @param waiting messages that are not delivered yet
-    public record Lane(int partition, List<Mark> marks, long waiting) {
+    /// @param earlier recorded deliveries before the first mark
+    public record Lane(int partition, List<Mark> marks, long waiting, long earlier) {
+        public Lane(int partition, List<Mark> marks, long waiting) {
+            this(partition, marks, waiting, 0);
+        }
+
         public Lane {
             marks = List.copyOf(marks);
         }

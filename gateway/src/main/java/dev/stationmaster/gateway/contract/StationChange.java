@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param dlsStation station that dead letters are copied to, `""` for none
 /// @param addTags 1 to 20 characters each; one that is there already is as good
 /// @param dryRun whether to say only what it would remove
+/// @param recording when deliveries are recorded: `always`, `watched` or `off`
 public record StationChange(
         @Nullable String retentionType,
         @Nullable Long retentionValue,
@@ -20,7 +21,34 @@ public record StationChange(
         @Nullable String dlsStation,
         @Nullable List<String> addTags,
         @Nullable List<String> removeTags,
-        @Nullable Boolean dryRun) {
+        @Nullable Boolean dryRun,
+        @Nullable String recording) {
+
+    /// The values of [#recording()], the default first.
+    public static final List<String> RECORDING_MODES = List.of("always", "watched", "off");
+
+    public StationChange(
+            @Nullable String retentionType,
+            @Nullable Long retentionValue,
+            @Nullable Long idempotencyWindowMillis,
+            @Nullable Boolean dlsPoison,
+            @Nullable Boolean dlsSchemaverse,
+            @Nullable String dlsStation,
+            @Nullable List<String> addTags,
+            @Nullable List<String> removeTags,
+            @Nullable Boolean dryRun) {
+        this(
+                retentionType,
+                retentionValue,
+                idempotencyWindowMillis,
+                dlsPoison,
+                dlsSchemaverse,
+                dlsStation,
+                addTags,
+                removeTags,
+                dryRun,
+                null);
+    }
 
     /// @param settings as they are now
     /// @param removal what a dry run says of stored messages, else null
@@ -55,7 +83,8 @@ public record StationChange(
                 dlsStation,
                 addTags,
                 removeTags,
-                isDryRun);
+                isDryRun,
+                recording);
     }
 
     /// Whether nothing is to be changed.

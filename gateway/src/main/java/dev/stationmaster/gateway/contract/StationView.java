@@ -20,6 +20,7 @@ public record StationView(
 
     /// @param retention in words
     /// @param dlsStation station that dead letters are copied to, `""` for none
+    /// @param recording when deliveries are recorded: `always`, `watched` or `off`; null if unknown
     public record Settings(
             String name,
             String retentionType,
@@ -36,7 +37,45 @@ public record StationView(
             String sync,
             String createdBy,
             long createdAtMillis,
-            List<String> tags) {}
+            List<String> tags,
+            @Nullable String recording) {
+        public Settings(
+                String name,
+                String retentionType,
+                long retentionValue,
+                String retention,
+                String storage,
+                int replicas,
+                int partitions,
+                long idempotencyWindowMillis,
+                boolean dlsPoison,
+                boolean dlsSchemaverse,
+                String dlsStation,
+                String schema,
+                String sync,
+                String createdBy,
+                long createdAtMillis,
+                List<String> tags) {
+            this(
+                    name,
+                    retentionType,
+                    retentionValue,
+                    retention,
+                    storage,
+                    replicas,
+                    partitions,
+                    idempotencyWindowMillis,
+                    dlsPoison,
+                    dlsSchemaverse,
+                    dlsStation,
+                    schema,
+                    sync,
+                    createdBy,
+                    createdAtMillis,
+                    tags,
+                    null);
+        }
+    }
 
     /// All connections of one producer name.
     ///

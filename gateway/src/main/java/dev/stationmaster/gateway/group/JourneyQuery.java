@@ -1,27 +1,22 @@
 package dev.stationmaster.gateway.group;
 
-import dev.stationmaster.engine.contract.DeliveryEvents;
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.JourneyView;
-import dev.stationmaster.gateway.contract.JourneyView.Step;
-import dev.stationmaster.gateway.contract.JourneyView.What;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.message.MessagesQuery;
+import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.DeadLetter;
-import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/stations/{name}/messages/{partition}/{sequence}/journey`. Thread-safe.
 public final class JourneyQuery {
-    private static final int LETTERS_MAX = 2_000;
-
     private final MessagesQuery messages;
     private final Watch watch;
     private final Recordings recordings;
@@ -34,67 +29,100 @@ public final class JourneyQuery {
         this.metadata = metadata;
     }
 
+    /// A message that retention has deleted still has a journey while its deliveries or its dead letter are kept.
+    ///
     /// @throws Refusal `UNKNOWN`
     public JourneyView view(String name, int partition, long sequence) throws InterruptedException {
-        MessagesView.Message message = messages.whole(name, partition, sequence);
         StationFigures station = watch.lookFor(name, seen -> seen.station(name).isPresent())
                 .station(name)
                 .orElseThrow(() -> Refusal.unknownStation(name));
-        Optional<Recording> recording = recordings.look(station.facts());
-        List<Recording.Noted> events = recording.map(record -> record.events(partition)).orElse(List.of()).stream()
-                .filter(event -> event.sequence() == sequence)
-                .toList();
-        List<DeadLetter> letters = letters(station.name(), partition, sequence);
+        Optional<StationFigures.OnPartition> place = station.partitions().stream()
+                .filter(on -> on.partition().partition() == partition)
+                .findFirst();
+        Optional<Recording> recording = place.flatMap(_ -> recordings.look(station.facts()));
+        List<Recording.Noted> events =
+                recording.map(record -> record.events(partition)).orElse(List.of());
+        DeadLetter letter =
+                place.flatMap(on -> letter(on.partition(), sequence)).orElse(null);
+        MessagesView.Message message;
+        boolean isDeleted = false;
+        try {
+            message = messages.whole(name, partition, sequence);
+        } catch (Refusal refusal) {
+            boolean isRecorded = sequence > 0 && events.stream().anyMatch(event -> event.sequence() == sequence);
+            if (refusal.kind() != Refusal.Kind.UNKNOWN || (letter == null && !isRecorded)) {
+                throw refusal;
+            }
+            message = deleted(station, partition, sequence, events, letter);
+            isDeleted = true;
+        }
         return new JourneyView(
                 message,
-                station.partitions().stream()
-                        .filter(on -> on.partition().partition() == partition)
-                        .findFirst()
-                        .map(StationFigures.OnPartition::leader)
-                        .orElse(0),
-                recording.map(Recording::sinceMillis).orElse(null),
+                place.map(StationFigures.OnPartition::leader).orElse(0),
+                recording.map(record -> record.sinceMillis(partition)).orElse(null),
                 message.delivery().stream()
-                        .map(delivery -> line(station.name(), delivery, events, letters))
-                        .toList());
+                        .map(delivery -> line(station.name(), sequence, delivery, events, letter))
+                        .toList(),
+                isDeleted);
     }
 
-    private List<DeadLetter> letters(String station, int partition, long sequence) {
+    private Optional<DeadLetter> letter(StationsReply.Partition partition, long sequence) {
         try {
-            return metadata.deadLetters().list(DeadLetterStore.Filter.ofStation(station, LETTERS_MAX, 0)).stream()
-                    .filter(letter -> letter.partition() == partition && letter.sequence() == sequence)
-                    .toList();
+            return metadata.deadLetters().byMessage(Long.parseLong(partition.streamId()), sequence);
         } catch (MetadataException _) {
-            return List.of();
+            return Optional.empty();
         }
     }
 
-    private JourneyView.Line line(
-            String station, MessagesView.Delivery delivery, List<Recording.Noted> events, List<DeadLetter> letters) {
-        MemberNames members = MemberNames.of(metadata, station, delivery.group());
-        List<Step> steps = new ArrayList<>();
-        events.stream()
-                .filter(event -> event.group().equals(delivery.group()))
-                .forEach(event -> steps.add(new Step(
-                        what(event.kind()),
-                        event.atMillis(),
-                        members.of(event.client()),
-                        event.deliveries(),
-                        event.node())));
-        letters.stream()
-                .filter(letter -> letter.groups().contains(delivery.group()))
-                .forEach(letter -> steps.add(
-                        new Step(What.DEAD_LETTER, letter.lastAt().toEpochMilli(), "", letter.deliveries(), 0)));
-        steps.sort(Comparator.comparingLong(Step::atMillis));
-        return new JourneyView.Line(delivery.group(), members.connected(), delivery.state(), steps);
+    /// What is left of a deleted message; its groups are those with a recorded delivery or a dead letter.
+    private static MessagesView.Message deleted(
+            StationFigures station,
+            int partition,
+            long sequence,
+            List<Recording.Noted> events,
+            @Nullable DeadLetter letter) {
+        List<MessagesView.Delivery> groups = station.groups().stream()
+                .map(GroupFigures::name)
+                .filter(group -> isDeadIn(letter, group)
+                        || events.stream()
+                                .anyMatch(event -> event.sequence() == sequence
+                                        && event.group().equals(group)))
+                .map(group -> new MessagesView.Delivery(group, "settled"))
+                .toList();
+        return new MessagesView.Message(
+                partition,
+                sequence,
+                letter == null ? 0 : letter.sentAt().toEpochMilli(),
+                letter == null ? "" : letter.producer(),
+                letter == null ? 0 : letter.size(),
+                List.of(),
+                "",
+                true,
+                groups);
     }
 
-    private static What what(DeliveryEvents.Kind kind) {
-        return switch (kind) {
-            case DELIVERED, MOVED -> What.DELIVERED;
-            case ACKED -> What.ACKED;
-            case NAKED -> What.GIVEN_BACK;
-            case GIVEN_UP -> What.GIVEN_UP;
-            case EXHAUSTED -> What.EXHAUSTED;
-        };
+    private static boolean isDeadIn(@Nullable DeadLetter letter, String group) {
+        return letter != null && letter.groups().contains(group);
+    }
+
+    private JourneyView.Line line(
+            String station,
+            long sequence,
+            MessagesView.Delivery delivery,
+            List<Recording.Noted> events,
+            @Nullable DeadLetter letter) {
+        String group = delivery.group();
+        MemberNames members = MemberNames.of(metadata, station, group);
+        List<Recording.Noted> ofGroup =
+                events.stream().filter(event -> event.group().equals(group)).toList();
+        List<Recording.Noted> ofMessage =
+                ofGroup.stream().filter(event -> event.sequence() == sequence).toList();
+        boolean isDead = isDeadIn(letter, group);
+        return new JourneyView.Line(
+                group,
+                members.connected(),
+                isDead ? "dead" : delivery.state(),
+                JourneySteps.of(group, ofMessage, isDead ? letter : null, members),
+                JourneySteps.overtakenBy(ofGroup, sequence));
     }
 }

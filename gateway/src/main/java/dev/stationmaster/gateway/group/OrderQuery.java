@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.group;
 
 import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
+import dev.stationmaster.engine.contract.DeliveryEvents;
 import dev.stationmaster.engine.contract.DeliveryEvents.Kind;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
@@ -20,6 +21,7 @@ import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.MetadataStores;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,9 @@ import java.util.Optional;
 
 /// `GET /api/console/groups/{station}/{group}/order`. Thread-safe.
 public final class OrderQuery {
-    private static final int MARKS_MAX = 400;
+    /// A member counts for the guarantee if it got a message this long before the group's last delivery, or later.
+    private static final long RECENT_MILLIS = 60_000;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Watch watch;
@@ -42,8 +46,10 @@ public final class OrderQuery {
         this.metadata = metadata;
     }
 
+    /// @param marksMax for each partition; fewer if all together would exceed [OrderView#MARKS_MAX]
+    /// @param untilMillis of the newest mark, 0 for no limit; it does not limit the findings or the guarantee
     /// @throws Refusal `UNKNOWN`
-    public OrderView view(String station, String name) {
+    public OrderView view(String station, String name, int marksMax, long untilMillis) {
         Picture picture = watch.lookFor(
                 station, seen -> GroupQuery.find(seen, station, name).isPresent());
         StationFigures figures = picture.station(station).orElseThrow(() -> Refusal.unknownStation(station));
@@ -53,19 +59,33 @@ public final class OrderQuery {
         MemberNames members = MemberNames.of(metadata, figures.name(), group.name());
         OrderJudge judge = new OrderJudge((partition, first, last) -> !isThere(figures, partition, first, last));
         List<OrderView.Lane> lanes = new ArrayList<>();
+        List<Recording.Noted> evidence = new ArrayList<>();
+        int limit = Math.min(
+                marksMax, OrderView.MARKS_MAX / Math.max(1, group.partitions().size()));
         for (GroupFigures.OnPartition on : group.partitions()) {
             List<Recording.Noted> events =
                     recording.map(record -> record.events(on.partition())).orElse(List.of()).stream()
                             .filter(event -> event.group().equals(group.name())
                                     || event.group().isEmpty())
                             .toList();
-            events.forEach(event -> tell(judge, event, members));
+            evidence.addAll(sinceReconfigured(events));
+            List<Mark> marks = marks(events, members).stream()
+                    .filter(mark -> untilMillis == 0 || mark.atMillis() <= untilMillis)
+                    .toList();
+            int earlier = Math.max(0, marks.size() - limit);
             lanes.add(new OrderView.Lane(
-                    on.partition(), marks(events, members), on.consumer().undelivered()));
+                    on.partition(),
+                    marks.subList(earlier, marks.size()),
+                    on.consumer().undelivered(),
+                    earlier));
         }
-        int readers = Math.max(judge.members().size(), members.connected());
+        List<Recording.Noted> merged = evidence.stream()
+                .sorted(Comparator.comparingLong(Recording.Noted::atNanos))
+                .toList();
+        merged.forEach(event -> tell(judge, event, members));
+        int readers = Math.max(recentMembers(merged, members), members.connected());
         return new OrderView(
-                recordings.mode(figures.name()),
+                recordings.mode(figures.facts()),
                 recording.map(Recording::sinceMillis).orElse(null),
                 Guarantee.of(
                         judge.deliveries(),
@@ -83,6 +103,26 @@ public final class OrderQuery {
                         .map(GroupFigures::name)
                         .filter(other -> !other.equals(group.name()))
                         .toList());
+    }
+
+    /// Deliveries under other settings, or to an earlier group of this name, are no evidence for the current guarantee.
+    private static List<Recording.Noted> sinceReconfigured(List<Recording.Noted> events) {
+        for (int i = events.size() - 1; i >= 0; i--) {
+            if (events.get(i).kind() == Kind.MOVED && events.get(i).deliveries() == DeliveryEvents.RECONFIGURED) {
+                return events.subList(i + 1, events.size());
+            }
+        }
+        return events;
+    }
+
+    private static int recentMembers(List<Recording.Noted> events, MemberNames members) {
+        List<Recording.Noted> deliveries =
+                events.stream().filter(event -> event.kind() == Kind.DELIVERED).toList();
+        return (int) deliveries.stream()
+                .filter(event -> event.atMillis() >= deliveries.getLast().atMillis() - RECENT_MILLIS)
+                .map(event -> members.of(event.client()))
+                .distinct()
+                .count();
     }
 
     private static void tell(OrderJudge judge, Recording.Noted event, MemberNames members) {
@@ -103,7 +143,8 @@ public final class OrderQuery {
         List<Mark> marks = new ArrayList<>();
         Map<Long, Integer> open = new HashMap<>();
         for (Recording.Noted event : events) {
-            Integer before = open.remove(event.sequence());
+            // A negative ack of the last allowed delivery is followed by EXHAUSTED, which decides the outcome.
+            Integer before = event.kind() == Kind.NAKED ? open.get(event.sequence()) : open.remove(event.sequence());
             if (before != null) {
                 marks.set(before, with(marks.get(before), outcome(event.kind())));
             }
@@ -117,7 +158,7 @@ public final class OrderQuery {
                         Outcome.IN_HAND));
             }
         }
-        return marks.subList(Math.max(0, marks.size() - MARKS_MAX), marks.size());
+        return marks;
     }
 
     private static Outcome outcome(Kind next) {

@@ -21,13 +21,15 @@ import tools.jackson.core.JacksonException;
 /// record is kept here when it is lost, and the time for which nothing is known is told. Thread-safe.
 final class Recording {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final int EVENTS_MAX = 20_000;
-    private static final int PAGES_MAX = 4;
+    private static final int PAGES_MAX = 6;
     private static final int HOLES_MAX = 20;
     private static final long MILLI = 1_000_000;
 
     /// Longer than the pause between two questions, however slow the machine is.
     private static final long KEEP_MILLIS = 20_000;
+
+    /// The most that a leader keeps for one partition.
+    static final int EVENTS_MAX = 1 << 15;
 
     /// Something that happened to a delivery.
     ///
@@ -48,21 +50,52 @@ final class Recording {
     }
 
     private static final class Lane {
-        final Deque<Noted> events = new ArrayDeque<>();
+        Deque<Noted> events = new ArrayDeque<>();
+
+        /// The most events that `events` has held; its array does not shrink by itself.
+        int peak;
+
         String record = "";
         long last;
         int node;
         long knownUntilNanos;
         long sinceNanos;
         boolean isLeftBehind;
+
+        /// Whether events were dropped while the station was not watched; the leader may still have them.
+        boolean isTruncated;
     }
 
     private final Map<Integer, Lane> lanes = new TreeMap<>();
     private final List<OrderView.Hole> holes = new ArrayList<>();
 
-    /// Asks the leaders what happened since the last time, and has them go on.
-    void gather(BrokerLink link, StationsReply.Station station) {
-        for (StationsReply.Partition partition : station.partitionList()) {
+    /// Events kept for each partition.
+    private int capacity = EVENTS_MAX;
+
+    private boolean isWatched = true;
+
+    /// Sets the number of events kept for each partition, and drops the oldest beyond it.
+    synchronized void limit(int events, boolean watched) {
+        capacity = Math.clamp(events, 1, EVENTS_MAX);
+        isWatched = watched;
+        lanes.values().forEach(this::trim);
+    }
+
+    private void trim(Lane lane) {
+        lane.peak = Math.max(lane.peak, lane.events.size());
+        while (lane.events.size() > capacity) {
+            lane.sinceNanos = lane.events.removeFirst().atNanos();
+            lane.isTruncated |= !isWatched;
+        }
+        if (lane.peak > 2 * capacity) {
+            lane.events = new ArrayDeque<>(lane.events);
+            lane.peak = lane.events.size();
+        }
+    }
+
+    /// Reads the new events of these partitions from their leaders.
+    void gather(BrokerLink link, List<StationsReply.Partition> partitions) {
+        for (StationsReply.Partition partition : partitions) {
             try {
                 boolean isMore = true;
                 for (int page = 0; page < PAGES_MAX && isMore; page++) {
@@ -83,7 +116,7 @@ final class Recording {
         DeliveryEvents.Page page = Json.read(
                 link.request(DeliveryEvents.SUBJECTS + partition.stream(), request, TIMEOUT),
                 DeliveryEvents.Page.class);
-        return page.result() == ConsumerResult.DONE && take(partition.partition(), page);
+        return page.result() == ConsumerResult.DONE && take(partition.partition(), after, page);
     }
 
     private Lane lane(int partition) {
@@ -91,8 +124,19 @@ final class Recording {
     }
 
     /// @return whether there is more to ask for
-    private synchronized boolean take(int partition, DeliveryEvents.Page page) {
+    private synchronized boolean take(int partition, long after, DeliveryEvents.Page page) {
         Lane lane = lane(partition);
+        if (after != lane.last) {
+            return true; // another thread has read a page meanwhile
+        }
+        if (isWatched && lane.isTruncated) {
+            lane.isTruncated = false;
+            if (lane.record.equals(page.record()) && page.first() <= lane.last - lane.events.size()) {
+                lanes.remove(partition);
+                holes.removeIf(hole -> hole.partition() == partition);
+                return true;
+            }
+        }
         boolean isFirst = lane.record.isEmpty();
         if (!isFirst && !lane.record.equals(page.record())) {
             // Numbers of the other record mean nothing in this one: what it begins with was left out of this
@@ -122,21 +166,18 @@ final class Recording {
                             : page.events().getFirst().atNanos());
         }
         if (isFirst) {
-            lane.sinceNanos = page.sinceNanos();
+            boolean isOverwritten = page.first() > 1 && !page.events().isEmpty();
+            lane.sinceNanos = isOverwritten ? page.events().getFirst().atNanos() : page.sinceNanos();
         }
         lane.record = page.record();
         lane.node = page.node();
         for (DeliveryEvents.Event event : page.events()) {
-            if (event.number() <= lane.last) {
-                continue; // somebody else asked at the same time
-            }
-            lane.events.addLast(noted(partition, page, event));
+            // Each page converts ticks with its own offset; sorting by time must still keep the order of a partition.
+            lane.knownUntilNanos = Math.max(lane.knownUntilNanos, event.atNanos());
+            lane.events.addLast(noted(partition, page, event, lane.knownUntilNanos));
             lane.last = event.number();
-            lane.knownUntilNanos = event.atNanos();
-            if (lane.events.size() > EVENTS_MAX) {
-                lane.sinceNanos = lane.events.removeFirst().atNanos();
-            }
         }
+        trim(lane);
         lane.knownUntilNanos = Math.max(lane.knownUntilNanos, page.sinceNanos());
         return lane.last < page.last();
     }
@@ -155,15 +196,16 @@ final class Recording {
                 page.node()));
     }
 
-    private static Noted noted(int partition, DeliveryEvents.Page page, DeliveryEvents.Event event) {
+    private static Noted noted(int partition, DeliveryEvents.Page page, DeliveryEvents.Event event, long atNanos) {
         return new Noted(
                 partition,
                 event.kind(),
                 event.sequence(),
-                name(page.consumers(), event.consumer()).replace('#', '.'),
-                name(page.readers(), event.reader()),
+                // Interned, because each page brings its own copies of the same few names.
+                name(page.consumers(), event.consumer()).replace('#', '.').intern(),
+                name(page.readers(), event.reader()).intern(),
                 event.deliveries(),
-                event.atNanos(),
+                atNanos,
                 page.node());
     }
 
@@ -176,8 +218,17 @@ final class Recording {
         return List.copyOf(lane(partition).events);
     }
 
+    /// The holes that the events still reach back to.
     synchronized List<OrderView.Hole> holes() {
-        return List.copyOf(holes);
+        return holes.stream()
+                .filter(hole -> hole.untilMillis() >= lane(hole.partition()).sinceNanos / MILLI)
+                .toList();
+    }
+
+    /// When the record of one partition begins; null before its leader has responded.
+    synchronized @Nullable Long sinceMillis(int partition) {
+        Lane lane = lane(partition);
+        return lane.record.isEmpty() ? null : (Long) (lane.sinceNanos / MILLI);
     }
 
     /// From when on all partitions are on record; null before a leader has answered.

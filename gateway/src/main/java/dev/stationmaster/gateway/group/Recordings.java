@@ -1,141 +1,213 @@
 package dev.stationmaster.gateway.group;
 
 import dev.stationmaster.engine.contract.StationsReply;
-import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.OrderView;
+import dev.stationmaster.gateway.station.RecordingSettings;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.MetadataException;
-import dev.stationmaster.metadata.SettingsStore;
-import java.util.Arrays;
-import java.util.Locale;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Which stations have their deliveries recorded, and the records. Thread-safe; one thread, `recordings`, gathers
-/// them.
+/// The gateway's copies of the leaders' delivery records, which outlive a leader change. A watched station is copied
+/// every second; other stations with deliveries are copied in turn, at a limited rate. Thread-safe.
 public final class Recordings implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Recordings.class);
-    private static final String SETTING = "delivery_record.";
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final int SETTINGS_ROUNDS = 10;
+    private static final Logger LOG = LoggerFactory.getLogger(Recordings.class);
+    private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long SETTINGS_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long BACKGROUND_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final int BACKGROUND_PARTITIONS_PER_SECOND = 20;
 
-    private record Active(Recording recording, long lookedAt) {}
+    /// Events of all watched stations together, and again of all others; an event needs about 60 bytes.
+    static final int EVENTS_MAX = 120_000;
+
+    /// The copy of one station. Times are those of [System#nanoTime()].
+    private static final class Copy {
+        final Recording recording = new Recording();
+        final StationsReply.Station station;
+        volatile long watchedUntil = System.nanoTime();
+        volatile long copiedAt = System.nanoTime() - BACKGROUND_NANOS;
+
+        /// [#deliveryCount] at the last background copy.
+        volatile long copiedCount;
+
+        Copy(StationsReply.Station station) {
+            this.station = station;
+        }
+
+        boolean isWatched() {
+            return watchedUntil - System.nanoTime() > 0;
+        }
+    }
 
     private final BrokerLink link;
     private final Watch watch;
-    private final SettingsStore settings;
-    private final Map<String, Active> active = new ConcurrentHashMap<>();
-    private final Thread thread;
-    // Written by the thread, read by any.
-    private volatile Set<String> always = Set.of();
+    private final RecordingSettings settings;
+    private final RecordingSuspender suspender;
+    private final Map<String, Copy> copies = new ConcurrentHashMap<>();
+    private final List<Thread> threads;
 
-    public Recordings(BrokerLink link, Watch watch, SettingsStore settings) {
+    // Confined to the background thread.
+    private Function<StationsReply.Station, OrderView.Recording> modes = _ -> OrderView.Recording.ALWAYS;
+    private long settingsReadAt = System.nanoTime() - SETTINGS_NANOS;
+    private long settingsChangeCount;
+
+    public Recordings(BrokerLink link, Watch watch, RecordingSettings settings) {
         this.link = link;
         this.watch = watch;
         this.settings = settings;
-        this.thread = Thread.ofVirtual().name("recordings").unstarted(this::run);
+        this.suspender = new RecordingSuspender(link);
+        // Two threads, so that a silent partition of another station does not delay a watched one.
+        this.threads = List.of(
+                Thread.ofVirtual().name("recordings-watched").unstarted(() -> everySecond(this::copyWatched)),
+                Thread.ofVirtual().name("recordings-background").unstarted(() -> everySecond(this::maintain)));
     }
 
     public Recordings start() {
-        thread.start();
+        threads.forEach(Thread::start);
         return this;
     }
 
-    private void run() {
+    public RecordingSettings settings() {
+        return settings;
+    }
+
+    /// While the database is unavailable, this is the default.
+    OrderView.Recording mode(StationsReply.Station station) {
+        return settings.mode(station).orElse(OrderView.Recording.ALWAYS);
+    }
+
+    /// The up-to-date record of a station, which then counts as watched for a while; empty if recording is off.
+    Optional<Recording> look(StationsReply.Station station) {
+        if (mode(station) == OrderView.Recording.OFF) {
+            copies.remove(station.name());
+            return Optional.empty();
+        }
+        Copy copy = copyOf(station);
+        boolean wasWatched = copy.isWatched();
+        copy.watchedUntil = System.nanoTime() + WATCH_NANOS;
+        if (!wasWatched || copy.recording.sinceMillis() == null) {
+            shareMemory();
+            copy.recording.gather(link, station.partitionList());
+        }
+        return Optional.of(copy.recording);
+    }
+
+    /// A station that was deleted and created again starts with an empty copy.
+    private Copy copyOf(StationsReply.Station station) {
+        return copies.merge(
+                station.name(),
+                new Copy(station),
+                (known, fresh) -> known.station.createdAt().equals(station.createdAt()) ? known : fresh);
+    }
+
+    private static void everySecond(Runnable task) {
         try {
-            for (long round = 0; ; round++) {
-                try {
-                    if (round % SETTINGS_ROUNDS == 0) {
-                        readSettings();
-                    }
-                    gather();
-                } catch (MetadataException e) {
-                    log.debug("Failed to read the delivery recording settings: {}", e.toString());
-                } catch (RuntimeException e) {
-                    log.warn("Failed to record deliveries: {}", e.toString());
-                }
+            while (true) {
                 TimeUnit.SECONDS.sleep(1);
+                try {
+                    task.run();
+                } catch (RuntimeException e) {
+                    LOG.warn("Failed to copy delivery records: {}", e.toString());
+                }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void readSettings() {
-        always = settings.all().entrySet().stream()
-                .filter(setting -> setting.getKey().startsWith(SETTING))
-                .filter(setting -> setting.getValue().equals(word(OrderView.Recording.ALWAYS)))
-                .map(setting -> setting.getKey().substring(SETTING.length()))
-                .collect(Collectors.toSet());
-    }
-
-    private void gather() {
-        always.forEach(station -> active.computeIfAbsent(station, _ -> new Active(new Recording(), System.nanoTime())));
-        active.entrySet()
-                .removeIf(entry -> !always.contains(entry.getKey())
-                        && System.nanoTime() - entry.getValue().lookedAt() > LOOK_NANOS);
-        Picture picture = active.isEmpty() ? null : watch.look();
-        if (picture != null) {
-            active.forEach((name, one) -> picture.station(name)
-                    .map(StationFigures::facts)
-                    .ifPresent(station -> one.recording().gather(link, station)));
+    private void copyWatched() {
+        shareMemory();
+        for (Copy copy : copies.values()) {
+            if (copy.isWatched()) {
+                copy.recording.gather(link, copy.station.partitionList());
+            }
         }
     }
 
-    private static String word(OrderView.Recording mode) {
-        return mode.name().toLowerCase(Locale.ROOT);
+    private void shareMemory() {
+        copies.values().stream()
+                .collect(Collectors.partitioningBy(Copy::isWatched))
+                .forEach((isWatched, some) -> {
+                    int partitions = some.stream()
+                            .mapToInt(copy -> copy.station.partitionList().size())
+                            .sum();
+                    some.forEach(copy -> copy.recording.limit(EVENTS_MAX / Math.max(1, partitions), isWatched));
+                });
     }
 
-    /// When a station is recorded.
-    public OrderView.Recording mode(String station) {
+    private void maintain() {
+        Picture picture = watch.look();
+        if (!picture.isKnown()) {
+            return;
+        }
+        maybeReadSettings(picture);
+        copies.values()
+                .removeIf(copy -> !copy.isWatched()
+                        && (modes.apply(copy.station) != OrderView.Recording.ALWAYS
+                                || picture.station(copy.station.name()).isEmpty()));
+        copyInBackground(picture);
+    }
+
+    private void maybeReadSettings(Picture picture) {
+        long changeCount = settings.changeCount();
+        if (changeCount == settingsChangeCount && System.nanoTime() - settingsReadAt < SETTINGS_NANOS) {
+            return;
+        }
+        settingsChangeCount = changeCount;
+        settingsReadAt = System.nanoTime();
         try {
-            String set = settings.get(SETTING + station).orElse(word(OrderView.Recording.WATCHED));
-            return OrderView.Recording.valueOf(set.toUpperCase(Locale.ROOT));
-        } catch (MetadataException _) {
-            return OrderView.Recording.WATCHED;
+            modes = settings.snapshot();
+        } catch (MetadataException e) {
+            LOG.debug("Failed to read the delivery recording settings: {}", e.toString());
+        }
+        suspender.renew(picture.all(), modes);
+    }
+
+    /// Copies the stations with new deliveries, starting with the one that has waited longest.
+    private void copyInBackground(Picture picture) {
+        record Due(StationFigures station, Copy copy, long count) {}
+        long now = System.nanoTime();
+        List<Due> due = picture.all().stream()
+                .filter(station -> station.isComplete() && deliveryCount(station) > 0)
+                .filter(station -> modes.apply(station.facts()) == OrderView.Recording.ALWAYS)
+                .map(station -> new Due(station, copyOf(station.facts()), deliveryCount(station)))
+                .filter(one -> !one.copy.isWatched()
+                        && one.count != one.copy.copiedCount
+                        && now - one.copy.copiedAt >= BACKGROUND_NANOS)
+                .sorted(Comparator.comparingLong(one -> one.copy.copiedAt - now))
+                .toList();
+        shareMemory();
+        int partitions = 0;
+        for (int i = 0; i < due.size() && partitions < BACKGROUND_PARTITIONS_PER_SECOND; i++) {
+            Due next = due.get(i);
+            next.copy.copiedAt = now;
+            next.copy.copiedCount = next.count;
+            next.copy.recording.gather(link, next.station.facts().partitionList());
+            partitions += next.station.facts().partitionList().size();
         }
     }
 
-    /// @param word `off`, `watched` or `always`
-    public void set(String station, String word) {
-        boolean isKnown = Arrays.stream(OrderView.Recording.values())
-                .anyMatch(mode -> word(mode).equals(word));
-        if (!isKnown) {
-            throw Refusal.invalid("Invalid recording mode '" + word + "' (expected: off, watched, or always)");
-        }
-        settings.put(SETTING + station, word);
-        readSettings();
-        if (word.equals(word(OrderView.Recording.OFF))) {
-            active.remove(station);
-        }
-    }
-
-    /// The record of a station, which goes on for a while; empty where it is off.
-    Optional<Recording> look(StationsReply.Station station) {
-        if (mode(station.name()) == OrderView.Recording.OFF) {
-            return Optional.empty();
-        }
-        Active now = active.merge(
-                station.name(),
-                new Active(new Recording(), System.nanoTime()),
-                (known, fresh) -> new Active(known.recording(), fresh.lookedAt()));
-        if (now.recording().sinceMillis() == null) {
-            now.recording().gather(link, station);
-        }
-        return Optional.of(now.recording());
+    /// Deliveries and acks under the current leaders; it changes when there is something new to copy.
+    private static long deliveryCount(StationFigures station) {
+        return station.groups().stream()
+                .flatMap(group -> group.partitions().stream())
+                .mapToLong(on -> on.consumer().delivered() + on.consumer().acked())
+                .sum();
     }
 
     @Override
     public void close() {
-        thread.interrupt();
+        threads.forEach(Thread::interrupt);
     }
 }

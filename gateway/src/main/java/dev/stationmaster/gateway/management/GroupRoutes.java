@@ -54,7 +54,11 @@ public final class GroupRoutes {
         router.add(GroupEndpoints.DELETE, this::remove);
         router.add(
                 GroupEndpoints.GET_ORDER,
-                request -> order.view(request.pathValue("station"), request.pathValue("group")));
+                request -> order.view(
+                        request.pathValue("station"),
+                        request.pathValue("group"),
+                        GroupEndpoints.MARKS.countOf(request),
+                        GroupEndpoints.UNTIL.of(request)));
         router.add(
                 GroupEndpoints.GET_JOURNEY,
                 request -> journey.view(
@@ -76,8 +80,11 @@ public final class GroupRoutes {
 
     private DoneView record(ApiRequest<RecordingRequest> request) {
         RecordingRequest wish = request.body();
-        recordings.set(
-                StationsReply.nameOf(request.pathValue("name")), wish.recording() == null ? "" : wish.recording());
+        recordings
+                .settings()
+                .setByName(
+                        StationsReply.nameOf(request.pathValue("name")),
+                        wish.recording() == null ? "" : wish.recording());
         return DoneView.OK;
     }
 

@@ -18,22 +18,30 @@ public final class StationEditor {
     private final StationQuery query;
     private final Overdue overdue;
     private final TagStore tags;
+    private final RecordingSettings recording;
 
-    public StationEditor(BrokerLink link, StationAdmin stations, StationQuery query, TagStore tags) {
+    public StationEditor(
+            BrokerLink link, StationAdmin stations, StationQuery query, TagStore tags, RecordingSettings recording) {
         this.stations = stations;
         this.query = query;
         this.overdue = new Overdue(link, stations);
         this.tags = tags;
+        this.recording = recording;
     }
 
     /// @throws Refusal `UNKNOWN`; `INVALID` or `REFUSED` with the field, its value and what is expected
     public StationChange.Done change(String name, StationChange change) {
         if (change.changesNothing()) {
             throw Refusal.invalid("No changes specified (expected at least one of: retentionType, retentionValue,"
-                    + " idempotencyWindowMillis, dlsPoison, dlsSchemaverse, dlsStation, addTags or removeTags)");
+                    + " idempotencyWindowMillis, dlsPoison, dlsSchemaverse, dlsStation, addTags, removeTags"
+                    + " or recording)");
         }
         List<String> added = tags("addTags", change.addTags());
         List<String> removed = tags("removeTags", change.removeTags());
+        String mode = change.recording();
+        if (mode != null) {
+            RecordingSettings.validate(mode);
+        }
         StationsReply.Station before = stations.get(name);
         stations.update(before, change);
         if (Boolean.TRUE.equals(change.dryRun())) {
@@ -42,6 +50,9 @@ public final class StationEditor {
         // Each can be done again: who is told that the metadata is away repeats the whole.
         added.forEach(tag -> tags.attach(TagStore.Kind.STATION, before.name(), tag, Tag.DEFAULT_COLOR));
         removed.forEach(tag -> tags.detach(TagStore.Kind.STATION, before.name(), tag));
+        if (mode != null) {
+            recording.set(before, mode);
+        }
         return new StationChange.Done(query.settings(stations.get(name)), null);
     }
 

@@ -20,6 +20,7 @@ import dev.stationmaster.metadata.Tag;
 import dev.stationmaster.metadata.TagStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ public final class StationQuery {
     private final MetadataStores metadata;
     private final DeadLetterAdmin deadLetters;
     private final ProducersQuery producers;
+    private final RecordingSettings recording;
 
     public StationQuery(
             Watch watch,
@@ -45,6 +47,7 @@ public final class StationQuery {
             DeadLetterAdmin deadLetters,
             BrokerLink brokers) {
         this.producers = new ProducersQuery(brokers);
+        this.recording = new RecordingSettings(metadata.settings());
         this.history = history;
         this.stations = stations;
         this.watch = watch;
@@ -121,6 +124,7 @@ public final class StationQuery {
     }
 
     private StationView.Settings settings(StationsReply.Station facts, Picture picture) {
+        Optional<List<Tag>> tags = rows(() -> metadata.tags().of(TagStore.Kind.STATION, facts.name()));
         return new StationView.Settings(
                 facts.name(),
                 Words.orEmpty(facts.retentionType()),
@@ -137,9 +141,11 @@ public final class StationQuery {
                 picture.cluster().map(ClusterReply::syncName).orElse(""),
                 Words.orEmpty(facts.createdBy()),
                 facts.createdInstant().toEpochMilli(),
-                orNone(() -> metadata.tags().of(TagStore.Kind.STATION, facts.name())).stream()
-                        .map(Tag::name)
-                        .toList());
+                tags.orElse(List.of()).stream().map(Tag::name).toList(),
+                // A second query would wait for an unavailable database again.
+                tags.flatMap(_ -> recording.mode(facts))
+                        .map(mode -> mode.name().toLowerCase(Locale.ROOT))
+                        .orElse(null));
     }
 
     private static List<StationView.Partition> partitions(StationFigures station, Picture picture) {

@@ -70,6 +70,16 @@ final class MemoryDeadLetterStore implements DeadLetterStore {
     }
 
     @Override
+    public synchronized Optional<DeadLetter> byMessage(long streamId, long sequence) {
+        return letters.values().stream()
+                .filter(row -> row.kind() == DeadLetter.Kind.POISON
+                        && row.streamId() == streamId
+                        && row.sequence() == sequence)
+                .findFirst()
+                .map(row -> shortened(row, 0));
+    }
+
+    @Override
     public synchronized List<DeadLetter> list(Filter filter) {
         Place below = filter.below();
         return newestFirst(row ->

@@ -89,6 +89,18 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
     }
 
     @Override
+    public Optional<DeadLetter> byMessage(long streamId, long sequence) {
+        return database.call(handle -> handle.createQuery(SELECT
+                        + " where d.stream_id = :stream and d.sequence = :sequence"
+                        + " and d.kind = 'poison' and d.dropped_at is null")
+                .bind("stream", streamId)
+                .bind("sequence", sequence)
+                .bind("bytes", 0)
+                .map((row, context) -> letter(row))
+                .findOne());
+    }
+
+    @Override
     public List<DeadLetter> list(Filter filter) {
         Place below = filter.below();
         String after = below == null ? "" : " and (last_at, id) < (:lastAt, :below)";
