@@ -32,6 +32,8 @@ public enum Action {
     GROUP_RESUME(Glyph.PLAY, Guard.NONE, null, "group resume {1} --station {0}"),
     GROUP_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "group rm {1} --station {0} --yes"),
     SAMPLE_START(Glyph.PLAY, Guard.NONE, null, "sample"),
+    /// Its dialog asks for the options.
+    ORDER_CHECK(Glyph.CHECK, Guard.NONE, null, "check --order {*}"),
     JOB_PAUSE(Glyph.PAUSE, Guard.NONE, null, "job pause {0}"),
     JOB_RESUME(Glyph.PLAY, Guard.NONE, null, "job resume {0}"),
     JOB_CANCEL(Glyph.STOP, Guard.NONE, null, "job cancel {0}"),
@@ -122,8 +124,8 @@ public enum Action {
     public boolean isOpenTo(Rights rights, List<String> on) {
         return switch (this) {
             case OPEN, MESSAGES_EXPORT -> true;
-            // It connects to the brokers, which no other user of the console does.
-            case SAMPLE_START -> rights.kind() == UserKind.ROOT;
+            // They connect to the brokers, which no other user of the console does.
+            case SAMPLE_START, ORDER_CHECK -> rights.kind() == UserKind.ROOT;
             case USER_PASSWORD -> rights.kind() == UserKind.ROOT || on.isEmpty() || on.contains(rights.user());
             case CLUSTER_STOP,
                     CLUSTER_RESTART,

@@ -26,8 +26,7 @@ import dev.stationmaster.desktop.feature.notify.NotifyDialog;
 import dev.stationmaster.desktop.feature.notify.NotifyModel;
 import dev.stationmaster.desktop.feature.order.JourneyModel;
 import dev.stationmaster.desktop.feature.order.JourneyScreen;
-import dev.stationmaster.desktop.feature.order.OrderModel;
-import dev.stationmaster.desktop.feature.order.OrderScreen;
+import dev.stationmaster.desktop.feature.order.OrderScreens;
 import dev.stationmaster.desktop.feature.schemas.SchemasModel;
 import dev.stationmaster.desktop.feature.schemas.SchemasScreen;
 import dev.stationmaster.desktop.feature.settings.SettingsScreen;
@@ -229,9 +228,9 @@ public final class ConsoleRooms {
             case Place.Group(var station, var group) ->
                 new GroupScreen(
                         desk, life, new GroupModel(station, group, desk.session()::link, desk.runner(), clock), clock);
-            case Place.Order(var station, var group) ->
-                new OrderScreen(
-                        desk, life, new OrderModel(station, group, desk.session()::link, desk.runner(), clock), clock);
+            case Place.Order order -> new OrderScreens(desk, this::nodes, clock).ofGroup(order, life);
+            case Place.Ordering tab ->
+                stationScreens.ordering(tab.station(), new OrderScreens(desk, this::nodes, clock).tab(tab, life), life);
             case Place.Journey(var station, var partition, var sequence) ->
                 new JourneyScreen(
                         desk,

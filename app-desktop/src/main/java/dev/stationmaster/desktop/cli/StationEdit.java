@@ -35,6 +35,14 @@ final class StationEdit {
             description = "Also publish dead letters to this station. Use '' to disable.")
     private @Nullable String dlsStation;
 
+    @Option(
+            names = "--recording",
+            paramLabel = "MODE",
+            description =
+                    "When deliveries are recorded for traces and the ordering view: always, watched (only while one of"
+                            + " them is open) or off.")
+    private @Nullable String recording;
+
     @Option(names = "--add-tag", paramLabel = "TAG", description = "Add a tag. Repeatable.")
     private @Nullable List<String> addTags;
 
@@ -47,6 +55,10 @@ final class StationEdit {
             throw ClusterException.wrongUsage(
                     "Invalid --dead-letters '" + deadLetters + "': expected poison, schema, all or none");
         }
+        if (recording != null && !StationChange.RECORDING_MODES.contains(recording)) {
+            throw ClusterException.wrongUsage(
+                    "Invalid --recording '" + recording + "': expected always, watched or off");
+        }
         return new StationChange(
                 kept.type(),
                 kept.value(),
@@ -56,7 +68,8 @@ final class StationEdit {
                 dlsStation,
                 addTags,
                 removeTags,
-                null);
+                null,
+                recording);
     }
 
     /// `12 messages, all stored before 2026-03-02 14:02:00`.
@@ -80,6 +93,7 @@ final class StationEdit {
                 field("Idempotency window", TypedValues.formatDuration(settings.idempotencyWindowMillis())),
                 field("Dead letters", deadLetters),
                 field("Dead letter station", settings.dlsStation()),
+                field("Delivery recording", settings.recording() == null ? "<unknown>" : settings.recording()),
                 field("Tags", String.join(", ", settings.tags())));
     }
 

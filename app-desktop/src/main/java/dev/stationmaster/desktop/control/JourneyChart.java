@@ -20,11 +20,10 @@ import javafx.scene.text.TextAlignment;
 public final class JourneyChart extends CanvasControl {
     /// One thing that happened.
     ///
-    /// @param column its place from left to right, from 0
     /// @param above who or what, `below` when
     /// @param tone token of the colour of its stop
     /// @param isQuiet whether nothing happened between the stop before and this one: the line is dotted
-    public record Stop(int column, String above, String below, String tone, boolean isQuiet) {}
+    public record Stop(String above, String below, String tone, boolean isQuiet) {}
 
     /// @param colour token of the group's colour
     public record Line(String name, String detail, String colour, List<Stop> stops) {
@@ -33,21 +32,23 @@ public final class JourneyChart extends CanvasControl {
         }
     }
 
-    private static final double NAMES = 150;
+    private static final double NAMES = 130;
     private static final double TOP = 60;
-    private static final double FORK = 70;
-    private static final double RIGHT = 70;
+    private static final double FORK = 46;
+    private static final double RIGHT = 62;
     private static final double RADIUS = 6.5;
     private static final double WIDTH = 4;
 
-    /// For what stands above the first stop, where the lines still fork.
-    private static final double FIRST_ROOM = 88;
+    private static final double STEP_MIN = 92;
+    private static final double STEP_MAX = 220;
+
+    /// For the text at the first stop, where the lines still fork.
+    private static final double FIRST_ROOM = 104;
 
     private List<Line> lines = List.of();
     private String source = "";
     private String stored = "";
     private String where = "";
-    private int columns = 1;
 
     public JourneyChart(Lifetime life, Theme theme) {
         super(life, theme);
@@ -61,14 +62,8 @@ public final class JourneyChart extends CanvasControl {
         source = from;
         stored = when;
         where = place;
-        columns = 1
-                + shown.stream()
-                        .flatMap(line -> line.stops().stream())
-                        .mapToInt(Stop::column)
-                        .max()
-                        .orElse(0);
         setAccessibleText(sentence());
-        setMinHeight(TOP + 40 + 74.0 * shown.size());
+        setMinHeight(TOP + 20 + 64.0 * shown.size());
         redraw();
     }
 
@@ -104,59 +99,84 @@ public final class JourneyChart extends CanvasControl {
     protected void draw(GraphicsContext graphics, Palette palette, double width, double height) {
         double first = NAMES + 44;
         double fork = first + FORK;
-        double step = (width - fork - 70 - RIGHT) / Math.max(1, columns - 1);
-        double pitch = (height - TOP - 20) / Math.max(1, lines.size());
+        double begin = fork + 96;
+        double room = width - begin - RIGHT;
+        int fitting = Math.max(3, 1 + (int) (room / STEP_MIN));
+        int columns = Math.min(
+                fitting,
+                lines.stream().mapToInt(line -> line.stops().size()).max().orElse(1));
+        double step = Math.min(STEP_MAX, room / Math.max(1, columns - 1));
+        double pitch = Math.min(110, (height - TOP - 8) / Math.max(1, lines.size()));
         for (int i = lines.size() - 1; i >= 0; i--) {
             Line line = lines.get(i);
-            line(graphics, palette, line, first, fork, fork + 70, step, TOP + pitch * i + pitch / 2 + 8);
+            double y = Math.floor(TOP + pitch * i + pitch / 2);
+            List<Stop> stops = folded(line.stops(), fitting);
+            drawName(graphics, palette, line, y);
+            drawTrack(graphics, palette.get(line.colour()), stops, fork, begin, step, y);
+            drawStops(graphics, palette, stops, begin, step, y);
         }
         Color accent = palette.get("accent");
-        track(graphics, accent, NAMES - 10, fork, TOP - 14, false);
+        track(graphics, accent, NAMES + 6, fork, TOP - 14, false);
         stop(graphics, accent, palette.get("surface"), first, TOP - 14);
-        text(graphics, Fonts.strong(13), palette.get("text"), source, 18, TOP - 14, TextAlignment.LEFT);
+        setPen(graphics, Fonts.strong(13), palette.get("text"), TextAlignment.LEFT);
+        CanvasText.draw(graphics, source, 18, TOP - 14, NAMES - 20);
         text(graphics, Fonts.strong(13), palette.get("text"), where, first, TOP - 36, TextAlignment.CENTER);
         text(graphics, Fonts.text(12), palette.get("muted"), stored, first, TOP + 7, TextAlignment.CENTER);
     }
 
-    private static void line(
-            GraphicsContext graphics,
-            Palette palette,
-            Line line,
-            double first,
-            double fork,
-            double begin,
-            double step,
-            double y) {
-        Color colour = palette.get(line.colour());
-        graphics.setFill(colour);
+    /// Replaces the middle of a line that has too many stops by their number.
+    private static List<Stop> folded(List<Stop> stops, int max) {
+        if (stops.size() <= max) {
+            return stops;
+        }
+        int head = (max - 1) / 2;
+        int tail = max - 1 - head;
+        List<Stop> shown = new ArrayList<>(stops.subList(0, head));
+        shown.add(new Stop(t("journey.more", stops.size() - head - tail), "", "faint", true));
+        shown.addAll(stops.subList(stops.size() - tail, stops.size()));
+        return shown;
+    }
+
+    private static void drawName(GraphicsContext graphics, Palette palette, Line line, double y) {
+        graphics.setFill(palette.get(line.colour()));
         graphics.fillRoundRect(18, y - 16, 4, 32, 3, 3);
-        text(graphics, Fonts.strong(13), palette.get("text"), line.name(), 32, y - 8, TextAlignment.LEFT);
+        setPen(graphics, Fonts.strong(13), palette.get("text"), TextAlignment.LEFT);
+        CanvasText.draw(graphics, line.name(), 32, y - 8, NAMES + FORK + 10);
         text(graphics, Fonts.text(12), palette.get("muted"), line.detail(), 32, y + 10, TextAlignment.LEFT);
-        if (line.stops().isEmpty()) {
+    }
+
+    private static void drawTrack(
+            GraphicsContext graphics, Color color, List<Stop> stops, double fork, double begin, double step, double y) {
+        if (stops.isEmpty()) {
             return;
         }
-        style(graphics, colour, line.stops().getFirst().isQuiet());
+        style(graphics, color, stops.getFirst().isQuiet());
         graphics.beginPath();
-        graphics.moveTo(first, TOP - 14);
-        graphics.lineTo(fork, TOP - 14);
+        graphics.moveTo(fork, TOP - 14);
         graphics.bezierCurveTo(fork + 34, TOP - 14, fork + 8, y, fork + 50, y);
-        graphics.lineTo(begin + step * line.stops().getFirst().column(), y);
+        graphics.lineTo(begin, y);
         graphics.stroke();
-        double last = begin + step * line.stops().getFirst().column();
-        for (Stop stop : line.stops()) {
-            double x = begin + step * stop.column();
-            if (x > last) {
-                track(graphics, colour, last, x, y, stop.isQuiet());
-            }
-            last = x;
+        for (int i = 1; i < stops.size(); i++) {
+            track(
+                    graphics,
+                    color,
+                    begin + step * (i - 1),
+                    begin + step * i,
+                    y,
+                    stops.get(i).isQuiet());
         }
-        for (Stop stop : line.stops()) {
-            double x = begin + step * stop.column();
+    }
+
+    private static void drawStops(
+            GraphicsContext graphics, Palette palette, List<Stop> stops, double begin, double step, double y) {
+        for (int i = 0; i < stops.size(); i++) {
+            Stop stop = stops.get(i);
+            double x = begin + step * i;
             stop(graphics, palette.get(stop.tone()), palette.get("surface"), x, y);
             String tone = stop.tone().equals("warn") || stop.tone().equals("bad") ? stop.tone() : "text";
-            double room = stop.column() == 0 ? FIRST_ROOM : step - 8;
-            String above = Ellipsis.fit(stop.above(), Fonts.strong(12), room);
-            text(graphics, Fonts.strong(12), palette.get(tone), above, x, y - 20, TextAlignment.CENTER);
+            double room = Math.min(step - 8, i == 0 ? FIRST_ROOM : 2 * RIGHT - 8);
+            setPen(graphics, Fonts.strong(12), palette.get(tone), TextAlignment.CENTER);
+            CanvasText.draw(graphics, stop.above(), x, y - 20, room);
             text(graphics, Fonts.text(12), palette.get("muted"), stop.below(), x, y + 20, TextAlignment.CENTER);
         }
     }
@@ -196,10 +216,14 @@ public final class JourneyChart extends CanvasControl {
             double x,
             double y,
             TextAlignment alignment) {
+        setPen(graphics, font, colour, alignment);
+        CanvasText.draw(graphics, text, x, y);
+    }
+
+    private static void setPen(GraphicsContext graphics, Font font, Color color, TextAlignment alignment) {
         graphics.setFont(font);
-        graphics.setFill(colour);
+        graphics.setFill(color);
         graphics.setTextAlign(alignment);
         graphics.setTextBaseline(VPos.CENTER);
-        graphics.fillText(VisibleText.line(text), x, y);
     }
 }

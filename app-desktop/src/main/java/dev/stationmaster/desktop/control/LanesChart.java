@@ -4,23 +4,30 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
-import dev.stationmaster.desktop.theme.Fonts;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.desktop.theme.Theme;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.geometry.VPos;
+import javafx.event.EventHandler;
+import javafx.geometry.Point2D;
+import javafx.scene.Cursor;
 import javafx.scene.canvas.GraphicsContext;
-import javafx.scene.paint.Color;
-import javafx.scene.text.TextAlignment;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.input.ScrollEvent;
 import org.jspecify.annotations.Nullable;
 
-/// Deliveries as stops on lines, one line a partition or a member, in the order in which they were made; the newest
-/// are at the right. What is out of order stands out and says why.
+/// Deliveries as marks on lanes, the newest at the right. The user scrolls and zooms through time, and inspects or
+/// opens a mark, with the mouse or the keyboard.
 public final class LanesChart extends CanvasControl {
     /// What a delivery came to.
     public enum Stop {
@@ -35,53 +42,323 @@ public final class LanesChart extends CanvasControl {
         OUT_OF_ORDER,
         GIVEN_UP;
 
-        private String word() {
+        public String word() {
             return t("lanes." + name().toLowerCase(Locale.ROOT).replace('_', '-'));
         }
     }
 
-    /// @param sequence of the message, null for one that waits
-    /// @param deliveries how often it was delivered then
-    /// @param member that got it, `""` where that is not known
-    /// @param note what is wrong with it, `""` for nothing; the newest of a lane stands below its mark
-    public record Mark(Stop stop, int partition, @Nullable Long sequence, int deliveries, String member, String note) {}
+    /// What the horizontal distance between marks stands for.
+    public enum Axis {
+        DELIVERY,
+        TIME
+    }
 
+    /// @param sequence of the message, null for one that is undelivered
+    /// @param deliveries including this one
+    /// @param member `""` if unknown
+    /// @param note the finding about it, `""` for none
+    public record Mark(
+            Stop stop,
+            int partition,
+            @Nullable Long sequence,
+            int deliveries,
+            String member,
+            String note,
+            long atMillis) {
+        private boolean isSameDelivery(Mark other) {
+            return partition == other.partition
+                    && Objects.equals(sequence, other.sequence)
+                    && deliveries == other.deliveries
+                    && atMillis == other.atMillis;
+        }
+    }
+
+    /// @param marks oldest first, then the undelivered ones
     public record Lane(String name, List<Mark> marks) {
         public Lane {
             marks = List.copyOf(marks);
         }
     }
 
-    private static final double PITCH = 26;
-    private static final double LEFT = 46;
-    private static final double NAME_LEFT = 14;
-    private static final double NAME_MAX = 120;
-    private static final double RIGHT = 22;
-    private static final double RADIUS = 5.5;
-    private static final double SIGN = 9;
+    /// A vertical line across all lanes.
+    public record Event(long atMillis, String text) {}
 
-    private List<Lane> lanes = List.of();
-    private String colour = "accent";
-    private String disorder = "muted";
+    /// The mark under the pointer or the keyboard cursor.
+    private record Selection(int lane, int index, Mark mark) {}
+
+    private static final double ZOOM_STEP = 1.6;
+    private static final double PAGE = 0.8;
+    private static final double HOVER_REACH = 20;
+    private static final double CARD_WIDTH_MAX = 440;
+
+    private final LanesScene scene = new LanesScene();
+    private final LanesLegend legend;
+    private final Label card = Labels.paragraph("", "lanes-card");
+    private Function<Mark, String> describe = _ -> "";
+    private Consumer<Mark> open = _ -> {};
+    private Runnable viewChanged = () -> {};
+    private String groupToken = "accent";
+    private String disorderToken = "muted";
+    private @Nullable Selection inspected;
+
+    /// The events under the pointer, shown while it is not on a mark.
+    private String hint = "";
+
+    private Point2D pointer = Point2D.ZERO;
 
     public LanesChart(Lifetime life, Theme theme) {
         super(life, theme);
-        setMinHeight(90);
+        legend = new LanesLegend(life, theme);
+        setId("lanes");
+        setMinHeight(100);
+        setAccessibleHelp(t("lanes.help"));
+        focusTraversableProperty().bind(tabularProperty().not());
+        card.setId("lanes-card");
+        card.setMouseTransparent(true);
+        card.setVisible(false);
+        overlay(card);
+        addEventHandler(KeyEvent.KEY_PRESSED, asChart(this::onKey));
+        addEventHandler(ScrollEvent.SCROLL, asChart(this::onScroll));
+        addEventHandler(MouseEvent.MOUSE_MOVED, asChart(this::onMove));
+        addEventHandler(MouseEvent.MOUSE_PRESSED, asChart(this::onPress));
+        addEventHandler(MouseEvent.MOUSE_DRAGGED, asChart(this::onDrag));
+        addEventHandler(MouseEvent.MOUSE_CLICKED, asChart(this::onClick));
+        setOnZoom(asChart(event -> zoomAt(event.getZoomFactor(), event.getX())));
+        setOnMouseExited(_ -> clearInspection());
+        life.follow(focusedProperty(), _ -> clearInspection());
     }
 
-    /// @param token of the group's colour
-    /// @param isBroken whether order was promised that did not hold; with several members, disorder is usual
-    public void show(List<Lane> shown, String token, boolean isBroken) {
-        lanes = List.copyOf(shown);
-        colour = token;
-        disorder = isBroken ? "bad" : "muted";
+    private <E extends javafx.event.Event> EventHandler<E> asChart(Consumer<E> handler) {
+        return event -> {
+            if (!tabularProperty().get()) {
+                handler.accept(event);
+            }
+        };
+    }
+
+    /// @param describeMark the text beside an inspected mark; asked again after [#refreshCard]
+    /// @param onViewChanged runs after the user has scrolled, zoomed, or changed the inspected mark
+    public void setHandlers(Function<Mark, String> describeMark, Consumer<Mark> openMark, Runnable onViewChanged) {
+        describe = describeMark;
+        open = openMark;
+        viewChanged = onViewChanged;
+    }
+
+    public LanesLegend legend() {
+        return legend;
+    }
+
+    /// @param events oldest first
+    /// @param token of the group's color
+    /// @param isBroken whether a guarantee was violated; with several members, acks out of order are normal
+    public void show(List<Lane> lanes, List<Event> events, Axis axis, String token, boolean isBroken) {
+        scene.set(lanes, events, axis);
+        inspected = inspected == null ? null : find(inspected.mark());
+        groupToken = token;
+        disorderToken = isBroken ? "bad" : "muted";
+        legend.setColors(groupToken, disorderToken);
         setAccessibleText(sentence());
+        refreshCard();
+    }
+
+    private @Nullable Selection find(Mark wanted) {
+        for (int lane = 0; lane < scene.lanes().size(); lane++) {
+            List<Mark> marks = scene.layout().marks(lane);
+            for (int i = 0; i < marks.size(); i++) {
+                if (marks.get(i).isSameDelivery(wanted)) {
+                    return new Selection(lane, i, marks.get(i));
+                }
+            }
+        }
+        return null;
+    }
+
+    /// False while the user has scrolled back or inspects a mark; new deliveries would then move what they look at.
+    public boolean isFollowing() {
+        return inspected == null && scene.viewport().isAtNewest();
+    }
+
+    /// Whether earlier deliveries are needed to fill the chart or to scroll further back.
+    public boolean isNearOldest() {
+        return scene.viewport().isNearOldest();
+    }
+
+    /// The time of the newest mark, 0 if there is none.
+    public long newestMillis() {
+        return scene.layout().newestMillis();
+    }
+
+    /// Positive values scroll back in time.
+    public void scrollPages(int pages) {
+        LaneViewport viewport = scene.viewport();
+        scroll(pages * PAGE * (viewport.right() - viewport.left()));
+    }
+
+    /// Positive values zoom in: on the inspected mark, on the newest while following, otherwise on the middle.
+    public void zoom(int steps) {
+        LaneViewport viewport = scene.viewport();
+        double middle = viewport.isAtNewest() ? viewport.right() : (viewport.left() + viewport.right()) / 2;
+        zoomAt(Math.pow(ZOOM_STEP, steps), inspected == null ? middle : x(inspected));
+    }
+
+    public void showNewest() {
+        scene.viewport().moveTo(0);
+        inspect(null);
+    }
+
+    /// @return whether a mark was inspected
+    public boolean clearInspection() {
+        boolean wasInspected = inspected != null;
+        if (wasInspected || !hint.isEmpty()) {
+            inspect(null);
+        }
+        return wasInspected;
+    }
+
+    public void refreshCard() {
+        card.setText(VisibleText.lines(inspected == null ? hint : describe.apply(inspected.mark())));
+        card.setVisible(!card.getText().isEmpty());
+        if (inspected != null && isFocused()) {
+            setAccessibleText(card.getText());
+        }
         redraw();
+    }
+
+    private void scroll(double pixels) {
+        scene.viewport().scroll(pixels);
+        inspect(null);
+    }
+
+    private void zoomAt(double factor, double x) {
+        LaneViewport viewport = scene.viewport();
+        viewport.zoom(factor, Math.clamp(x, viewport.left(), viewport.right()));
+        inspect(inspected != null && scene.isInView(x(inspected)) ? inspected : null);
+    }
+
+    private void inspect(@Nullable Selection next) {
+        inspected = next;
+        hint = "";
+        refreshCard();
+        viewChanged.run();
+    }
+
+    private double x(Selection mark) {
+        return scene.viewport().x(scene.layout().age(mark.lane(), mark.index()));
+    }
+
+    private @Nullable Selection nearest(int lane, double age) {
+        int index = scene.layout().nearest(lane, age);
+        return index < 0 ? null : at(lane, index);
+    }
+
+    private Selection at(int lane, int index) {
+        return new Selection(lane, index, scene.layout().marks(lane).get(index));
+    }
+
+    private @Nullable Selection markAt(double x, double y) {
+        int lane = scene.laneAt(y);
+        Selection near = lane < 0 || scene.isOverNames(x)
+                ? null
+                : nearest(lane, scene.viewport().age(x));
+        return near != null && scene.isInView(x(near)) && Math.abs(x(near) - x) <= HOVER_REACH ? near : null;
+    }
+
+    private void onMove(MouseEvent event) {
+        pointer = new Point2D(event.getX(), event.getY());
+        Selection mark = markAt(event.getX(), event.getY());
+        String text = String.join("\n", scene.eventsAt(event.getX()));
+        setCursor(mark == null ? null : Cursor.HAND);
+        if (!Objects.equals(mark, inspected) || (mark == null && !text.equals(hint))) {
+            inspect(mark);
+            hint = text;
+            refreshCard();
+        }
+    }
+
+    private void onPress(MouseEvent event) {
+        pointer = new Point2D(event.getX(), event.getY());
+        requestFocus();
+    }
+
+    private void onDrag(MouseEvent event) {
+        if (event.isStillSincePress()) {
+            return;
+        }
+        int rows = (int) ((pointer.getY() - event.getY()) / scene.laneHeight());
+        scene.scrollLanes(rows);
+        scroll(event.getX() - pointer.getX());
+        pointer = new Point2D(event.getX(), pointer.getY() - rows * scene.laneHeight());
+    }
+
+    private void onClick(MouseEvent event) {
+        Selection mark = markAt(event.getX(), event.getY());
+        if (mark != null && event.getButton() == MouseButton.PRIMARY && event.isStillSincePress()) {
+            open.accept(mark.mark());
+        }
+    }
+
+    private void onScroll(ScrollEvent event) {
+        if (event.isShortcutDown()) {
+            zoomAt(Math.pow(ZOOM_STEP, event.getDeltaY() / 80), event.getX());
+        } else if (scene.isOverNames(event.getX())) {
+            scene.scrollLanes((int) -Math.signum(event.getDeltaY()));
+            inspect(null);
+        } else {
+            scroll(2 * (event.getDeltaX() + event.getDeltaY()));
+        }
+        event.consume();
+    }
+
+    private void onKey(KeyEvent event) {
+        switch (event.getCode()) {
+            case LEFT -> moveCursor(0, -1);
+            case RIGHT -> moveCursor(0, 1);
+            case UP -> moveCursor(-1, 0);
+            case DOWN -> moveCursor(1, 0);
+            case PAGE_UP -> scrollPages(1);
+            case PAGE_DOWN -> scrollPages(-1);
+            case HOME -> scroll(Double.MAX_VALUE);
+            case END -> showNewest();
+            case PLUS, ADD, EQUALS -> zoom(1);
+            case MINUS, SUBTRACT -> zoom(-1);
+            case ENTER -> {
+                if (inspected != null) {
+                    open.accept(inspected.mark());
+                }
+            }
+            default -> {
+                return;
+            }
+        }
+        event.consume();
+    }
+
+    /// The first key selects the rightmost mark of the first lane that has any; lanes without marks are skipped.
+    private void moveCursor(int lanes, int marks) {
+        Selection from = inspected;
+        Selection next = null;
+        if (from != null && marks != 0) {
+            int last = scene.layout().marks(from.lane()).size() - 1;
+            next = at(from.lane(), Math.clamp((long) from.index() + marks, 0, last));
+        } else {
+            LaneViewport viewport = scene.viewport();
+            double age = viewport.age(from == null ? viewport.right() : x(from));
+            int step = from == null ? 1 : lanes;
+            int lane = from == null ? 0 : from.lane() + step;
+            for (; next == null && lane >= 0 && lane < scene.lanes().size(); lane += step) {
+                next = nearest(lane, age);
+            }
+        }
+        if (next != null) {
+            scene.revealLane(next.lane());
+            scene.viewport().reveal(scene.layout().age(next.lane(), next.index()));
+            inspect(next);
+        }
     }
 
     /// How many marks there are of each kind.
     private String sentence() {
-        List<Stop> all = lanes.stream()
+        List<Stop> all = scene.lanes().stream()
                 .flatMap(lane -> lane.marks().stream())
                 .map(Mark::stop)
                 .toList();
@@ -96,7 +373,7 @@ public final class LanesChart extends CanvasControl {
     @Override
     public Facts facts() {
         List<List<String>> rows = new ArrayList<>();
-        for (Lane lane : lanes) {
+        for (Lane lane : scene.lanes()) {
             for (Mark mark : lane.marks().reversed()) {
                 rows.add(List.of(
                         String.valueOf(mark.partition()),
@@ -104,7 +381,9 @@ public final class LanesChart extends CanvasControl {
                         mark.stop().word(),
                         mark.deliveries() == 0 ? Figures.UNKNOWN : String.valueOf(mark.deliveries()),
                         mark.member().isEmpty() ? Figures.UNKNOWN : mark.member(),
-                        mark.note()));
+                        mark.note(),
+                        mark.sequence() == null ? Figures.UNKNOWN : Figures.timeMillis(mark.atMillis()),
+                        lane.name()));
             }
         }
         return Facts.of(
@@ -114,95 +393,36 @@ public final class LanesChart extends CanvasControl {
                         Facts.Column.text(t("lanes.state"), 170),
                         Facts.Column.figure(t("group.delivery"), 80),
                         Facts.Column.text(t("group.member"), 140),
-                        Facts.Column.text(t("order.finding"), 200)),
+                        Facts.Column.text(t("order.finding"), 200),
+                        Facts.Column.text(t("order.when"), 116),
+                        Facts.Column.text(t("lanes.lane"), 100)),
                 rows);
     }
 
     @Override
     protected void draw(GraphicsContext graphics, Palette palette, double width, double height) {
-        double widest = lanes.stream()
-                .mapToDouble(lane -> Ellipsis.width(lane.name(), Fonts.strong(13)))
-                .max()
-                .orElse(0);
-        double left = Math.max(LEFT, NAME_LEFT + Math.min(NAME_MAX, widest) + 12);
-        int room = (int) Math.max(1, (width - left - RIGHT) / PITCH);
-        double pitch = height / Math.max(1, lanes.size());
-        for (int i = 0; i < lanes.size(); i++) {
-            Lane lane = lanes.get(i);
-            double y = Math.floor(pitch * i + pitch / 2) - 4;
-            graphics.setStroke(palette.get("border-strong"));
-            graphics.setLineWidth(2);
-            graphics.strokeLine(left, y, width - RIGHT, y);
-            String name = Ellipsis.fit(lane.name(), Fonts.strong(13), NAME_MAX);
-            text(graphics, Fonts.strong(13), palette.get("text"), name, NAME_LEFT, y);
-            List<Mark> marks = lane.marks()
-                    .subList(
-                            Math.max(0, lane.marks().size() - room),
-                            lane.marks().size());
-            int noted = -1;
-            for (int at = 0; at < marks.size(); at++) {
-                mark(graphics, palette, marks.get(at), left + 16 + at * PITCH, y);
-                noted = marks.get(at).note().isEmpty() ? noted : at;
-            }
-            // There is room for one.
-            if (noted >= 0) {
-                note(graphics, palette, marks.get(noted), left + 16 + noted * PITCH, y, width);
-            }
+        LanePainter painter = new LanePainter(graphics, palette, groupToken, disorderToken);
+        scene.resize(width, height);
+        scene.draw(painter);
+        if (inspected != null) {
+            painter.focusRing(x(inspected), scene.y(inspected.lane()));
         }
     }
 
-    private void mark(GraphicsContext graphics, Palette palette, Mark mark, double x, double y) {
-        Color own = palette.get(colour);
-        Color ground = palette.get("surface");
-        switch (mark.stop()) {
-            case SETTLED -> dot(graphics, own, own, x, y);
-            case IN_HAND -> {
-                dot(graphics, own, ground, x, y);
-                graphics.setFill(own);
-                graphics.fillArc(
-                        x - RADIUS, y - RADIUS, 2 * RADIUS, 2 * RADIUS, 90, 180, javafx.scene.shape.ArcType.CHORD);
-            }
-            case WAITING -> dot(graphics, palette.get("faint"), ground, x, y);
-            case AGAIN -> dot(graphics, palette.get("warn"), ground, x, y);
-            case GIVEN_UP -> sign(graphics, palette.get("bad"), ground, "×", x, y);
-            case LATE -> sign(graphics, palette.get("warn"), ground, "↻", x, y);
-            case OUT_OF_ORDER -> sign(graphics, palette.get(disorder), ground, "⇄", x, y);
+    /// Places the card beside its mark, on the side that has more room.
+    @Override
+    void layOver(Theme theme, double width, double height) {
+        if (!card.isVisible()) {
+            return;
         }
-    }
-
-    private void note(GraphicsContext graphics, Palette palette, Mark mark, double x, double y, double width) {
-        boolean isRight = x > width * 0.6;
-        graphics.setFont(Fonts.text(11));
-        graphics.setFill(palette.get(mark.stop() == Stop.LATE ? "warn" : disorder));
-        graphics.setTextBaseline(VPos.CENTER);
-        graphics.setTextAlign(isRight ? TextAlignment.RIGHT : TextAlignment.LEFT);
-        graphics.fillText(mark.note(), x + (isRight ? SIGN : -SIGN), y + 20);
-    }
-
-    private static void dot(GraphicsContext graphics, Color edge, Color fill, double x, double y) {
-        graphics.setFill(fill);
-        graphics.fillOval(x - RADIUS, y - RADIUS, 2 * RADIUS, 2 * RADIUS);
-        graphics.setStroke(edge);
-        graphics.setLineWidth(2);
-        graphics.strokeOval(x - RADIUS, y - RADIUS, 2 * RADIUS, 2 * RADIUS);
-    }
-
-    private static void sign(GraphicsContext graphics, Color fill, Color ink, String sign, double x, double y) {
-        graphics.setFill(fill);
-        graphics.fillRoundRect(x - SIGN, y - SIGN, 2 * SIGN, 2 * SIGN, 7, 7);
-        graphics.setFill(ink);
-        graphics.setFont(Fonts.strong(12));
-        graphics.setTextAlign(TextAlignment.CENTER);
-        graphics.setTextBaseline(VPos.CENTER);
-        graphics.fillText(sign, x, y);
-    }
-
-    private static void text(
-            GraphicsContext graphics, javafx.scene.text.Font font, Color colour, String text, double x, double y) {
-        graphics.setFont(font);
-        graphics.setFill(colour);
-        graphics.setTextAlign(TextAlignment.LEFT);
-        graphics.setTextBaseline(VPos.CENTER);
-        graphics.fillText(VisibleText.line(text), x, y);
+        Point2D anchor = inspected == null ? pointer : new Point2D(x(inspected), scene.y(inspected.lane()));
+        double room = Math.max(anchor.getX(), width - anchor.getX()) - 24;
+        double cardWidth = Math.min(Math.min(CARD_WIDTH_MAX, room), Math.ceil(card.prefWidth(-1)));
+        double cardHeight = Math.ceil(card.prefHeight(cardWidth));
+        card.resizeRelocate(
+                Math.rint(anchor.getX() > width / 2 ? anchor.getX() - 18 - cardWidth : anchor.getX() + 18),
+                Math.rint(Math.min(Math.max(2, anchor.getY() - cardHeight / 2), height - cardHeight - 2)),
+                cardWidth,
+                cardHeight);
     }
 }

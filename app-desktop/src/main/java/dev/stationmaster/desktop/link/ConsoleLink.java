@@ -124,8 +124,14 @@ public interface ConsoleLink {
 
     void removeGroup(String station, String group);
 
-    /// The deliveries to a group, and what they say of its order. Asking has them recorded for a while.
-    OrderView order(String station, String group);
+    /// The deliveries to a group, and what they say of its order.
+    default OrderView order(String station, String group) {
+        return order(station, group, OrderView.MARKS_DEFAULT, 0);
+    }
+
+    /// @param marks the most deliveries of each partition
+    /// @param untilMillis the time of the newest delivery, 0 for no limit
+    OrderView order(String station, String group, int marks, long untilMillis);
 
     /// What became of a message.
     JourneyView journey(String station, int partition, long sequence);

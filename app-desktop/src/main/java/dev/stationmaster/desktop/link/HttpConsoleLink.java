@@ -202,8 +202,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
-    public OrderView order(String station, String group) {
-        return api.send(GroupEndpoints.GET_ORDER.call(station, group));
+    public OrderView order(String station, String group, int marks, long untilMillis) {
+        return api.send(GroupEndpoints.GET_ORDER
+                .call(station, group)
+                .query(GroupEndpoints.MARKS, marks)
+                .query(GroupEndpoints.UNTIL, untilMillis));
     }
 
     @Override

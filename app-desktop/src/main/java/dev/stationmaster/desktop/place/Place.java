@@ -41,6 +41,9 @@ public sealed interface Place {
     /// The order of a consumer group.
     record Order(String station, String group) implements Place {}
 
+    /// The same as a tab of the station; its first group when `group` is empty.
+    record Ordering(String station, String group) implements Place {}
+
     /// What became of one message.
     record Journey(String station, int partition, long sequence) implements Place {}
 
@@ -106,6 +109,7 @@ public sealed interface Place {
             case Groups() -> Entry.GROUPS;
             case Group(var _, var _) -> Entry.GROUPS;
             case Order(var _, var _) -> Entry.GROUPS;
+            case Ordering(var _, var _) -> Entry.STATIONS;
             case Journey(var _, var _, var _) -> Entry.STATIONS;
             case DeadLetters(var _) -> Entry.DEAD_LETTERS;
             case Schemas(var _) -> Entry.SCHEMAS;
@@ -123,6 +127,7 @@ public sealed interface Place {
             case Messages(var station, var _, var _, var _) -> new Station(station);
             case Group(var _, var _) -> new Groups();
             case Order(var station, var group) -> new Group(station, group);
+            case Ordering(var station, var _) -> new Station(station);
             case Journey(var station, var _, var _) -> Messages.newest(station);
             case DeadLetters(var station) when !station.isEmpty() -> new Station(station);
             case Schemas(var _) -> new Schemas("");
@@ -146,6 +151,10 @@ public sealed interface Place {
             case Groups() -> Address.of("groups");
             case Group(var station, var name) -> Address.of("groups", station, name);
             case Order(var station, var group) -> Address.of("groups", station, group, "order");
+            case Ordering(var station, var group) -> {
+                Address tab = Address.of("stations", station, "ordering");
+                yield group.isEmpty() ? tab : tab.with("group", group);
+            }
             case Journey(var station, var partition, var sequence) ->
                 Address.of("stations", station, "messages", partition + ":" + sequence);
             case DeadLetters(var station) ->
@@ -192,6 +201,10 @@ public sealed interface Place {
             case 3 -> {
                 if (path.getFirst().equals("groups")) {
                     yield Optional.of(new Group(path.get(1), path.get(2)));
+                }
+                if (path.getFirst().equals("stations") && path.get(2).equals("ordering")) {
+                    yield Optional.of(
+                            new Ordering(path.get(1), address.parameters().getOrDefault("group", "")));
                 }
                 yield path.getFirst().equals("stations") && path.get(2).equals("messages")
                         ? messages(path.get(1), address)

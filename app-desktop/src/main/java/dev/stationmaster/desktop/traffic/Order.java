@@ -29,6 +29,11 @@ record Order(long id, String customer, double amount, String currency, String re
         return id - id % UNPAYABLE_EVERY + UNPAYABLE_EVERY - 30;
     }
 
+    /// The index of its customer's partition. Hashing so few customers would leave partitions without any.
+    int partitionIndex(int partitions) {
+        return CUSTOMERS.indexOf(customer) % partitions;
+    }
+
     boolean isPayable() {
         return "EUR".equals(currency);
     }

@@ -20,7 +20,7 @@ record OrderSender(String name, AtomicLong ids) implements Clerk {
         JetStream stream = client.connection().jetStream();
         while (!Thread.interrupted()) {
             Order order = Order.of(ids.incrementAndGet());
-            int partition = partitions.get(Math.floorMod(order.customer().hashCode(), partitions.size()));
+            int partition = partitions.get(order.partitionIndex(partitions.size()));
             // With its id it is stored once, also when it is sent again because the acknowledgement was lost.
             Headers headers = new Headers()
                     .add("msg-id", "order-" + order.id())

@@ -39,6 +39,7 @@ class ActionCommandTest {
             case GROUP_RESET -> List.of("7", "8", "6", "--back=9", "--partition=2");
             case USER_ROLE -> List.of("7", "--read=8*");
             case STATION_EDIT -> List.of("7", "--retention=age=8d");
+            case ORDER_CHECK -> List.of("--members=7", "--strict-order");
             case MESSAGES_EXPORT -> List.of("7", "--to=8.csv", "--only=1/2,3/4");
             case MESSAGES_DELETE -> List.of("7", "2", "1/2", "3/4");
             default -> List.of("7", "8");

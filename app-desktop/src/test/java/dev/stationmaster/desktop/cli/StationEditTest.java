@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationView;
@@ -39,6 +40,14 @@ class StationEditTest {
                         new StationChange(null, null, 500L, null, null, null, List.of("a", "b"), List.of("c"), null));
         assertThat(change("--dead-letters=schema", "--dls-station="))
                 .isEqualTo(new StationChange(null, null, null, false, true, "", null, null, null));
+    }
+
+    @Test
+    void recordingIsOneOfThreeModes() {
+        assertThat(change("--recording=off").recording()).isEqualTo("off");
+        assertThat(change("--recording=off").changesNothing()).isFalse();
+        assertThatThrownBy(() -> change("--recording=on"))
+                .hasMessage("Invalid --recording 'on': expected always, watched or off");
     }
 
     @Test

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @UsesSharedClusters
 class CommandsTest {
     private static final Set<Action> CHECKED_APART =
-            Set.of(Action.SAMPLE_START, Action.NOTIFY, Action.OPEN, Action.LETTERS_KEEP);
+            Set.of(Action.SAMPLE_START, Action.ORDER_CHECK, Action.NOTIFY, Action.OPEN, Action.LETTERS_KEEP);
 
     private static final int COUNT = 1000;
     private final RunningCluster cluster = SharedClusters.singleNode();

@@ -248,6 +248,7 @@ final class CopiedCommands implements AutoCloseable {
                     CLUSTER_STOP,
                     CLUSTER_RESTART,
                     SAMPLE_START,
+                    ORDER_CHECK,
                     NOTIFY,
                     OPEN -> throw new IllegalArgumentException(action.id());
         }

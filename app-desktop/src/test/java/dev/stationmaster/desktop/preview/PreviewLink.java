@@ -368,7 +368,8 @@ public class PreviewLink implements ConsoleLink {
                 "always",
                 "root",
                 NOW - 86_400_000L * 3,
-                List.of());
+                List.of(),
+                "always");
         List<StationView.Producer> producers = List.of(
                 new StationView.Producer(
                         "checkout", 2, "Go", "1.3.2", 620.0, Map.of(1, 206.0, 2, 200.0, 3, 214.0), true, NOW),
@@ -627,7 +628,7 @@ public class PreviewLink implements ConsoleLink {
     }
 
     @Override
-    public OrderView order(String station, String group) {
+    public OrderView order(String station, String group, int marks, long untilMillis) {
         answer("order " + station + " " + group);
         return PreviewGroups.order(isBroken);
     }

@@ -55,7 +55,7 @@ class EveryScreenTest extends WindowTest {
             Place.Messages.newest("orders"),
             new Place.Groups(),
             new Place.Group("orders", "billing"),
-            new Place.Order("orders", "billing"),
+            new Place.Ordering("orders", ""),
             new Place.Journey("orders", 2, 12_377),
             new Place.DeadLetters(""),
             new Place.Schemas(""),
@@ -251,7 +251,7 @@ class EveryScreenTest extends WindowTest {
                 .contains("act-connect")
                 .allMatch(
                         id -> id.matches(
-                                "state-.*|word-.*|messages-columns|payload-(copy|schema)|act-(open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
+                                "state-.*|word-.*|messages-columns|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
                                         + "|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 

@@ -50,9 +50,6 @@ public final class ConsoleShots {
     private static final double HEIGHT = 800;
     private static final int BEATS_TO_LOAD = 30;
 
-    /// Longer than the scene's messages take from the first delivery to the last.
-    private static final long LIFE_MILLIS = 10_000;
-
     private static final String ORDER_SCHEMA = """
             {
               "type": "object",
@@ -132,8 +129,6 @@ public final class ConsoleShots {
         link.putSchema(new SchemaRequest("order", "json", ORDER_SCHEMA.formatted(""), null, null, false));
         link.putSchema(new SchemaRequest("order", "json", ORDER_SCHEMA.formatted(", \"region\""), null, null, false));
         link.setSchema(station, new StationSchema("order", false));
-        // Deliveries are recorded from the first request on.
-        link.order(station, "billing");
         Window window = open(List.of(link));
         window.act(4, () -> window.theme.toneProperty().set(Tone.LIGHT));
         window.go(new Place.Cluster());
@@ -148,7 +143,7 @@ public final class ConsoleShots {
         window.go(new Place.Schemas("order"));
         window.type("schema-message", "{\n  \"id\": 4711,\n  \"amount\": 19.95\n}");
         window.save("schemas");
-        window.go(new Place.Order(station, "billing"));
+        window.go(new Place.Ordering(station, "billing"));
         window.save("ordering");
         window.camera.close();
     }
@@ -161,7 +156,7 @@ public final class ConsoleShots {
                 .max(Comparator.comparingInt(GroupsView.Row::members))
                 .ifPresent(row -> {
                     views.put("group", new Place.Group(station, row.group()));
-                    views.put("ordering", new Place.Order(station, row.group()));
+                    views.put("ordering", new Place.Ordering(station, row.group()));
                 });
         return views;
     }
@@ -170,16 +165,14 @@ public final class ConsoleShots {
         return link.groups().groups().stream().filter(row -> row.station().equals(station));
     }
 
-    /// The newest message that was given up. Waits for one whose deliveries are recorded, which begins when its
-    /// groups' order is asked for.
+    /// The newest message that was given up. Waits up to a minute for one.
     private static Place.Journey recorded(ConsoleLink link, String station)
             throws InterruptedException, TimeoutException {
-        readers(link, station).forEach(row -> link.order(station, row.group()));
-        long recorded = System.currentTimeMillis() + LIFE_MILLIS;
-        while (System.currentTimeMillis() < recorded + 6 * LIFE_MILLIS) {
+        long deadline = System.currentTimeMillis() + TimeUnit.MINUTES.toMillis(1);
+        while (System.currentTimeMillis() < deadline) {
             Optional<DeadLettersView.DeadLetter> newest =
                     link.deadLetters(station).deadLetters().stream().findFirst();
-            if (newest.isPresent() && newest.get().lastMillis() > recorded) {
+            if (newest.isPresent()) {
                 return new Place.Journey(
                         station, newest.get().partition(), newest.get().sequence());
             }

@@ -16,6 +16,14 @@ class OrderTest {
     }
 
     @Test
+    void ordersUseEveryPartition() {
+        long before = Order.idBefore(17_900_000_123L);
+        assertThat(LongStream.range(before, before + 100)
+                        .mapToObj(id -> Order.of(id).partitionIndex(3)))
+                .containsOnly(0, 1, 2);
+    }
+
+    @Test
     void anOrderIsTheSameWhenItIsSentAgain() {
         assertThat(Order.of(42)).isEqualTo(Order.of(42)).isNotEqualTo(Order.of(43));
     }

@@ -3,11 +3,15 @@ package dev.stationmaster.desktop.feature.order;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.Glyph;
+import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.JourneyChart;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
+import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
@@ -17,7 +21,11 @@ import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.gateway.contract.JourneyView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -29,8 +37,17 @@ public final class JourneyScreen implements Screen {
     private final JourneyModel model;
     private final JourneyChart chart;
     private final Label known = Labels.paragraph("", "muted");
-    private final TableView<JourneyModel.Row> steps = Tables.table("journey-steps");
+    private final TableView<JourneyStory.Row> steps = Tables.table("journey-steps");
+    private final Label badge = Labels.pill("", "plain");
+    private final Label origin = Labels.text("", "key-value");
+    private final Label summary = Labels.paragraph("", "strong");
+    private final Label scale = Labels.text("", "key-value");
+    private final Button value;
+    private final Button ordering;
     private final VBox root;
+
+    /// The group that the summary is about, `""` for none.
+    private String group = "";
 
     public JourneyScreen(Desk desk, Lifetime life, JourneyModel model) {
         this.model = model;
@@ -46,28 +63,44 @@ public final class JourneyScreen implements Screen {
                         new PageHead.Crumb(
                                 t("station.messages"), () -> desk.navigator().go(Place.Messages.newest(station))),
                         new PageHead.Crumb(message, () -> {})));
+        value = Labels.button(
+                "act-value",
+                t("messages.value"),
+                () -> desk.navigator().go(new Place.Messages(station, model.partition(), "seq:" + model.sequence())),
+                "main");
+        ordering = Labels.button(
+                "act-order",
+                t("journey.ordering"),
+                () -> desk.navigator().go(new Place.Ordering(station, group)),
+                "link");
+        ordering.setMinWidth(Region.USE_PREF_SIZE);
+        summary.setId("journey-summary");
+        known.setId("journey-coverage");
+        for (Label optional : List.of(badge, summary)) {
+            optional.visibleProperty().bind(optional.textProperty().isNotEmpty());
+            optional.managedProperty().bind(optional.visibleProperty());
+        }
+        head.beside(badge, origin);
         head.actions(
                 Labels.button("act-previous", t("journey.previous"), () -> step(desk, -1)),
                 Labels.button("act-next", t("journey.next"), () -> step(desk, 1)),
-                Labels.button(
-                        "act-value",
-                        t("messages.value"),
-                        () -> desk.navigator()
-                                .go(new Place.Messages(station, model.partition(), "seq:" + model.sequence())),
-                        "main"));
+                value);
         columns();
-        HBox foot = new HBox(known);
+        HBox foot = new HBox(new VBox(2, summary, known), Labels.spring(), ordering);
+        foot.setMinHeight(Region.USE_PREF_SIZE);
+        // A station can have more groups than the window has room for.
+        ScrollPane lines = new PlainScroll(chart);
+        lines.setFitToHeight(true);
         foot.getStyleClass().add("card-foot");
-        Card picture = Card.titled(
-                        t("journey.way"),
-                        Labels.text(t("journey.scale"), "key-value"),
-                        chart.tableToggle("act-as-table"))
-                .with(chart);
+        Card picture = Card.titled(t("journey.way"), scale, chart.tableToggle("act-as-table"))
+                .with(lines);
         picture.getChildren().add(foot);
         VBox.setVgrow(picture, Priority.ALWAYS);
         Card facts = new Card().with(steps);
         facts.setMinHeight(140);
-        facts.setPrefHeight(250);
+        facts.setPrefHeight(220);
+        VBox.setVgrow(facts, Priority.ALWAYS);
+        picture.setPrefHeight(340);
         StatePane<JourneyView> states = new StatePane<>(life, new VBox(12, picture, facts), model, Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);
         root = new VBox(12, head, states);
@@ -96,8 +129,8 @@ public final class JourneyScreen implements Screen {
                         Tables.text(t("order.when"), 116, row -> Figures.timeMillis(row.atMillis()), "mono"),
                         Tables.text(
                                 t("journey.group"), 120, row -> row.group().isEmpty() ? Figures.UNKNOWN : row.group()),
-                        Tables.text(t("journey.what"), 150, JourneyModel.Row::what, "strong"),
-                        Tables.text(t("journey.how"), 420, JourneyModel.Row::how),
+                        Tables.column(t("journey.what"), 170, JourneyScreen::drawEvent, "strong"),
+                        Tables.text(t("journey.how"), 420, JourneyStory.Row::how),
                         Tables.text(
                                 t("journey.by"),
                                 110,
@@ -105,18 +138,38 @@ public final class JourneyScreen implements Screen {
                                 "muted")));
     }
 
+    private static void drawEvent(TableCell<JourneyStory.Row, JourneyStory.Row> cell, JourneyStory.Row row) {
+        cell.setText(row.what());
+        cell.setGraphic(new Icon(Glyph.RING, 9, "tone-" + row.tone()));
+    }
+
     private void show(JourneyView view) {
-        String since = view.recordedSinceMillis() == null
-                ? t("journey.record.off")
-                : view.recordedSinceMillis() > view.message().storedMillis()
-                        ? t("journey.record.since", Figures.time(view.recordedSinceMillis()))
-                        : t("journey.record.whole");
-        known.setText(since);
+        JourneyStory story = new JourneyStory(view);
+        Optional<JourneyStory.Summary> trouble = story.summary();
+        group = trouble.map(JourneyStory.Summary::group).orElse("");
+        badge.setText(trouble.map(JourneyStory.Summary::badge).orElse(""));
+        badge.getStyleClass()
+                .setAll(
+                        "label",
+                        "pill",
+                        "pill-" + trouble.map(JourneyStory.Summary::tone).orElse("plain"));
+        summary.setText(VisibleText.line(trouble.map(JourneyStory.Summary::text).orElse("")));
+        known.setText(story.coverage());
+        value.setDisable(view.deleted());
+        boolean isStored = story.isStoredTimeKnown();
+        origin.setText(
+                isStored
+                        ? t(
+                                "journey.origin",
+                                model.partition(),
+                                Figures.bytes(view.message().size()))
+                        : "");
+        scale.setText(t(isStored ? "journey.scale" : "journey.scale.delivered"));
         chart.show(
-                view.message().producer(),
-                Figures.dayMillis(view.message().storedMillis()),
+                story.producer(),
+                isStored ? Figures.timeMillis(view.message().storedMillis()) : t("journey.not.recorded"),
                 t("messages.stored"),
-                JourneyModel.lines(view));
-        Tables.update(steps, JourneyModel.rows(view), row -> row);
+                story.lines());
+        Tables.update(steps, story.rows(), row -> row);
     }
 }

@@ -2,19 +2,22 @@ package dev.stationmaster.desktop.feature.order;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.action.Action;
+import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
-import dev.stationmaster.desktop.control.LanesChart;
-import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
+import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
-import dev.stationmaster.desktop.shell.Screen;
-import dev.stationmaster.desktop.theme.Palette;
+import dev.stationmaster.desktop.shell.TabScreen;
+import dev.stationmaster.desktop.traffic.OrderCheck;
 import dev.stationmaster.gateway.contract.Guarantee;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
@@ -22,20 +25,29 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /// What the order of a consumer group can be relied on for, and the deliveries that say so.
-public final class OrderScreen implements Screen {
+final class OrderScreen implements TabScreen {
+    private static final int CHECK_MESSAGES = 10_000;
+
     private final Desk desk;
     private final OrderModel model;
+    private final Function<String, Place> placeOf;
     private final Clock clock;
     private final Label badge = Labels.pill("", "plain");
     private final Label found = Labels.text("", "muted");
@@ -44,46 +56,92 @@ public final class OrderScreen implements Screen {
     private final Label advice = Labels.paragraph("", "muted");
     private final Label across = Labels.pill("", "accent");
     private final Label acrossText = Labels.paragraph("", "muted");
-    private final LanesChart lanes;
-    private final ToggleButton byMember = new ToggleButton();
+    private final DeliveriesCard deliveries;
+    private final ComboBox<String> groups = new ComboBox<>();
+    private final Deed check;
+    private final HBox tools;
     private final TableView<OrderFinding> findings = Tables.table("order-findings");
-    private final VBox root;
+    private final StatePane<OrderModel.Snapshot> root;
 
-    public OrderScreen(Desk desk, Lifetime life, OrderModel model, Clock clock) {
+    /// @param placeOf the place of this screen for another group
+    /// @param nodes the size of the cluster
+    OrderScreen(
+            Desk desk,
+            Lifetime life,
+            OrderModel model,
+            Function<String, Place> placeOf,
+            IntSupplier nodes,
+            Clock clock) {
         this.desk = desk;
         this.model = model;
+        this.placeOf = placeOf;
         this.clock = clock;
-        this.lanes = new LanesChart(life, desk.theme());
-        PageHead head = new PageHead(
-                t("order.title"),
-                List.of(
-                        new PageHead.Crumb(
-                                t("nav.groups"), () -> desk.navigator().go(new Place.Groups())),
-                        new PageHead.Crumb(
-                                model.group(),
-                                () -> desk.navigator().go(new Place.Group(model.station(), model.group()))),
-                        new PageHead.Crumb(t("order.title"), () -> {})));
-        head.beside(Labels.pill(t("order.of", model.group(), model.station()), "accent"));
+        deliveries = new DeliveriesCard(desk, life, model);
+        check = Deed.of(Action.ORDER_CHECK, List.of(), () -> new CheckDialog(desk, nodes.getAsInt(), shape()).show());
+        groups.setId("order-group");
+        groups.setAccessibleText(t("order.group"));
+        groups.setConverter(Labels.choices(name -> t("order.group.name", VisibleText.line(name))));
+        groups.setMaxWidth(240);
+        groups.setVisible(false);
+        Button run = desk.actions().button(check);
+        run.setMinWidth(Region.USE_PREF_SIZE);
+        tools = Labels.row(10, groups, run);
         columns();
-        byMember.setId("act-by-member");
-        byMember.getStyleClass().add("quiet-toggle");
-        Card deliveries = Card.titled(t("order.deliveries"), legend(), byMember, lanes.tableToggle("act-as-table"))
-                .with(lanes);
         Card list = Card.titled(t("order.findings")).with(findings);
-        VBox.setVgrow(deliveries, Priority.ALWAYS);
-        deliveries.setMinHeight(180);
-        list.setMinHeight(140);
-        list.setPrefHeight(230);
-        VBox content = new VBox(12, cards(), deliveries, list);
-        StatePane<OrderView> states = new StatePane<>(life, content, model, Map.of());
-        VBox.setVgrow(states, Priority.ALWAYS);
-        root = new VBox(12, head, states);
-        root.setId("screen-order");
-        life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
-        life.follow(byMember.selectedProperty(), isByMember -> {
-            byMember.setText(t(isByMember ? "order.by.partition" : "order.by.member"));
-            model.state().best().ifPresent(this::show);
-        });
+        VBox.setVgrow(deliveries.node(), Priority.ALWAYS);
+        deliveries.node().setPrefHeight(250);
+        list.setMinHeight(110);
+        list.setPrefHeight(196);
+        StatePane.Offer noGroup = new StatePane.Offer(
+                Glyph.GROUPS,
+                t("order.no.group"),
+                t("order.no.group.detail"),
+                t("station.connect"),
+                () -> desk.navigator().go(new Place.Connect()));
+        root = new StatePane<>(
+                life,
+                new VBox(12, cards(), deliveries.node(), list),
+                model,
+                Map.of(ViewState.Reason.NONE_EXIST, noGroup));
+        life.follow(
+                model.stateProperty(),
+                state -> state.best().map(OrderModel.Snapshot::view).ifPresent(this::show));
+        life.follow(groups.valueProperty(), this::onGroupSelected);
+    }
+
+    private void onGroupSelected(@Nullable String name) {
+        if (name != null && !name.equals(model.group())) {
+            deliveries.reset();
+            model.selectGroup(name);
+            desk.navigator().refine(placeOf.apply(name));
+        }
+    }
+
+    /// A check that resembles this group.
+    private OrderCheck.Shape shape() {
+        OrderView view = model.state().best().map(OrderModel.Snapshot::view).orElse(null);
+        return new OrderCheck.Shape(
+                CHECK_MESSAGES,
+                view == null ? 1 : Math.clamp(view.lanes().size(), 1, OrderCheck.Shape.PARTITIONS_MAX),
+                0,
+                view == null ? 1 : Math.clamp(view.members(), 1, OrderCheck.Shape.MEMBERS_MAX),
+                view != null && view.maxAckPending() == 1,
+                false);
+    }
+
+    @Override
+    public Node tools() {
+        return tools;
+    }
+
+    @Override
+    public List<Deed> deeds() {
+        return List.of(check);
+    }
+
+    @Override
+    public boolean escape() {
+        return deliveries.escape();
     }
 
     @Override
@@ -98,17 +156,25 @@ public final class OrderScreen implements Screen {
 
     private HBox cards() {
         badge.setId("order-badge");
+        Button openGroup = Labels.button(
+                "act-open-group",
+                t("order.open.group"),
+                () -> desk.navigator().go(new Place.Group(model.station(), model.group())),
+                "link");
         HBox row = new HBox(
                 12,
-                card(330, Labels.row(10, badge, found), claim, evidence),
-                card(444, Labels.text(t("order.strict.how"), "strong"), advice),
-                card(250, across, acrossText));
+                card(350, Labels.row(10, badge, found), claim, evidence),
+                card(
+                        400,
+                        Labels.row(10, Labels.text(t("order.strict.how"), "strong"), Labels.spring(), openGroup),
+                        advice),
+                card(280, across, acrossText));
         row.setMinHeight(Region.USE_PREF_SIZE);
         return row;
     }
 
-    private static Card card(double width, javafx.scene.Node... lines) {
-        VBox body = new VBox(8, lines);
+    private static Card card(double width, Node... lines) {
+        VBox body = new VBox(6, lines);
         body.getStyleClass().add("card-body");
         Card card = new Card(body);
         card.setPrefWidth(width);
@@ -117,23 +183,16 @@ public final class OrderScreen implements Screen {
         return card;
     }
 
-    private static HBox legend() {
-        return Labels.row(
-                14,
-                Stream.of("settled", "hand", "waiting", "late", "out")
-                        .map(key -> Labels.text(t("order.legend." + key), "key-value"))
-                        .toArray(Label[]::new));
-    }
-
     private void columns() {
         findings.getColumns()
                 .setAll(List.of(
                         Tables.text(t("order.when"), 90, row -> Figures.time(row.atMillis()), "mono"),
                         Tables.text(t("group.partition"), 70, row -> String.valueOf(row.partition())),
                         Tables.text(t("order.finding"), 160, row -> t("order.kind." + word(row.kind()))),
-                        Tables.text(t("order.messages"), 240, OrderModel::messages, "mono"),
-                        Tables.text(t("group.member"), 110, OrderScreen::members),
-                        Tables.text(t("order.why"), 310, row -> t("order.why." + word(row.kind())), "muted")));
+                        Tables.text(t("order.messages"), 190, OrderLanes::messages, "mono"),
+                        Tables.text(t("group.member"), 150, OrderScreen::members),
+                        Tables.text(t("order.why"), 290, row -> t("order.why." + word(row.kind())), "muted"),
+                        Tables.column("", 60, this::drawLink)));
         findings.getStyleClass().add("tight");
         findings.setPlaceholder(Labels.text(t("order.none"), "faint"));
         findings.setOnMouseClicked(event -> {
@@ -148,11 +207,24 @@ public final class OrderScreen implements Screen {
         });
     }
 
+    private void drawLink(TableCell<OrderFinding, OrderFinding> cell, OrderFinding finding) {
+        // The messages of an expected gap are deleted and were never delivered.
+        if (finding.kind() != OrderFinding.Kind.GAP_EXPLAINED) {
+            Button link = Labels.button("act-journey", t("journey.open"), () -> openJourney(finding), "link");
+            link.setFocusTraversable(false);
+            cell.setGraphic(link);
+        }
+    }
+
     private void openJourney() {
         OrderFinding chosen = findings.getSelectionModel().getSelectedItem();
         if (chosen != null) {
-            desk.navigator().go(new Place.Journey(model.station(), chosen.partition(), chosen.sequence()));
+            openJourney(chosen);
         }
+    }
+
+    private void openJourney(OrderFinding finding) {
+        desk.navigator().go(new Place.Journey(model.station(), finding.partition(), finding.sequence()));
     }
 
     private static String members(OrderFinding finding) {
@@ -197,11 +269,12 @@ public final class OrderScreen implements Screen {
         List<String> names = Stream.concat(Stream.of(model.group()), view.otherGroups().stream())
                 .sorted()
                 .toList();
-        lanes.show(
-                byMember.isSelected() ? OrderModel.byMember(view) : OrderModel.byPartition(view),
-                Palette.groupToken(names.indexOf(model.group())),
-                view.guarantee() == Guarantee.BROKEN);
-        Tables.update(findings, view.findings().reversed(), finding -> finding);
+        if (!groups.getItems().equals(names)) {
+            groups.getItems().setAll(names);
+        }
+        groups.setValue(model.group());
+        groups.setVisible(true);
+        Tables.update(findings, OrderLanes.newestFirst(view.findings()), finding -> finding);
     }
 
     private static String tone(Guarantee guarantee) {

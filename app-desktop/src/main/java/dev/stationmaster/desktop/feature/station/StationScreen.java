@@ -16,6 +16,7 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
+import dev.stationmaster.desktop.shell.TabScreen;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
 import java.util.List;
@@ -32,8 +33,9 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
-/// One station: its head and tabs, and below them the overview or its messages.
+/// One station: its head and tabs, and below them the overview, its messages or their ordering.
 public final class StationScreen implements Screen {
     private static final int HEAD_BEATS = 5;
 
@@ -42,6 +44,7 @@ public final class StationScreen implements Screen {
     private final MessagesModel messages;
     private final Deed edit;
     private final boolean isReading;
+    private final @Nullable TabScreen ordering;
     private final boolean isStream;
     private final PageHead head;
     private final Drawing headDrawing = new Drawing();
@@ -55,6 +58,7 @@ public final class StationScreen implements Screen {
     private int beats;
 
     /// @param isReading whether the messages are seen, not the overview
+    /// @param ordering shown instead of the overview, if not null
     StationScreen(
             Desk desk,
             Lifetime life,
@@ -62,12 +66,14 @@ public final class StationScreen implements Screen {
             MessagesModel messages,
             Deed edit,
             boolean isReading,
+            @Nullable TabScreen ordering,
             Clock clock) {
         this.desk = desk;
         this.model = model;
         this.messages = messages;
         this.edit = edit;
         this.isReading = isReading;
+        this.ordering = ordering;
         isStream = StationName.isStream(model.name());
         SendMessage sender = new SendMessage(desk, life, model, messages);
         head = new PageHead(
@@ -99,6 +105,12 @@ public final class StationScreen implements Screen {
             escape = browser::escape;
             find = browser::find;
             deeds = browser::deeds;
+        } else if (ordering != null) {
+            content = ordering.node();
+            tabs.getChildren().addAll(Labels.spring(), ordering.tools());
+            escape = ordering::escape;
+            find = ordering::find;
+            deeds = ordering::deeds;
         } else {
             OverviewPane overview = new OverviewPane(life, model, desk.theme(), clock, this::openDeadLetters);
             content = new StatePane<>(life, overview.node(), model, Map.of());
@@ -108,7 +120,7 @@ public final class StationScreen implements Screen {
         }
         VBox.setVgrow(content, Priority.ALWAYS);
         root = new VBox(12, new VBox(8, head, tabs), content);
-        root.setId("screen-station-" + (isReading ? "messages" : "overview"));
+        root.setId("screen-station-" + (isReading ? "messages" : ordering != null ? "ordering" : "overview"));
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
         life.follow(messages.stateProperty(), _ -> model.state().best().ifPresent(this::show));
     }
@@ -123,6 +135,12 @@ public final class StationScreen implements Screen {
     /// makes two requests a second.
     @Override
     public List<LiveModel<?>> live() {
+        if (ordering != null) {
+            boolean isHeadDue = model.state().best().isEmpty() || ++beats % HEAD_BEATS == 0;
+            return isHeadDue
+                    ? Stream.concat(Stream.of(model), ordering.live().stream()).toList()
+                    : ordering.live();
+        }
         if (!isReading || !messages.isLive()) {
             return List.of(model);
         }
@@ -151,8 +169,9 @@ public final class StationScreen implements Screen {
     private void tabs() {
         tabs.getStyleClass().add("side-tabs");
         deadLetters.setVisible(false);
-        tab("station.overview", "tab-overview", !isReading, new Place.Station(model.name()));
+        tab("station.overview", "tab-overview", !isReading && ordering == null, new Place.Station(model.name()));
         tab("station.messages", "tab-messages", isReading, Place.Messages.newest(model.name()));
+        tab("order.title", "tab-ordering", ordering != null, new Place.Ordering(model.name(), ""));
         ToggleButton dead = sideTab("tab-dead-letters", t("nav.dead-letters"));
         dead.setGraphic(deadLetters);
         dead.setContentDisplay(javafx.scene.control.ContentDisplay.RIGHT);

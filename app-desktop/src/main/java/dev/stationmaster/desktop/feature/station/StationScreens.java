@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
+import dev.stationmaster.desktop.shell.TabScreen;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,13 +30,21 @@ public final class StationScreens {
 
     public Screen overview(Place.Station place, Lifetime life) {
         Models models = models(place.name());
-        return new StationScreen(desk, life, models.station, models.messages, edit.apply(place.name()), false, clock);
+        return new StationScreen(
+                desk, life, models.station, models.messages, edit.apply(place.name()), false, null, clock);
     }
 
     public Screen messages(Place.Messages place, Lifetime life) {
         Models models = models(place.station());
         models.messages.read(place.partition(), place.from(), place.where());
-        return new StationScreen(desk, life, models.station, models.messages, edit.apply(place.station()), true, clock);
+        return new StationScreen(
+                desk, life, models.station, models.messages, edit.apply(place.station()), true, null, clock);
+    }
+
+    public Screen ordering(String station, TabScreen content, Lifetime life) {
+        Models models = models(station);
+        return new StationScreen(
+                desk, life, models.station, models.messages, edit.apply(station), false, content, clock);
     }
 
     /// Opens the messages of a station with a new one chosen.

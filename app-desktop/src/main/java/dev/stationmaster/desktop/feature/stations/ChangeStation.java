@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
@@ -23,8 +24,10 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,7 @@ final class ChangeStation {
     private final CheckBox schema = new CheckBox(t("change.schema"));
     private final TextField dlsStation = CreateStation.field("change-dls-station", t("change.dls.none"));
     private final TextField tags = CreateStation.field("change-tags", t("change.tags.prompt"));
+    private final ComboBox<String> recording = new ComboBox<>();
     private final Label problem = Labels.paragraph("", "tone-text-bad", "key-value");
     private final ObjectProperty<@Nullable Asked> asked = new SimpleObjectProperty<>();
 
@@ -68,6 +72,11 @@ final class ChangeStation {
         schema.setSelected(now.dlsSchemaverse());
         dlsStation.setText(now.dlsStation());
         tags.setText(String.join(", ", now.tags()));
+        recording.setId("change-recording");
+        recording.getItems().setAll(StationChange.RECORDING_MODES);
+        recording.setConverter(Labels.choices(mode -> t("change.recording." + mode)));
+        recording.setPromptText(Figures.UNKNOWN);
+        recording.setValue(now.recording());
         problem.setId("change-problem");
     }
 
@@ -86,7 +95,9 @@ final class ChangeStation {
         VBox body = new VBox(
                 12,
                 CreateStation.line("create.retention", keeping.retention()),
-                CreateStation.line("create.window", keeping.window()),
+                sideBySide(
+                        CreateStation.line("create.window", keeping.window()),
+                        CreateStation.line("change.recording", recording)),
                 new VBox(6, Labels.text(t("change.letters"), "strong"), poison, schema),
                 CreateStation.line("change.dls", dlsStation),
                 CreateStation.line("change.tags", tags),
@@ -106,6 +117,12 @@ final class ChangeStation {
         desk.dialogs().show(t("change.title", now.name()), body, cancel, cancel, act);
     }
 
+    private static HBox sideBySide(VBox left, VBox right) {
+        left.setPrefWidth(WIDTH / 2);
+        right.setPrefWidth(WIDTH / 2);
+        return new HBox(16, left, right);
+    }
+
     /// All that the texts of the dialog follow from.
     private Observable[] typed() {
         List<Observable> all = new ArrayList<>(keeping.observed());
@@ -114,6 +131,7 @@ final class ChangeStation {
                 schema.selectedProperty(),
                 dlsStation.textProperty(),
                 tags.textProperty(),
+                recording.valueProperty(),
                 asked));
         return all.toArray(Observable[]::new);
     }
@@ -144,7 +162,8 @@ final class ChangeStation {
                 copiedTo.equals(now.dlsStation()) ? null : copiedTo,
                 without(wantedTags, now.tags()),
                 without(now.tags(), wantedTags),
-                null);
+                null,
+                Objects.equals(recording.getValue(), now.recording()) ? null : recording.getValue());
     }
 
     /// Those of `some` that are not in `others`; null for none.
@@ -240,6 +259,9 @@ final class ChangeStation {
         }
         if (change.dlsStation() != null) {
             words.add("--dls-station=" + change.dlsStation());
+        }
+        if (change.recording() != null) {
+            words.add("--recording=" + change.recording());
         }
         added(words, "--add-tag=", change.addTags());
         added(words, "--remove-tag=", change.removeTags());

@@ -112,7 +112,7 @@ final class CreateStation {
                 failure -> problem.setText(Problem.of(failure).message()));
     }
 
-    static Node line(String key, Node field) {
+    static VBox line(String key, Node field) {
         Label label = Labels.text(t(key), "strong");
         label.setLabelFor(field);
         return new VBox(4, label, field, Labels.paragraph(t(key + ".hint"), "key-value"));

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.control.LanesChart.Lane;
 import dev.stationmaster.desktop.control.LanesChart.Mark;
 import dev.stationmaster.desktop.control.LanesChart.Stop;
 import dev.stationmaster.gateway.contract.Guarantee;
+import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
 import java.util.List;
@@ -41,7 +42,7 @@ class OrderLanesTest {
 
     @Test
     void aMembersLaneHasWhatItGotFromAllPartitionsInOrder() {
-        List<Lane> lanes = OrderModel.byMember(view);
+        List<Lane> lanes = new OrderLanes(view, 0).byMember();
         assertThat(lanes).extracting(Lane::name).containsExactly("–", "b-1", "b-2");
         assertThat(lanes.get(1).marks()).extracting(Mark::sequence).containsExactly(7L, 3L, 8L);
         assertThat(lanes.get(1).marks()).extracting(Mark::partition).containsExactly(1, 2, 1);
@@ -50,8 +51,36 @@ class OrderLanesTest {
     }
 
     @Test
+    void aKeysLaneNamesItsPartitions() {
+        List<Lane> lanes = new OrderLanes(view, 0)
+                .byKey(Map.of(
+                        new MessagePlace(1, 7), "ana", new MessagePlace(2, 3), "ana", new MessagePlace(2, 4), "ben"));
+        assertThat(lanes).extracting(Lane::name).containsExactly("unknown key", "ana · p1, p2", "ben · p2");
+        assertThat(lanes.get(1).marks()).extracting(Mark::sequence).containsExactly(7L, 3L, 7L);
+    }
+
+    @Test
+    void pausedLanesLeaveOutLaterDeliveries() {
+        assertThat(new OrderLanes(view, 30).byPartition().getFirst().marks())
+                .extracting(Mark::sequence)
+                .containsExactly(7L, 8L);
+    }
+
+    @Test
+    void findingsOfAllPartitionsComeNewestFirst() {
+        List<OrderFinding> byPartition = List.of(finding(1, 10), finding(1, 40), finding(2, 20), finding(2, 30));
+        assertThat(OrderLanes.newestFirst(byPartition))
+                .extracting(OrderFinding::atMillis)
+                .containsExactly(40L, 30L, 20L, 10L);
+    }
+
+    private static OrderFinding finding(int partition, long atMillis) {
+        return new OrderFinding(OrderFinding.Kind.LATE_REDELIVERY, partition, 1, 2, atMillis, "", "", null);
+    }
+
+    @Test
     void aPartitionsLaneHasWhatWaitsToo() {
-        List<Lane> lanes = OrderModel.byPartition(view);
+        List<Lane> lanes = new OrderLanes(view, 0).byPartition();
         assertThat(lanes).extracting(Lane::name).containsExactly("p1", "p2");
         assertThat(lanes.getFirst().marks())
                 .extracting(Mark::stop)

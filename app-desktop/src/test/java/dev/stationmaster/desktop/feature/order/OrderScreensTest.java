@@ -8,8 +8,11 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.WindowTest;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import java.util.List;
+import javafx.geometry.Bounds;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
@@ -38,21 +41,74 @@ class OrderScreensTest extends WindowTest {
     }
 
     @Test
-    void deliveriesAreShownByPartitionOrByMember(FxRobot robot) {
+    void theStationsTabHasLanesByPartitionMemberOrKeyAndRunsACheck(FxRobot robot) {
+        go(robot, new Place.Station("orders"));
+        robot.clickOn("#tab-ordering");
+        filled(robot, "#order-findings");
+        robot.interact(
+                () -> robot.lookup("#order-group").<ComboBox<String>>query().setValue("mailer"));
+        await().until(() -> link.calls.contains("order orders mailer"));
+        assertThat(rooms.desk().navigator().place()).isEqualTo(new Place.Ordering("orders", "mailer"));
+        assertThat(robot.lookup("#lanes-legend .label").queryAll()).hasSize(LanesChart.Stop.values().length + 1);
+
+        LanesChart lanes = robot.lookup("#lanes").queryAs(LanesChart.class);
+        ComboBox<DeliveriesCard.Grouping> grouping =
+                robot.lookup("#order-grouping").query();
+        assertThat(lanes.facts().rows()).extracting(List::getLast).containsOnly("p1", "p2", "p3");
+        robot.interact(() -> grouping.setValue(DeliveriesCard.Grouping.MEMBER));
+        await().until(() -> lanes.facts().rows().getFirst().getLast().equals("b-1"));
+        robot.interact(() -> grouping.setValue(DeliveriesCard.Grouping.KEY));
+        ComboBox<String> field = robot.lookup("#order-key-field").query();
+        await().until(() -> field.getValue() != null);
+        robot.interact(() -> field.setValue("currency"));
+        await().until(() -> lanes.facts().rows().getFirst().getLast().equals("EUR · p1, p2, p3"));
+
+        robot.clickOn("#act-order-check");
+        assertThat(text(robot, "#check-command"))
+                .isEqualTo("stationmaster check --order --messages=10000 --partitions=3 --members=3");
+        robot.interact(() -> {
+            robot.lookup("#check-members").<TextField>query().setText("65");
+            robot.lookup("#dialog-act").queryButton().fire();
+        });
+        assertThat(text(robot, "#check-problem")).isEqualTo("Members must be between 1 and 64, but is “65”");
+    }
+
+    @Test
+    void aMarkShowsItsMessageAndOpensItsJourneyByKeyboardAndMouse(FxRobot robot) {
+        LanesChart lanes = openLanes(robot);
+        robot.interact(lanes::requestFocus);
+        robot.type(KeyCode.LEFT, KeyCode.LEFT, KeyCode.DOWN);
+        await().until(() -> text(robot, "#lanes-card").contains("\"currency\":\"EUR\""));
+        assertThat(text(robot, "#lanes-card")).startsWith("Partition 2, sequence 12\u00a0398: unacknowledged");
+        robot.type(KeyCode.END, KeyCode.EQUALS, KeyCode.EQUALS, KeyCode.HOME);
+        assertThat(text(robot, "#order-lanes-title")).startsWith("Paused at ");
+        robot.type(KeyCode.LEFT);
+        assertThat(text(robot, "#lanes-card")).startsWith("Partition 1, sequence 12\u00a037");
+        robot.type(KeyCode.END);
+        assertThat(lanes.isFollowing()).isTrue();
+        robot.type(KeyCode.LEFT, KeyCode.ENTER);
+        assertThat(rooms.desk().navigator().place()).isEqualTo(new Place.Journey("orders", 1, 12_399));
+
+        LanesChart again = openLanes(robot);
+        Bounds bounds = again.localToScreen(again.getLayoutBounds());
+        robot.moveTo(bounds.getMaxX() - 70, bounds.getCenterY());
+        await().until(() -> text(robot, "#lanes-card").startsWith("Partition 2, sequence 12\u00a0399"));
+        robot.clickOn();
+        assertThat(rooms.desk().navigator().place()).isEqualTo(new Place.Journey("orders", 2, 12_399));
+    }
+
+    private LanesChart openLanes(FxRobot robot) {
         go(robot, new Place.Order("orders", "billing"));
         filled(robot, "#order-findings");
-        LanesChart lanes = robot.lookup(".chart-canvas").queryAs(LanesChart.class);
-        assertThat(lanes.facts().rows().subList(0, 40))
-                .extracting(List::getFirst)
-                .containsOnly("1");
-        robot.clickOn("#act-by-member");
-        assertThat(lanes.facts().rows().subList(0, 40))
-                .extracting(row -> row.get(4))
-                .containsOnly("b-1");
-        robot.clickOn("#act-by-member");
-        assertThat(lanes.facts().rows().subList(0, 40))
-                .extracting(List::getFirst)
-                .containsOnly("1");
+        robot.interact(() -> {
+            rooms.shell().applyCss();
+            rooms.shell().layout();
+        });
+        return robot.lookup("#lanes").queryAs(LanesChart.class);
+    }
+
+    private static String text(FxRobot robot, String id) {
+        return robot.lookup(id).queryLabeled().getText();
     }
 
     @Test
@@ -66,8 +122,8 @@ class OrderScreensTest extends WindowTest {
         robot.type(KeyCode.ENTER);
         seen(robot, "#screen-journey");
         assertThat(rooms.desk().navigator().place()).isEqualTo(new Place.Journey("orders", 2, 12_377));
-        TableView<JourneyModel.Row> steps = filled(robot, "#journey-steps");
-        assertThat(steps.getItems()).extracting(JourneyModel.Row::group).contains("billing", "mailer");
+        TableView<JourneyStory.Row> steps = filled(robot, "#journey-steps");
+        assertThat(steps.getItems()).extracting(JourneyStory.Row::group).contains("billing", "mailer");
         robot.clickOn("#act-next");
         await().until(() -> rooms.desk().navigator().place().equals(new Place.Journey("orders", 2, 12_378)));
     }

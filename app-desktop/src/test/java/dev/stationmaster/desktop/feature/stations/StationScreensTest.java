@@ -54,15 +54,16 @@ class StationScreensTest extends WindowTest {
             robot.lookup("#change-tags").<TextField>query().setText("Shop, eu,");
             robot.lookup("#change-schema").<CheckBox>query().setSelected(false);
             robot.lookup("#change-window").<TextField>query().setText("5");
+            robot.lookup("#change-recording").<ComboBox<String>>query().setValue("off");
         });
         assertThat(text(robot, "#change-command"))
                 .isEqualTo("stationmaster station edit orders --idempotency-window=5m --dead-letters=poison"
-                        + " --add-tag=shop --add-tag=eu");
+                        + " --recording=off --add-tag=shop --add-tag=eu");
         fire(robot, "#dialog-act");
         await().until(() -> !rooms.desk().dialogs().open());
         assertThat(link.changes)
-                .containsExactly(
-                        new StationChange(null, null, 300_000L, null, false, null, List.of("shop", "eu"), null, null));
+                .containsExactly(new StationChange(
+                        null, null, 300_000L, null, false, null, List.of("shop", "eu"), null, null, "off"));
     }
 
     @Test

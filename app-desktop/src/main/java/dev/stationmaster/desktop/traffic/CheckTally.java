@@ -1,4 +1,4 @@
-package dev.stationmaster.desktop.cli;
+package dev.stationmaster.desktop.traffic;
 
 import dev.stationmaster.gateway.OrderJudge;
 import dev.stationmaster.gateway.contract.OrderFinding;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /// What became of numbered messages, as those who got them tell. Thread-safe.
-final class CheckTally {
+public final class CheckTally {
     private static final int EXAMPLES_MAX = 10;
 
     private record Place(int partition, long sequence) {}
@@ -90,7 +90,7 @@ final class CheckTally {
     /// Messages by their numbers.
     ///
     /// @param examples the first ten
-    record Numbers(int count, List<Integer> examples) {
+    public record Numbers(int count, List<Integer> examples) {
         static Numbers of(BitSet set) {
             return new Numbers(
                     set.cardinality(), set.stream().limit(EXAMPLES_MAX).boxed().toList());

@@ -1,11 +1,11 @@
-package dev.stationmaster.desktop.cli;
+package dev.stationmaster.desktop.traffic;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
-import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.ConsoleLink;
-import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.StationClient;
+import dev.stationmaster.desktop.task.BackgroundTask.Progress;
+import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.Guarantee;
 import dev.stationmaster.gateway.contract.OrderFinding;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Losses and doubles are counted where messages arrive. Their order is judged by the record of the leaders,
 /// since several members cannot tell who of them was served first.
-final class OrderCheck implements AutoCloseable {
+public final class OrderCheck implements AutoCloseable {
     private static final String GROUP = "check";
     private static final int IN_FLIGHT_MAX = 256;
     private static final int BATCH = 64;
@@ -60,12 +60,17 @@ final class OrderCheck implements AutoCloseable {
     /// @param keys that messages have in turn, each in one partition; 0 for none
     /// @param isStrict whether the group gets one message of a partition at a time
     /// @param killsLeader kills the leader of the first partition when half of the messages have come
-    record Shape(int messages, int partitions, int keys, int members, boolean isStrict, boolean killsLeader) {}
+    public record Shape(int messages, int partitions, int keys, int members, boolean isStrict, boolean killsLeader) {
+        public static final int MESSAGES_MAX = 10_000_000;
+        public static final int PARTITIONS_MAX = 64;
+        public static final int KEYS_MAX = 100_000;
+        public static final int MEMBERS_MAX = 64;
+    }
 
     /// @param order what the record of the leaders finds, and keys that went astray
     /// @param unknown times of which no leader has a record
     /// @param killed node that was killed, null for none
-    record Report(
+    public record Report(
             int sent,
             CheckTally.Numbers lost,
             CheckTally.Numbers storedTwice,
@@ -78,27 +83,30 @@ final class OrderCheck implements AutoCloseable {
             @Nullable Integer killed) {
 
         /// Whether nothing happened that must not happen.
-        boolean isFine() {
+        public boolean isFine() {
             return lost.count() == 0 && storedTwice.count() == 0 && guarantee != Guarantee.BROKEN;
         }
     }
 
-    private final ApiClient api;
-    private final HttpConsoleLink link;
+    private final ConsoleLink link;
     private final Shape shape;
     private final String station = "check-" + Long.toString(System.nanoTime(), 36);
     private final CheckTally tally;
     private final Set<OrderFinding> findings = new LinkedHashSet<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    OrderCheck(ApiClient api, Shape shape) {
-        this.api = api;
-        this.link = new HttpConsoleLink(api.credentials());
+    /// The node that this check has killed and not started again.
+    private @Nullable Integer stoppedNode;
+
+    private boolean isStationCreated;
+
+    public OrderCheck(ConsoleLink link, Shape shape) {
+        this.link = link;
         this.shape = shape;
         this.tally = new CheckTally(shape.messages);
     }
 
-    Report run() throws InterruptedException {
+    public Report run(Progress progress) throws InterruptedException {
         int nodes = link.cluster().nodes().size();
         if (shape.killsLeader && nodes < 3) {
             throw ClusterException.wrongUsage(
@@ -106,12 +114,14 @@ final class OrderCheck implements AutoCloseable {
         }
         link.createStation(new StationRequest(
                 station, null, null, shape.partitions, Math.min(3, nodes), null, null, null, null, null));
+        isStationCreated = true;
+        ConnectView address = link.connect();
         List<Thread> threads = new ArrayList<>();
-        try (StationClient producer = StationClient.connect(api)) {
+        try (StationClient producer = StationClient.connect(address, link.credentials())) {
             List<Integer> partitions = producer.createProducer(station, GROUP);
             for (int i = 1; i <= shape.members; i++) {
                 String member = GROUP + "-" + i;
-                StationClient client = StationClient.connect(api);
+                StationClient client = StationClient.connect(address, link.credentials());
                 client.createMember(station, member, GROUP, false, StationClient.Redelivery.after(ACK_WAIT));
                 threads.add(Thread.ofPlatform().daemon().name(member).unstarted(() -> {
                     try (client) {
@@ -133,14 +143,14 @@ final class OrderCheck implements AutoCloseable {
                     failure.compareAndSet(null, cause);
                 }
             }));
-            return watch();
+            return watch(progress);
         } finally {
             threads.forEach(Thread::interrupt);
         }
     }
 
     /// Reads the leaders' record until all has come, or nothing comes any more.
-    private Report watch() throws InterruptedException {
+    private Report watch(Progress progress) throws InterruptedException {
         Integer killed = null;
         long begun = System.nanoTime();
         while (!tally.isComplete() && failure.get() == null) {
@@ -150,7 +160,9 @@ final class OrderCheck implements AutoCloseable {
             }
             if (shape.killsLeader && killed == null && tally.seen() >= shape.messages / 2) {
                 killed = killLeader();
+                stoppedNode = killed;
             }
+            progress.report((double) tally.seen() / shape.messages, tally.seen() + " / " + shape.messages);
             look();
             TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());
         }
@@ -162,9 +174,6 @@ final class OrderCheck implements AutoCloseable {
         findings.addAll(tally.keys());
         Map<OrderFinding.Kind, Long> counts = findings.stream()
                 .collect(Collectors.groupingBy(OrderFinding::kind, TreeMap::new, Collectors.counting()));
-        if (killed != null) {
-            link.node(killed, ConsoleLink.NodeAction.START);
-        }
         return new Report(
                 shape.messages,
                 tally.lost(),
@@ -283,10 +292,13 @@ final class OrderCheck implements AutoCloseable {
         message.ack();
     }
 
-    /// Removes the station.
+    /// Starts the killed node again and deletes the station, also after a failure or a cancellation.
     @Override
     public void close() {
-        try (link) {
+        if (stoppedNode != null) {
+            link.node(stoppedNode, ConsoleLink.NodeAction.START);
+        }
+        if (isStationCreated) {
             link.removeStation(station);
         }
     }

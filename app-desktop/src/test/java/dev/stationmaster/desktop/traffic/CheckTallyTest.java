@@ -1,4 +1,4 @@
-package dev.stationmaster.desktop.cli;
+package dev.stationmaster.desktop.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,244 @@
+package dev.stationmaster.desktop.feature.order;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.control.JourneyChart.Line;
+import dev.stationmaster.desktop.control.JourneyChart.Stop;
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.theme.Palette;
+import dev.stationmaster.gateway.contract.JourneyView;
+import dev.stationmaster.gateway.contract.JourneyView.Step;
+import dev.stationmaster.gateway.contract.JourneyView.What;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// The journey of a message as chart lines, table rows and a summary.
+final class JourneyStory {
+    /// One event.
+    ///
+    /// @param group `""` for the message itself
+    /// @param tone the color token of the event
+    record Row(long atMillis, String group, String what, String how, int node, String tone) {}
+
+    /// The group in which the message had the most trouble.
+    ///
+    /// @param tone `bad` or `warn`
+    record Summary(String group, String tone, String badge, String text) {}
+
+    private static final int REASON_CHARS_MAX = 200;
+
+    private final JourneyView view;
+
+    JourneyStory(JourneyView view) {
+        this.view = view;
+    }
+
+    boolean isStoredTimeKnown() {
+        return view.message().storedMillis() > 0;
+    }
+
+    /// The time that the chart counts from.
+    private long startMillis() {
+        return isStoredTimeKnown()
+                ? view.message().storedMillis()
+                : view.groups().stream()
+                        .flatMap(line -> line.steps().stream())
+                        .mapToLong(Step::atMillis)
+                        .min()
+                        .orElse(0);
+    }
+
+    List<Line> lines() {
+        List<Line> lines = new ArrayList<>();
+        for (JourneyView.Line line : view.groups()) {
+            lines.add(new Line(
+                    line.group(), t("map.members", line.members()), Palette.groupToken(lines.size()), stops(line)));
+        }
+        return lines;
+    }
+
+    private List<Stop> stops(JourneyView.Line line) {
+        List<Step> steps = line.steps();
+        if (steps.isEmpty()) {
+            return List.of(new Stop(
+                    t("messages.state." + line.state()),
+                    line.state().equals("waiting") ? "" : t("journey.not.recorded"),
+                    line.state().equals("settled") ? "ok" : "faint",
+                    true));
+        }
+        List<Stop> stops = new ArrayList<>();
+        boolean isHeld = true;
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
+            String after = t("journey.after", Figures.span(step.atMillis() - startMillis()));
+            if (isAckWaitOver(steps, i)) {
+                stops.add(new Stop(t("journey.what.no-ack"), after, "warn", false));
+                isHeld = false;
+            }
+            boolean isDelivery = step.what() == What.DELIVERED;
+            boolean leadsToDeadLetter =
+                    step.what() == What.EXHAUSTED && steps.getLast().what() == What.DEAD_LETTER;
+            if (!leadsToDeadLetter) {
+                stops.add(new Stop(
+                        isDelivery && !step.member().isEmpty() ? step.member() : name(step.what()),
+                        isDelivery && step.deliveries() > 1
+                                ? t("journey.after.again", after, step.deliveries())
+                                : after,
+                        tone(step.what()),
+                        !isHeld));
+            }
+            isHeld = isDelivery;
+        }
+        return stops;
+    }
+
+    /// Leaders record no event for an expired ack wait: it shows as a delivery that the next attempt follows directly.
+    private static boolean isAckWaitOver(List<Step> steps, int index) {
+        if (index == 0) {
+            return false;
+        }
+        Step before = steps.get(index - 1);
+        Step step = steps.get(index);
+        boolean isNextAttempt = step.what() == What.EXHAUSTED
+                || (step.what() == What.DELIVERED && step.deliveries() == before.deliveries() + 1);
+        return isNextAttempt
+                && before.what() == What.DELIVERED
+                && before.reason().isEmpty()
+                && before.node() == step.node();
+    }
+
+    /// Oldest first.
+    List<Row> rows() {
+        List<Row> rows = new ArrayList<>();
+        if (isStoredTimeKnown()) {
+            String how = t(
+                    "journey.stored.how",
+                    view.message().partition(),
+                    Figures.count(view.message().sequence()),
+                    Figures.bytes(view.message().size()),
+                    producer());
+            rows.add(new Row(view.message().storedMillis(), "", t("messages.stored"), how, 0, "accent"));
+        }
+        for (JourneyView.Line line : view.groups()) {
+            List<Step> steps = line.steps();
+            for (int i = 0; i < steps.size(); i++) {
+                Step step = steps.get(i);
+                if (isAckWaitOver(steps, i)) {
+                    Step held = steps.get(i - 1);
+                    String how = t("journey.no-ack.how", member(held), Figures.span(step.atMillis() - held.atMillis()));
+                    rows.add(
+                            new Row(step.atMillis(), line.group(), t("journey.what.no-ack"), how, step.node(), "warn"));
+                }
+                rows.add(new Row(
+                        step.atMillis(), line.group(), name(step.what()), how(step), step.node(), tone(step.what())));
+            }
+        }
+        rows.sort(Comparator.comparingLong(Row::atMillis));
+        return rows;
+    }
+
+    String producer() {
+        return view.message().producer().isEmpty()
+                ? t("journey.producer.unknown")
+                : view.message().producer();
+    }
+
+    private static String how(Step step) {
+        String delivery = step.member().isEmpty()
+                ? t("journey.delivery", step.deliveries())
+                : t("journey.delivery.of", step.deliveries(), step.member());
+        return step.reason().isEmpty() ? delivery : delivery + ": " + step.reason();
+    }
+
+    /// Empty if no group has a dead letter or a redelivery.
+    Optional<Summary> summary() {
+        return view.groups().stream()
+                .flatMap(line -> deadLetter(line).stream())
+                .findFirst()
+                .or(() -> view.groups().stream()
+                        .flatMap(line -> redelivery(line).stream())
+                        .findFirst());
+    }
+
+    private static Optional<Summary> deadLetter(JourneyView.Line line) {
+        return last(line, What.DEAD_LETTER).map(step -> {
+            String reason = step.reason().length() <= REASON_CHARS_MAX
+                    ? step.reason()
+                    : step.reason().substring(0, REASON_CHARS_MAX) + "…";
+            String text = t(
+                    "journey.summary.dead",
+                    line.group(),
+                    step.deliveries(),
+                    member(step),
+                    reason.isEmpty() ? Figures.UNKNOWN : reason);
+            return new Summary(line.group(), "bad", t("journey.badge.dead"), text);
+        });
+    }
+
+    private Optional<Summary> redelivery(JourneyView.Line line) {
+        return last(line, What.DELIVERED).filter(step -> step.deliveries() > 1).map(step -> {
+            String text = t(
+                    "journey.summary.again",
+                    line.group(),
+                    step.deliveries(),
+                    member(step),
+                    Figures.span(step.atMillis() - startMillis()),
+                    line.overtakenBy());
+            return new Summary(
+                    line.group(), "warn", t(line.overtakenBy() > 0 ? "lanes.late" : "journey.badge.again"), text);
+        });
+    }
+
+    private static Optional<Step> last(JourneyView.Line line, What what) {
+        return line.steps().reversed().stream()
+                .filter(step -> step.what() == what)
+                .findFirst();
+    }
+
+    /// What the record covers.
+    String coverage() {
+        Long since = view.recordedSinceMillis();
+        String record;
+        if (view.groups().stream().allMatch(JourneyStory::isComplete)) {
+            record = view.groups().stream().allMatch(line -> line.steps().isEmpty())
+                    ? t("journey.record.undelivered")
+                    : t("journey.record.whole");
+        } else if (since == null) {
+            record = t("journey.record.off");
+        } else {
+            record = since > view.message().storedMillis()
+                    ? t("journey.record.since", Figures.time(since))
+                    : t("journey.record.gaps");
+        }
+        return view.deleted() ? t("journey.deleted") + " " + record : record;
+    }
+
+    private static boolean isComplete(JourneyView.Line line) {
+        long recorded = line.steps().stream()
+                .filter(step -> step.what() == What.DELIVERED)
+                .count();
+        return last(line, What.DELIVERED)
+                .map(step -> recorded >= step.deliveries())
+                .orElse(line.state().equals("waiting"));
+    }
+
+    private static String member(Step step) {
+        return step.member().isEmpty() ? t("journey.member.unknown") : step.member();
+    }
+
+    private static String name(What what) {
+        return t("journey.what." + what.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+
+    private static String tone(What what) {
+        return switch (what) {
+            case DELIVERED -> "accent";
+            case ACKED -> "ok";
+            case GIVEN_BACK -> "warn";
+            case GIVEN_UP, EXHAUSTED, DEAD_LETTER -> "bad";
+        };
+    }
+}

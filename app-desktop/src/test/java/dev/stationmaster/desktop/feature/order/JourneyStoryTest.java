@@ -1,0 +1,47 @@
+package dev.stationmaster.desktop.feature.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.desktop.control.JourneyChart.Stop;
+import dev.stationmaster.gateway.contract.JourneyView;
+import dev.stationmaster.gateway.contract.JourneyView.Step;
+import dev.stationmaster.gateway.contract.JourneyView.What;
+import dev.stationmaster.gateway.contract.MessagesView;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class JourneyStoryTest {
+    private static JourneyStory story(String state, Step... steps) {
+        MessagesView.Message message =
+                new MessagesView.Message(1, 7, 1_000, "shop", 9, List.of(), "", false, List.of());
+        return new JourneyStory(new JourneyView(
+                message, 1, 500L, List.of(new JourneyView.Line("billing", 2, state, List.of(steps), 7))));
+    }
+
+    @Test
+    void anExpiredAckWaitIsAStepOfItsOwn() {
+        JourneyStory story = story(
+                "settled",
+                new Step(What.DELIVERED, 1_002, "b-2", 1, 1),
+                new Step(What.DELIVERED, 31_002, "b-1", 2, 1),
+                new Step(What.ACKED, 31_090, "b-1", 2, 1));
+        assertThat(story.lines().getFirst().stops())
+                .extracting(Stop::above)
+                .containsExactly("b-2", "no ack", "b-1", "acknowledged");
+        assertThat(story.summary().orElseThrow().text())
+                .isEqualTo("Redelivered in billing: delivery 2 went to b-1 after 30 s, behind 7 newer messages.");
+        assertThat(story.coverage()).isEqualTo("All deliveries of this message were recorded.");
+    }
+
+    @Test
+    void aDeadLetterNamesMemberAndReasonAndMissingDeliveriesAreReported() {
+        JourneyStory story = story(
+                "dead",
+                new Step(What.DELIVERED, 2_000, "b-1", 3, 1),
+                new Step(What.DEAD_LETTER, 2_005, "b-1", 3, 0, "card declined"));
+        assertThat(story.summary().orElseThrow().text())
+                .isEqualTo("Dead letter in billing after delivery 3 to b-1. Reason: card declined");
+        assertThat(story.rows().getLast().how()).isEqualTo("delivery 3, b-1: card declined");
+        assertThat(story.coverage()).startsWith("Some deliveries were not recorded");
+    }
+}
