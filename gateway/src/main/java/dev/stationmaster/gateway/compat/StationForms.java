@@ -43,7 +43,7 @@ public final class StationForms {
         Map<String, Long> dead = deadLetters.counts().orElse(Map.of());
         Set<String> active = activeStations();
         Map<String, List<Tag>> tags = tags();
-        StationRows rows = StationRows.ofAll(metadata);
+        StationRows rows = StationRows.read(metadata);
         return new StationForm.All(newestFirst(watch.look(), rights).stream()
                 .map(station -> new StationForm.Row(
                         form(station.facts(), "disk", rows),
@@ -60,7 +60,7 @@ public final class StationForms {
         Map<String, Long> dead = deadLetters.counts().orElse(Map.of());
         Set<String> active = activeStations();
         Map<String, List<Tag>> tags = tags();
-        StationRows rows = StationRows.ofAll(metadata);
+        StationRows rows = StationRows.read(metadata);
         return newestFirst(watch.look(), rights).stream()
                 .map(station -> new StationForm.Light(
                         form(station.facts(), "file", rows),
@@ -74,7 +74,7 @@ public final class StationForms {
     /// `getStation`.
     public StationForm.Details details(StationsReply.Station station) {
         return new StationForm.Details(
-                form(station, "disk", StationRows.of(metadata, station.name())),
+                form(station, "disk", StationRows.read(metadata)),
                 time(station.createdInstant()),
                 tagForms(tags().getOrDefault(station.name(), List.of())),
                 new AnswerForms.DlsSwitches(station.dlsPoison(), station.dlsSchemaverse()),
@@ -84,7 +84,7 @@ public final class StationForms {
     /// `createStation`.
     public StationForm.Created created(StationsReply.Station station) {
         return new StationForm.Created(
-                form(station, "disk", StationRows.of(metadata, station.name())), time(station.createdInstant()), 0);
+                form(station, "disk", StationRows.read(metadata)), time(station.createdInstant()), 0);
     }
 
     private static StationForm form(StationsReply.Station station, String fileName, StationRows rows) {

@@ -185,7 +185,7 @@ public final class StationOverview {
     }
 
     private OverviewForm.Settings settings(StationsReply.Station station) {
-        StationRows rows = StationRows.of(metadata, station.name());
+        StationRows rows = StationRows.read(metadata);
         return new OverviewForm.Settings(
                 Map.of(),
                 station.idempotencyWindowMs(),
