@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +58,10 @@ final class AuditCommand implements Callable<Integer> {
     }
 
     private static ActivityView page(ApiClient api, long before) {
-        return api.get("activity?limit=" + PAGE + "&before=" + before, ActivityView.class);
+        return api.send(JobEndpoints.LIST_AUDIT_LOG
+                .call()
+                .query(JobEndpoints.LIMIT, PAGE)
+                .query(JobEndpoints.BEFORE, before));
     }
 
     private boolean isWanted(ActivityView.Entry entry) {

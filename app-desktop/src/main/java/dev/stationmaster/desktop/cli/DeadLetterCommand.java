@@ -2,6 +2,8 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.DeadLetterEndpoints;
+import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.JobView;
@@ -97,7 +99,7 @@ final class DeadLetterCommand extends CommandGroup {
             description = "Show a dead letter with its headers, payload and delivery history.")
     int show(@Mixin Remote remote, @Parameters(paramLabel = "ID", description = "Dead letter ID.") long id) {
         try (ApiClient api = remote.connect()) {
-            DeadLettersView.Whole whole = api.get("deadletters/" + id, DeadLettersView.Whole.class);
+            DeadLettersView.Whole whole = api.send(DeadLetterEndpoints.GET.call(id));
             if (remote.json()) {
                 Output.stdout().printJson(whole);
             } else {
@@ -118,7 +120,7 @@ final class DeadLetterCommand extends CommandGroup {
             while (after != null) {
                 DeadLettersView page = api.deadLetters(selection, after, EXPORT_PAGE);
                 for (DeadLettersView.DeadLetter letter : page.deadLetters()) {
-                    Output.stdout().printJson(api.get("deadletters/" + letter.id(), DeadLettersView.Whole.class));
+                    Output.stdout().printJson(api.send(DeadLetterEndpoints.GET.call(letter.id())));
                 }
                 after = page.next();
             }
@@ -162,7 +164,7 @@ final class DeadLetterCommand extends CommandGroup {
         JobRequest request =
                 JobRequest.resend(which.named(ids), toStation, rate, dryRun).edited(edits == null ? List.of() : edits);
         try (ApiClient api = remote.connect()) {
-            JsonNode started = api.call("POST", "jobs", request);
+            JsonNode started = api.json(JobEndpoints.START.call().body(request));
             JobView job = CommandLineMain.JSON.treeToValue(started, JobView.class);
             if (dryRun) {
                 remote.report(started, "Would resend " + count(job.total()) + ".");
@@ -194,7 +196,7 @@ final class DeadLetterCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             if (edits == null) {
                 for (long id : ids) {
-                    JsonNode compared = api.call("GET", "deadletters/" + id + "/compare", null);
+                    JsonNode compared = api.json(DeadLetterEndpoints.COMPARE.call(id));
                     if (remote.json()) {
                         Output.stdout().printJson(compared);
                     } else {
@@ -203,7 +205,7 @@ final class DeadLetterCommand extends CommandGroup {
                 }
                 return 0;
             }
-            JsonNode tried = api.call("POST", "deadletters/preview", new MendPreview.Request(ids, edits));
+            JsonNode tried = api.json(DeadLetterEndpoints.PREVIEW.call().body(new MendPreview.Request(ids, edits)));
             MendPreview preview = CommandLineMain.JSON.treeToValue(tried, MendPreview.class);
             if (remote.json()) {
                 Output.stdout().printJson(tried);
@@ -253,11 +255,11 @@ final class DeadLetterCommand extends CommandGroup {
 
     /// The gateway goes on with it when this command is ended.
     private static int follow(ApiClient api, long job, Remote remote) {
-        JsonNode reply = api.call("GET", "deadletters/resend/" + job, null);
+        JsonNode reply = api.json(DeadLetterEndpoints.GET_RESEND.call(job));
         DeadLettersView.Resent resent = CommandLineMain.JSON.treeToValue(reply, DeadLettersView.Resent.class);
         while (resent.job() != null) {
             Output.stderr().println("Resent " + resent.sent() + " so far.");
-            reply = api.call("GET", "deadletters/resend/" + job, null);
+            reply = api.json(DeadLetterEndpoints.GET_RESEND.call(job));
             resent = CommandLineMain.JSON.treeToValue(reply, DeadLettersView.Resent.class);
         }
         String summary = "Resent " + count(resent.sent()) + ".";
@@ -303,11 +305,13 @@ final class DeadLetterCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             if (dryRun) {
                 JobRequest home = JobRequest.resend(selection, JobRequest.HOME, null, true);
-                long total = api.call("POST", "jobs", home).path("total").asLong();
+                long total = api.json(JobEndpoints.START.call().body(home))
+                        .path("total")
+                        .asLong();
                 remote.report(Map.of("wouldDrop", total), "Would drop " + count(total) + ".");
                 return 0;
             }
-            JsonNode reply = api.call("POST", "deadletters/drop", selection);
+            JsonNode reply = api.json(DeadLetterEndpoints.DROP.call().body(selection));
             long undo = reply.path("undo").asLong(0);
             String summary = "Dropped " + count(reply.path("dropped").asLong()) + ".";
             remote.report(reply, undo == 0 ? List.of(summary) : List.of(summary, Undo.hint(remote, "dls", undo)));
@@ -337,7 +341,8 @@ final class DeadLetterCommand extends CommandGroup {
             throw ClusterException.wrongUsage("DURATION must be between 1h and 30d, but is " + time);
         }
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "deadletters/retention", new DeadLettersView.Keeping(hours));
+            JsonNode reply =
+                    api.json(DeadLetterEndpoints.SET_RETENTION.call().body(new DeadLettersView.Keeping(hours)));
             remote.report(
                     reply,
                     "Dead letter retention set to " + TypedValues.formatDuration(TimeUnit.HOURS.toMillis(hours)) + ".");

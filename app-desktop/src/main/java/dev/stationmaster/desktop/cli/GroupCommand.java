@@ -4,10 +4,13 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.GroupEndpoints;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.endpoint.ApiCall;
+import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +39,8 @@ final class GroupCommand extends CommandGroup {
         @SuppressWarnings("NullAway.Init") // picocli sets it
         private String station;
 
-        String path() {
-            return "groups/" + ApiClient.encoded(station) + "/" + ApiClient.encoded(group);
+        <B, R> ApiCall<B, R> call(ApiEndpoint<B, R> endpoint) {
+            return endpoint.call(station, group);
         }
 
         String describe() {
@@ -94,8 +97,10 @@ final class GroupCommand extends CommandGroup {
                     @Nullable
                     String station) {
         try (ApiClient api = remote.connect()) {
-            String of = station == null ? "" : "&station=" + ApiClient.encoded(station);
-            JsonNode groups = api.call("GET", "groups?limit=10000" + of, null);
+            JsonNode groups = api.json(GroupEndpoints.LIST
+                    .call()
+                    .query(GroupEndpoints.LIMIT, 10_000)
+                    .query(GroupEndpoints.STATION, station));
             if (remote.json()) {
                 Output.stdout().printJson(groups);
             } else {
@@ -111,7 +116,7 @@ final class GroupCommand extends CommandGroup {
             description = "Show the settings, partitions and members of a consumer group.")
     int info(@Mixin Remote remote, @Mixin Which which) {
         try (ApiClient api = remote.connect()) {
-            JsonNode group = api.call("GET", which.path(), null);
+            JsonNode group = api.json(which.call(GroupEndpoints.GET));
             if (remote.json()) {
                 Output.stdout().printJson(group);
             } else {
@@ -141,7 +146,7 @@ final class GroupCommand extends CommandGroup {
             @Option(names = "--dry-run", description = "Show the effect, without resetting.") boolean dryRun) {
         GroupReset reset = target.of(station, groups, partition, dryRun);
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "groups/reset", reset);
+            JsonNode reply = api.json(GroupEndpoints.RESET.call().body(reset));
             if (remote.json()) {
                 Output.stdout().printJson(reply);
                 return 0;
@@ -214,7 +219,7 @@ final class GroupCommand extends CommandGroup {
 
     private static int change(Remote remote, Which which, GroupChange change, String done) {
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", which.path(), change);
+            JsonNode reply = api.json(which.call(GroupEndpoints.UPDATE).body(change));
             remote.report(reply, done);
         }
         return 0;
@@ -232,7 +237,7 @@ final class GroupCommand extends CommandGroup {
                     + " discards its position. Add --yes to confirm, or --dry-run to preview");
         }
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call(dryRun ? "GET" : "DELETE", which.path(), null);
+            JsonNode reply = api.json(dryRun ? which.call(GroupEndpoints.GET) : which.call(GroupEndpoints.DELETE));
             remote.report(reply, (dryRun ? "Would delete " : "Deleted ") + which.describe() + ".");
         }
         return 0;

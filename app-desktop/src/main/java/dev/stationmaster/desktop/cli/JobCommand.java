@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.JobsView;
 import java.util.List;
@@ -20,7 +21,7 @@ final class JobCommand extends CommandGroup {
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "List jobs, newest first.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("GET", "jobs", null);
+            JsonNode reply = api.json(JobEndpoints.LIST.call());
             if (remote.json()) {
                 Output.stdout().printJson(reply);
                 return 0;
@@ -67,7 +68,7 @@ final class JobCommand extends CommandGroup {
 
     private static int change(Remote remote, long id, String action) {
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "jobs/" + id + "/" + action, null);
+            JsonNode reply = api.json(JobEndpoints.CHANGE.call(id, action));
             JobView job = CommandLineMain.JSON.treeToValue(reply, JobView.class);
             remote.report(reply, "Job " + id + ": " + job.state().word() + ".");
         }

@@ -4,6 +4,7 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
+import dev.stationmaster.gateway.api.MessageEndpoints;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import dev.stationmaster.gateway.contract.StationsView;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads messages of a station and writes them to stdout, one line each: the payload as it is, or JSON.
 final class MessageOutput {
     private final ApiClient api;
-    private final String path;
+    private final String station;
     private final String where;
     private final boolean json;
     private final Output out = Output.stdout();
@@ -23,7 +24,7 @@ final class MessageOutput {
     /// @param filter as typed; null for all messages
     MessageOutput(ApiClient api, String station, @Nullable String filter, boolean json) {
         this.api = api;
-        this.path = "stations/" + ApiClient.encoded(station) + "/messages";
+        this.station = station;
         this.where = filter == null ? "" : canonical(filter, StationsView.isStream(station));
         this.json = json;
     }
@@ -40,17 +41,20 @@ final class MessageOutput {
     /// @param from where the page begins, as the management API has it
     /// @param waitSeconds how long to wait for a message where there is none yet
     MessagesView page(int partition, String from, int limit, int waitSeconds) {
-        return api.get(
-                path + "?partition=" + partition + "&from=" + ApiClient.encoded(from) + "&limit=" + limit + "&where="
-                        + ApiClient.encoded(where) + "&wait=" + waitSeconds,
-                MessagesView.class);
+        return api.send(MessageEndpoints.LIST
+                .call(station)
+                .query(MessageEndpoints.PARTITION, partition)
+                .query(MessageEndpoints.FROM, from)
+                .query(MessageEndpoints.LIMIT, limit)
+                .query(MessageEndpoints.WHERE, where)
+                .query(MessageEndpoints.WAIT, waitSeconds));
     }
 
     /// @return false when nobody reads our output any more
     boolean write(List<Message> messages) {
         for (Message message : messages) {
             Message whole = message.truncated()
-                    ? api.get(path + "/" + message.partition() + "/" + message.sequence(), Message.class)
+                    ? api.send(MessageEndpoints.GET.call(station, message.partition(), message.sequence()))
                     : message;
             if (json) {
                 out.printJson(whole);

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.NotificationEndpoints;
 import dev.stationmaster.gateway.contract.NoticeKind;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.NotificationsView;
@@ -23,7 +24,7 @@ final class NotifyCommand extends CommandGroup {
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "List webhooks and their delivery status.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
-            JsonNode targets = api.call("GET", "notifications", null);
+            JsonNode targets = api.json(NotificationEndpoints.LIST.call());
             if (remote.json()) {
                 Output.stdout().printJson(targets);
             } else {
@@ -96,7 +97,7 @@ final class NotifyCommand extends CommandGroup {
         NotificationRequest request = new NotificationRequest(
                 name, address, form, kinds, lagMessages, lagSeconds, dashboard, headers(headers, removeHeaders));
         try (ApiClient api = remote.connect()) {
-            JsonNode target = api.call("POST", "notifications", request);
+            JsonNode target = api.json(NotificationEndpoints.SAVE.call().body(request));
             if (remote.json()) {
                 Output.stdout().printJson(target);
             } else {
@@ -115,7 +116,7 @@ final class NotifyCommand extends CommandGroup {
             description = "Send a test notification and show the response.")
     int test(@Mixin Remote remote, @Parameters(paramLabel = "NAME", description = "Webhook name.") String name) {
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", path(name) + "/test", null);
+            JsonNode reply = api.json(NotificationEndpoints.TEST.call(name));
             NotificationsView.Tried tried = CommandLineMain.JSON.treeToValue(reply, NotificationsView.Tried.class);
             if (remote.json()) {
                 Output.stdout().printJson(reply);
@@ -139,7 +140,7 @@ final class NotifyCommand extends CommandGroup {
                     "Deleting webhook " + name + " discards its URL, which cannot be recovered. Add --yes to confirm");
         }
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("DELETE", path(name), null);
+            JsonNode reply = api.json(NotificationEndpoints.DELETE.call(name));
             remote.report(reply, "Deleted webhook " + name + ".");
         }
         return 0;
@@ -158,10 +159,6 @@ final class NotifyCommand extends CommandGroup {
         } catch (IllegalArgumentException e) {
             throw ClusterException.wrongUsage("--header: " + e.getMessage());
         }
-    }
-
-    private static String path(String name) {
-        return "notifications/" + ApiClient.encoded(name);
     }
 
     private static String kinds(NotificationsView.Target target) {

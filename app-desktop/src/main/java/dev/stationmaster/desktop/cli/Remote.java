@@ -8,7 +8,7 @@ import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.engine.contract.TlsFiles;
-import dev.stationmaster.gateway.contract.ConnectView;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,7 +97,7 @@ final class Remote {
     StationClient brokers() throws InterruptedException {
         Credentials own = credentials();
         try (ApiClient asked = new ApiClient(api == null ? local() : own)) {
-            return StationClient.connect(asked.get("connect", ConnectView.class), own);
+            return StationClient.connect(asked.send(ClusterEndpoints.GET_CONNECTION.call()), own);
         }
     }
 

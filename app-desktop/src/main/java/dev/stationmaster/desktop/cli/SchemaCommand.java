@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.SchemaEndpoints;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaHistoryView;
 import dev.stationmaster.gateway.contract.SchemaRequest;
@@ -30,7 +31,7 @@ final class SchemaCommand extends CommandGroup {
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "List schemas.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
-            JsonNode schemas = api.call("GET", "schemas", null);
+            JsonNode schemas = api.json(SchemaEndpoints.LIST.call());
             if (remote.json()) {
                 Output.stdout().printJson(schemas);
             } else {
@@ -54,7 +55,7 @@ final class SchemaCommand extends CommandGroup {
                     @Nullable
                     Integer number) {
         try (ApiClient api = remote.connect()) {
-            JsonNode schema = api.call("GET", path(name), null);
+            JsonNode schema = api.json(SchemaEndpoints.GET.call(name));
             if (remote.json()) {
                 Output.stdout().printJson(schema);
             } else {
@@ -76,7 +77,7 @@ final class SchemaCommand extends CommandGroup {
     int history(
             @Mixin Remote remote, @Parameters(paramLabel = "STATION", description = "Station name.") String station) {
         try (ApiClient api = remote.connect()) {
-            JsonNode history = api.call("GET", "stations/" + ApiClient.encoded(station) + "/schema", null);
+            JsonNode history = api.json(SchemaEndpoints.GET_HISTORY.call(station));
             if (remote.json()) {
                 Output.stdout().printJson(history);
             } else {
@@ -141,7 +142,7 @@ final class SchemaCommand extends CommandGroup {
                 rule,
                 dryRun);
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "schemas", request);
+            JsonNode reply = api.json(SchemaEndpoints.SAVE.call().body(request));
             SchemaRequest.Answer answer = CommandLineMain.JSON.treeToValue(reply, SchemaRequest.Answer.class);
             remote.report(
                     reply,
@@ -180,7 +181,7 @@ final class SchemaCommand extends CommandGroup {
             return add(remote, name, file, null, null, null, true);
         }
         try (ApiClient api = remote.connect()) {
-            JsonNode schema = api.call("GET", path(name), null);
+            JsonNode schema = api.json(SchemaEndpoints.GET.call(name));
             SchemaView view = CommandLineMain.JSON.treeToValue(schema, SchemaView.class);
             int newest = view.versions().getFirst().number();
             SchemaView.Version version = version(view, number == null ? (Integer) newest : number);
@@ -202,7 +203,7 @@ final class SchemaCommand extends CommandGroup {
             @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
             @Parameters(paramLabel = "VERSION", description = "Version number.") int version) {
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", path(name) + "/activate", new SchemaActivation(version));
+            JsonNode reply = api.json(SchemaEndpoints.ACTIVATE.call(name).body(new SchemaActivation(version)));
             if (remote.json()) {
                 Output.stdout().printJson(reply);
                 return 0;
@@ -253,7 +254,7 @@ final class SchemaCommand extends CommandGroup {
     private static int set(Remote remote, List<String> stations, StationSchema wish, String done) {
         try (ApiClient api = remote.connect()) {
             for (String station : stations) {
-                JsonNode reply = api.call("POST", "stations/" + ApiClient.encoded(station) + "/schema", wish);
+                JsonNode reply = api.json(SchemaEndpoints.ATTACH.call(station).body(wish));
                 remote.report(reply, done + " station " + station + ".");
             }
         }
@@ -297,7 +298,8 @@ final class SchemaCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             String payload = file == null || content == null ? null : encodeSample(api, name, file, content);
             SchemaTrial.Request request = new SchemaTrial.Request(number, payload, tried.station, messages);
-            JsonNode reply = api.call("POST", path(name) + "/try", request);
+            JsonNode reply =
+                    api.json(SchemaEndpoints.VALIDATE_MESSAGES.call(name).body(request));
             SchemaTrial trial = CommandLineMain.JSON.treeToValue(reply, SchemaTrial.class);
             if (remote.json()) {
                 Output.stdout().printJson(reply);
@@ -310,7 +312,7 @@ final class SchemaCommand extends CommandGroup {
 
     private static String encodeSample(ApiClient api, String schema, Path file, byte[] content) {
         byte[] payload = SchemaFiles.decodeIfText(
-                content, file, api.get(path(schema), SchemaView.class).kind());
+                content, file, api.send(SchemaEndpoints.GET.call(schema)).kind());
         if (SchemaFiles.isMarkedOrWide(content) && !Arrays.equals(payload, content)) {
             Output.stderr()
                     .printNotice(
@@ -333,13 +335,9 @@ final class SchemaCommand extends CommandGroup {
                     "Deleting schema " + name + " deletes all its versions. Add --yes to confirm");
         }
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("DELETE", path(name), null);
+            JsonNode reply = api.json(SchemaEndpoints.DELETE.call(name));
             remote.report(reply, "Deleted schema " + name + ".");
         }
         return 0;
-    }
-
-    private static String path(String name) {
-        return "schemas/" + ApiClient.encoded(name);
     }
 }

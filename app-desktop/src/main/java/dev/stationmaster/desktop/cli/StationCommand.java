@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationView;
@@ -21,10 +22,8 @@ final class StationCommand extends CommandGroup {
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "List stations.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
-            StationsView stations = StationsView.all(after -> {
-                String path = after.isEmpty() ? "stations" : "stations?after=" + ApiClient.encoded(after);
-                return CommandLineMain.JSON.treeToValue(api.call("GET", path, null), StationsView.class);
-            });
+            StationsView stations = StationsView.all(
+                    after -> api.send(StationEndpoints.LIST.call().queryIfSet(StationEndpoints.AFTER, after)));
             if (remote.json()) {
                 Output.stdout().printJson(stations);
             } else {
@@ -95,7 +94,7 @@ final class StationCommand extends CommandGroup {
                 null,
                 dlsStation);
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "stations", request);
+            JsonNode reply = api.json(StationEndpoints.CREATE.call().body(request));
             remote.report(reply, "Created station " + name + ".");
         }
         return 0;
@@ -107,7 +106,7 @@ final class StationCommand extends CommandGroup {
             description = "Show a station's settings and statistics as JSON.")
     int info(@Mixin Remote remote, @Parameters(paramLabel = "NAME", description = "Station name.") String name) {
         try (ApiClient api = remote.connect()) {
-            JsonNode station = api.call("GET", "stations/" + ApiClient.encoded(name), null);
+            JsonNode station = api.json(StationEndpoints.GET.call(name));
             if (remote.json()) {
                 Output.stdout().printJson(station);
             } else {
@@ -134,17 +133,16 @@ final class StationCommand extends CommandGroup {
                             description = "Show how many messages would be deleted, without changing anything.")
                     boolean dryRun) {
         StationChange change = edit.change();
-        String path = "stations/" + ApiClient.encoded(name);
         try (ApiClient api = remote.connect()) {
             if (change.changesNothing()) {
-                JsonNode settings = api.call("GET", path, null).path("settings");
+                JsonNode settings = api.json(StationEndpoints.GET.call(name)).path("settings");
                 remote.report(
                         settings,
                         StationEdit.words(CommandLineMain.JSON.treeToValue(settings, StationView.Settings.class)));
                 return 0;
             }
             if (dryRun || (!yes && change.retentionValue() != null)) {
-                JsonNode reply = api.call("POST", path, change.tried(true));
+                JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change.tried(true)));
                 StationChange.Removal removal =
                         CommandLineMain.JSON.treeToValue(reply.path("removal"), StationChange.Removal.class);
                 if (dryRun) {
@@ -156,7 +154,7 @@ final class StationCommand extends CommandGroup {
                             + StationEdit.words(removal) + ". Add --yes to confirm");
                 }
             }
-            JsonNode reply = api.call("POST", path, change);
+            JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change));
             remote.report(
                     reply,
                     StationEdit.words(
@@ -176,14 +174,13 @@ final class StationCommand extends CommandGroup {
             throw ClusterException.wrongUsage("Purging station " + name
                     + " deletes all its messages. Add --yes to confirm, or --dry-run to preview");
         }
-        String path = "stations/" + ApiClient.encoded(name);
         try (ApiClient api = remote.connect()) {
             if (dryRun) {
-                JsonNode station = api.call("GET", path, null);
+                JsonNode station = api.json(StationEndpoints.GET.call(name));
                 remote.report(station, "Would delete all messages in station " + name + ".");
                 return 0;
             }
-            JsonNode reply = api.call("POST", path + "/purge", null);
+            JsonNode reply = api.json(StationEndpoints.PURGE.call(name));
             remote.report(
                     reply,
                     "Purged " + TypedValues.formatCount(reply.path("purged").asLong(), "message") + " from station "
@@ -204,8 +201,7 @@ final class StationCommand extends CommandGroup {
                     + " also deletes its messages. Add --yes to confirm, or --dry-run to preview");
         }
         try (ApiClient api = remote.connect()) {
-            String path = "stations/" + ApiClient.encoded(name);
-            JsonNode reply = api.call(dryRun ? "GET" : "DELETE", path, null);
+            JsonNode reply = api.json(dryRun ? StationEndpoints.GET.call(name) : StationEndpoints.DELETE.call(name));
             remote.report(reply, (dryRun ? "Would delete" : "Deleted") + " station " + name + ".");
         }
         return 0;

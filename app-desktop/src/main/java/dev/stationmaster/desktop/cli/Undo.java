@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.GroupEndpoints;
 import tools.jackson.databind.JsonNode;
 
 /// The `undo` subcommand of `dls`, `group` and `schema`.
@@ -13,7 +14,7 @@ final class Undo {
 
     static int run(Remote remote, long id) {
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call("POST", "undo/" + id, null);
+            JsonNode reply = api.json(GroupEndpoints.UNDO.call(id));
             remote.report(reply, "Undone: " + reply.path("what").asString("") + ".");
         }
         return 0;

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.RootPassword;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.gateway.api.UserEndpoints;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
@@ -101,7 +102,7 @@ final class UserCommand extends CommandGroup {
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "List users and their permissions.")
     int list(@Mixin Remote remote) {
         try (ApiClient api = remote.connect()) {
-            UsersView view = api.get("users", UsersView.class);
+            UsersView view = api.send(UserEndpoints.LIST.call());
             String form = "%-24s %-12s %11s  %s";
             List<String> lines = new ArrayList<>(List.of(form.formatted("NAME", "KIND", "CONNECTIONS", "PERMISSIONS")));
             view.users()
@@ -116,7 +117,7 @@ final class UserCommand extends CommandGroup {
     @Command(name = "info", mixinStandardHelpOptions = true, description = "Show a user's permissions and connections.")
     int info(@Mixin Remote remote, @Parameters(paramLabel = "NAME", description = "User name.") String name) {
         try (ApiClient api = remote.connect()) {
-            UsersView.Row user = api.get(path(name), UsersView.Row.class);
+            UsersView.Row user = api.send(UserEndpoints.GET.call(name));
             return say(
                     remote,
                     user,
@@ -149,7 +150,7 @@ final class UserCommand extends CommandGroup {
         UserRequest request = new UserRequest(
                 name, kind, password.read().orElse(null), words.role().orElse(null), description);
         try (ApiClient api = remote.connect()) {
-            UserRequest.Done done = done(api.call("POST", "users", request));
+            UserRequest.Done done = api.send(UserEndpoints.CREATE.call().body(request));
             return say(
                     remote,
                     done,
@@ -170,7 +171,10 @@ final class UserCommand extends CommandGroup {
                     + " with either --read and --write, --nothing or --everything");
         }
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.call(everything ? "DELETE" : "POST", path(name) + "/role", role);
+            JsonNode reply = api.json(
+                    role == null
+                            ? UserEndpoints.DELETE_ROLE.call(name)
+                            : UserEndpoints.SET_ROLE.call(name).body(role));
             return say(remote, reply, List.of("Updated user " + name + " (" + may(role) + ")."));
         }
     }
@@ -197,7 +201,7 @@ final class UserCommand extends CommandGroup {
         }
         // After a reset too: the gateway writes the audit log, and waits for the brokers.
         try (ApiClient api = remote.connect()) {
-            api.call("POST", path(name) + "/password", new UserRequest.Password(password));
+            api.execute(UserEndpoints.SET_PASSWORD.call(name).body(new UserRequest.Password(password)));
         }
         return say(remote, done, withPassword("Changed the password of " + name + ".", done));
     }
@@ -213,10 +217,9 @@ final class UserCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             if (!yes) {
                 throw ClusterException.wrongUsage("User " + name + " has "
-                        + connections(api.get(path(name), UsersView.Row.class)) + ". Add --yes to delete the user");
+                        + connections(api.send(UserEndpoints.GET.call(name))) + ". Add --yes to delete the user");
             }
-            UsersView.Row user =
-                    CommandLineMain.JSON.treeToValue(api.call("DELETE", path(name), null), UsersView.Row.class);
+            UsersView.Row user = api.send(UserEndpoints.DELETE.call(name));
             return say(
                     remote,
                     user,
@@ -241,14 +244,6 @@ final class UserCommand extends CommandGroup {
         }
         common.report(CommandLineMain.JSON.createObjectNode().put("token", token), token);
         return 0;
-    }
-
-    private static String path(String name) {
-        return "users/" + ApiClient.encoded(name);
-    }
-
-    private static UserRequest.Done done(JsonNode reply) {
-        return CommandLineMain.JSON.treeToValue(reply, UserRequest.Done.class);
     }
 
     private static int say(Remote remote, Object answer, List<String> text) {

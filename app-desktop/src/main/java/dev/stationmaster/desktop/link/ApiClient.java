@@ -19,7 +19,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -77,11 +76,6 @@ public final class ApiClient implements AutoCloseable {
         this.http = client.build();
     }
 
-    /// One part of a path, or a value of a query.
-    public static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
     public Credentials credentials() {
         return credentials;
     }
@@ -101,17 +95,6 @@ public final class ApiClient implements AutoCloseable {
 
     public String address() {
         return credentials.api().getAuthority();
-    }
-
-    /// The answer as it came.
-    ///
-    /// @param path below `/api/console/`
-    public JsonNode call(String method, String path, @Nullable Object body) {
-        return tree(exchange(method, "/api/console/" + path, body));
-    }
-
-    public <T> T get(String path, Class<T> type) {
-        return read(exchange("GET", "/api/console/" + path, null), type);
     }
 
     public <R> R send(ApiCall<?, R> call) {
@@ -198,11 +181,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private String exchange(ApiCall<?, ?> call) {
-        return exchange(call.endpoint().method(), call.target(), call.body());
-    }
-
-    private String exchange(String method, String target, @Nullable Object body) {
-        HttpResponse<String> response = authorized(request(method, target, body), TEXT);
+        HttpResponse<String> response = authorized(request(call), TEXT);
         if (response.statusCode() / 100 != 2) {
             throw refused(response.statusCode(), response.body());
         }
@@ -224,7 +203,7 @@ public final class ApiClient implements AutoCloseable {
             throw notAccepted(401);
         }
         ApiCall<?, ?> call = SessionEndpoints.LOG_IN.call().body(new RequestForms.Login(credentials.user(), password));
-        HttpResponse<String> response = send(request(call.endpoint().method(), call.target(), call.body()), TEXT);
+        HttpResponse<String> response = send(request(call), TEXT);
         if (response.statusCode() / 100 != 2) {
             if (response.statusCode() == 401) {
                 refusedNanos = System.nanoTime();
@@ -245,8 +224,10 @@ public final class ApiClient implements AutoCloseable {
                 "%s rejected the login of user %s (HTTP %d)".formatted(credentials.api(), credentials.user(), status));
     }
 
-    private HttpRequest.Builder request(String method, String path, @Nullable Object body) {
-        HttpRequest.Builder request = request(path)
+    private HttpRequest.Builder request(ApiCall<?, ?> call) {
+        String method = call.endpoint().method();
+        Object body = call.body();
+        HttpRequest.Builder request = request(call.target())
                 .timeout(method.equals("GET") ? readTimeout : Patience.CHANGE)
                 .header("Accept", "application/json")
                 .method(

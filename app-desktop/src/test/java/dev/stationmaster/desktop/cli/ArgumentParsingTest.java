@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.gateway.api.GroupEndpoints;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -66,7 +67,7 @@ class ArgumentParsingTest {
     void groupNameKeepsItsCase() {
         GroupCommand.Which which =
                 CommandLine.populateCommand(new GroupCommand.Which(), "AuditTrail", "--station=events");
-        assertThat(which.path()).isEqualTo("groups/events/AuditTrail");
+        assertThat(which.call(GroupEndpoints.GET).target()).isEqualTo("/api/console/groups/events/AuditTrail");
         assertThat(error("group", "rm", "AuditTrail", "--station=events"))
                 .contains("group AuditTrail on station events");
     }

@@ -3,13 +3,14 @@ package dev.stationmaster.desktop.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.MessagesView;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,8 +66,7 @@ final class ConsoleCalls {
         List<MessagesView.Message> all = new ArrayList<>();
         for (String from = "oldest"; from != null; ) {
             MessagesView page = get(
-                    "stations/" + station + "/messages?limit=2&from=" + ApiClient.encoded(from) + "&where="
-                            + ApiClient.encoded(where),
+                    "stations/" + station + "/messages?limit=2&from=" + encoded(from) + "&where=" + encoded(where),
                     MessagesView.class);
             all.addAll(page.messages());
             from = page.next();
@@ -97,5 +97,10 @@ final class ConsoleCalls {
                 .as("%s %s: %s", method, path, answer.body())
                 .isEqualTo(200);
         return Product.JSON.readTree(answer.body());
+    }
+
+    /// Encodes a query value.
+    static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

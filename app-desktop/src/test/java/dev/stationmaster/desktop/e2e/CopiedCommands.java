@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.ExportSpan;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.MessageQuery;
+import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.contract.DeadLettersView.DeadLetter;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupChange;
@@ -337,7 +338,9 @@ final class CopiedCommands implements AutoCloseable {
     /// One that takes as long as the test.
     private void startJob(String station) {
         try (ApiClient api = new ApiClient(credentials)) {
-            api.call("POST", "jobs", JobRequest.resend(LetterSelection.ofStation(station), null, 1, false));
+            api.execute(JobEndpoints.START
+                    .call()
+                    .body(JobRequest.resend(LetterSelection.ofStation(station), null, 1, false)));
         }
     }
 

@@ -1,10 +1,19 @@
 package dev.stationmaster.desktop.e2e;
 
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.gateway.api.DeadLetterEndpoints;
+import dev.stationmaster.gateway.api.MessageEndpoints;
+import dev.stationmaster.gateway.api.NotificationEndpoints;
+import dev.stationmaster.gateway.api.SchemaEndpoints;
+import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.contract.LetterSelection;
+import dev.stationmaster.gateway.contract.NotificationRequest;
+import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationRequest;
+import dev.stationmaster.gateway.contract.StationSchema;
+import dev.stationmaster.gateway.endpoint.ApiCall;
 import dev.stationmaster.metadata.Client;
 import dev.stationmaster.metadata.ClientType;
 import dev.stationmaster.metadata.ConsumerMember;
@@ -75,7 +84,7 @@ final class MatrixScene {
                         .getFirst();
             }
             case "undo" ->
-                post("deadletters/drop", LetterSelection.ofIds(List.of(Long.valueOf(get("letter")))))
+                post(DeadLetterEndpoints.DROP.call(), LetterSelection.ofIds(List.of(Long.valueOf(get("letter")))))
                         .get("undo");
             case "group" -> {
                 String stream = get("station") + "$1";
@@ -89,8 +98,8 @@ final class MatrixScene {
                 yield "billing";
             }
             case "schema" -> {
-                post("schemas", new SchemaRequest(schema, "avro", "\"int\"", null, null, null));
-                post("schemas", new SchemaRequest(schema, "avro", "\"long\"", null, null, null));
+                post(SchemaEndpoints.SAVE.call(), new SchemaRequest(schema, "avro", "\"int\"", null, null, null));
+                post(SchemaEndpoints.SAVE.call(), new SchemaRequest(schema, "avro", "\"long\"", null, null, null));
                 yield schema;
             }
             case "job" -> {
@@ -128,13 +137,19 @@ final class MatrixScene {
                 stores.consumers().add(new ConsumerMember(0, client, "billing", 30_000, 10, 1, -1));
             }
             case "station" -> {
-                post("stations", StationRequest.named(name));
-                post("stations/" + name + "/messages", Map.of("text", TEXT));
+                post(StationEndpoints.CREATE.call(), StationRequest.named(name));
+                post(MessageEndpoints.PRODUCE.call(name), new ProduceRequest(null, TEXT, null, null));
             }
-            case "copying" -> post("stations/" + get("station"), StationChange.ofDlsStation("other"));
-            case "checked" -> post("stations/" + get("station") + "/schema", Map.of("schema", get("schema")));
-            case "tag" -> post("stations/" + get("station"), Map.of("addTags", List.of(name)));
-            case "notified" -> post("notifications", Map.of("name", name, "address", get("webhook")));
+            case "copying" -> post(StationEndpoints.UPDATE.call(get("station")), StationChange.ofDlsStation("other"));
+            case "checked" -> post(SchemaEndpoints.ATTACH.call(get("station")), new StationSchema(get("schema"), null));
+            case "tag" ->
+                post(
+                        StationEndpoints.UPDATE.call(get("station")),
+                        Product.JSON.convertValue(Map.of("addTags", List.of(name)), StationChange.class));
+            case "notified" ->
+                post(
+                        NotificationEndpoints.SAVE.call(),
+                        new NotificationRequest(name, get("webhook"), null, null, null, null, null, null));
             case "user" ->
                 stores.users()
                         .create(User.create(name, User.UserType.APPLICATION, "")
@@ -178,8 +193,8 @@ final class MatrixScene {
         return state;
     }
 
-    private JsonNode post(String path, Object body) {
-        return tools.api().call("POST", path, body);
+    private <B> JsonNode post(ApiCall<B, ?> call, B body) {
+        return tools.api().json(call.body(body));
     }
 
     private JsonNode ask(String subject, Object body) {

@@ -12,7 +12,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.MessageQuery;
@@ -168,7 +167,7 @@ class RoundTripPropertyTest {
     private void sendByRest(String key, boolean isKeyInHeader) {
         ProbeMessage message = add(key, generator.message(ASCII, PRINTABLE, true, BYTES));
         String request = "POST /stations/" + STATION + "/produce/single"
-                + (isKeyInHeader ? "" : "?partition_key=" + ApiClient.encoded(key)) + " HTTP/1.1\r\n"
+                + (isKeyInHeader ? "" : "?partition_key=" + ConsoleCalls.encoded(key)) + " HTTP/1.1\r\n"
                 + "Host: localhost\r\nConnection: close\r\nContent-Type: application/x-protobuf\r\n"
                 + "Authorization: Bearer " + rest.token() + "\r\n"
                 + (isKeyInHeader ? "X-Memphis-Partition-Key: " + utf8(key) + "\r\n" : "")

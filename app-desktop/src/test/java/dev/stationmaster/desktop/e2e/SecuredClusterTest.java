@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.testing.StartsProcesses;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +96,8 @@ class SecuredClusterTest {
             assertThat(client.connection().getServerInfo().isTLSRequired()).isTrue();
         }
         try (ApiClient api = new ApiClient(trusting(file("client")))) {
-            assertThatThrownBy(() -> api.call("GET", "connect", null)).hasMessageContaining("--tls-ca");
+            assertThatThrownBy(() -> api.execute(ClusterEndpoints.GET_CONNECTION.call()))
+                    .hasMessageContaining("--tls-ca");
         }
     }
 

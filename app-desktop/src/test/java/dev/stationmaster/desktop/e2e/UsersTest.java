@@ -6,12 +6,16 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.SupervisedCluster;
-import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.api.GroupEndpoints;
+import dev.stationmaster.gateway.api.SchemaEndpoints;
+import dev.stationmaster.gateway.api.StationEndpoints;
+import dev.stationmaster.gateway.api.UserEndpoints;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.StationRequest;
+import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.metadata.PasswordHash;
@@ -70,7 +74,7 @@ class UsersTest {
         webhook = new WebhookServer();
         tools = new MatrixScene.Tools(
                 root, RawClient.connect(List.of(cluster.clientPort(1))), ResendTest.stores(data), webhook.url());
-        root.call("POST", "stations", StationRequest.named("other"));
+        root.execute(StationEndpoints.CREATE.call().body(StationRequest.named("other")));
     }
 
     @AfterAll
@@ -86,7 +90,7 @@ class UsersTest {
 
     /// Logs in at once: on 4444 the brokers have to know him for that.
     private HttpLogin add(String name, UserKind kind, @Nullable Role role) {
-        root.call("POST", "users", new UserRequest(name, kind, PASSWORD, role, null));
+        root.execute(UserEndpoints.CREATE.call().body(new UserRequest(name, kind, PASSWORD, role, null)));
         return kind == UserKind.APPLICATION
                 ? HttpLogin.ofRest(cluster, name, PASSWORD)
                 : HttpLogin.ofApi(cluster, name, PASSWORD);
@@ -101,7 +105,7 @@ class UsersTest {
                 add(word + "-writer", kind, new Role(NONE, List.of("m-*", "other"), NONE, NONE)),
                 add(word + "-denied", kind, DENIED),
                 add(word + "-removed", kind, null));
-        root.call("DELETE", "users/" + word + "-removed", null);
+        root.execute(UserEndpoints.DELETE.call(word + "-removed"));
         return all;
     }
 
@@ -123,7 +127,7 @@ class UsersTest {
         HttpMatrix rest = new HttpMatrix("4444", cluster.rest(), programs);
         Awaitility.await()
                 .atMost(HttpLogin.PATIENCE)
-                .until(() -> root.get("groups", GroupsView.class).total() > 0);
+                .until(() -> root.send(GroupEndpoints.LIST.call()).total() > 0);
         List<DynamicTest> tests = new ArrayList<>();
         tests.add(DynamicTest.dynamicTest("each route of 9000 has a row", management::hasEveryRoute));
         tests.add(DynamicTest.dynamicTest("each route of 4444 has a row", rest::hasEveryRoute));
@@ -158,8 +162,8 @@ class UsersTest {
                     .jetStreamManagement()
                     .addStream(StreamConfiguration.builder().name(stream).build());
         }
-        root.call("POST", "schemas", new SchemaRequest("eves", "json", "{}", null, null, null));
-        root.call("POST", "stations/" + station + "/schema", Map.of("schema", "eves"));
+        root.execute(SchemaEndpoints.SAVE.call().body(new SchemaRequest("eves", "json", "{}", null, null, null)));
+        root.execute(SchemaEndpoints.ATTACH.call(station).body(new StationSchema("eves", null)));
         long own = ResendTest.makeLetters(tools.stores().deadLetters(), "other", "g", 1_000)
                 .getFirst();
         List<Long> mixed = List.of(own, Long.valueOf(scene.get("letter")));
@@ -192,7 +196,7 @@ class UsersTest {
         String hers = console + "jobs/"
                 + eve.call("POST", console + "jobs", slow).json().get("id");
         eve.call("POST", hers + "/pause", "").json();
-        root.call("POST", "users/eve/role", Role.NOTHING);
+        root.execute(UserEndpoints.SET_ROLE.call("eve").body(Role.NOTHING));
         assertThat(eve.call("POST", hers + "/resume", "").status()).isEqualTo(403);
     }
 
@@ -201,12 +205,12 @@ class UsersTest {
         HttpLogin ann = add("ann", UserKind.MANAGEMENT, DENIED);
         StringBuffer told = new StringBuffer();
         CompletableFuture<Void> events = ann.follow(api + "/api/console/events", told::append);
-        root.call("POST", "stations", StationRequest.named("m-hidden"));
+        root.execute(StationEndpoints.CREATE.call().body(StationRequest.named("m-hidden")));
         // Many stations that are new at one look are told as one event.
         Awaitility.await()
                 .atMost(HttpLogin.PATIENCE)
-                .until(() -> root.call("GET", "stations", null).toString().contains("m-hidden"));
-        root.call("POST", "stations", StationRequest.named("shown"));
+                .until(() -> root.json(StationEndpoints.LIST.call()).toString().contains("m-hidden"));
+        root.execute(StationEndpoints.CREATE.call().body(StationRequest.named("shown")));
         Awaitility.await()
                 .atMost(HttpLogin.PATIENCE)
                 .until(() -> told.toString().contains("shown"));
@@ -233,7 +237,7 @@ class UsersTest {
         String tail = cluster.rest() + "/stations/other/tail";
         HttpLogin first = HttpLogin.ofRest(cluster, "shop", made);
         CompletableFuture<Void> following = first.follow(tail, _ -> {});
-        root.call("POST", "users/shop/password", new UserRequest.Password(PASSWORD));
+        root.execute(UserEndpoints.SET_PASSWORD.call("shop").body(new UserRequest.Password(PASSWORD)));
         assertThat(first.call("GET", tail, "").status()).isEqualTo(401);
         assertThat(following).succeedsWithin(HttpLogin.PATIENCE);
 
