@@ -5,6 +5,7 @@ import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.DeadLetterEndpoints;
 import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.contract.DeadLettersView;
+import dev.stationmaster.gateway.contract.JobOutcomesView;
 import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.LetterComparison;
@@ -13,6 +14,7 @@ import dev.stationmaster.gateway.contract.MendPreview;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -156,21 +158,41 @@ final class DeadLetterCommand extends CommandGroup {
                                     "Edit each payload before resending; see 'dls fix' for the syntax. Repeatable.")
                     @Nullable
                     List<String> edits,
+            @Option(
+                            names = "--key-from",
+                            paramLabel = "FIELD",
+                            description =
+                                    "With --to-station: the payload field, or headers.NAME, that holds the partition key of dead letters whose partition is unknown.")
+                    @Nullable
+                    String keyFrom,
             @Option(names = "--rate", paramLabel = "N", description = "Maximum number of messages per second.")
                     @Nullable
                     Integer rate,
-            @Option(names = "--dry-run", description = "Show how many would be resent, without resending them.")
+            @Option(
+                            names = "--dry-run",
+                            description =
+                                    "Show how many would be resent, and to which partitions, without resending them.")
                     boolean dryRun) {
-        JobRequest request =
-                JobRequest.resend(which.named(ids), toStation, rate, dryRun).edited(edits == null ? List.of() : edits);
+        if (keyFrom != null && toStation == null) {
+            throw ClusterException.wrongUsage("--key-from requires --to-station");
+        }
+        JobRequest request = JobRequest.resend(which.named(ids), toStation, rate, dryRun)
+                .edited(edits == null ? List.of() : edits)
+                .withKeyFrom(keyFrom);
         try (ApiClient api = remote.connect()) {
+            if (toStation != null && !dryRun) {
+                PlacementWords.warnings(api.send(JobEndpoints.START.call().body(request.asDryRun())))
+                        .forEach(Output.stderr()::printNotice);
+            }
             JsonNode started = api.json(JobEndpoints.START.call().body(request));
             JobView job = CommandLineMain.JSON.treeToValue(started, JobView.class);
             if (dryRun) {
-                remote.report(started, "Would resend " + count(job.total()) + ".");
+                List<String> lines = new ArrayList<>(List.of("Would resend " + count(job.total()) + "."));
+                lines.addAll(PlacementWords.describe(job));
+                remote.report(started, lines);
                 return 0;
             }
-            return follow(api, job.id(), remote);
+            return follow(api, job.id(), toStation != null, remote);
         }
     }
 
@@ -254,7 +276,7 @@ final class DeadLetterCommand extends CommandGroup {
     }
 
     /// The gateway goes on with it when this command is ended.
-    private static int follow(ApiClient api, long job, Remote remote) {
+    private static int follow(ApiClient api, long job, boolean isToStation, Remote remote) {
         JsonNode reply = api.json(DeadLetterEndpoints.GET_RESEND.call(job));
         DeadLettersView.Resent resent = CommandLineMain.JSON.treeToValue(reply, DeadLettersView.Resent.class);
         while (resent.job() != null) {
@@ -270,8 +292,21 @@ final class DeadLetterCommand extends CommandGroup {
                         : List.of(
                                 summary,
                                 "Not resent: " + resent.noMember()
-                                        + ". The usual cause is that the consumer group has no connected member."));
+                                        + (isToStation
+                                                ? ". " + firstFailure(api, job)
+                                                : ". The usual cause is that the consumer group has no connected member.")));
         return resent.noMember().isEmpty() ? 0 : 1;
+    }
+
+    private static String firstFailure(ApiClient api, long job) {
+        JobOutcomesView failures = api.send(JobEndpoints.LIST_OUTCOMES
+                .call(job)
+                .query(JobEndpoints.RESULT, "failed")
+                .query(JobEndpoints.LIMIT, 1));
+        return failures.outcomes().stream()
+                .map(outcome -> "Dead letter " + outcome.item() + ": " + outcome.note())
+                .findFirst()
+                .orElse("");
     }
 
     @Command(
@@ -369,7 +404,12 @@ final class DeadLetterCommand extends CommandGroup {
     private static void print(DeadLettersView.Whole whole, Output out) {
         DeadLettersView.DeadLetter letter = whole.letter();
         field(out, "Station", letter.station());
-        field(out, "Message", letter.partition() + "/" + letter.sequence());
+        field(
+                out,
+                "Message",
+                letter.sequence() == 0
+                        ? "not stored; partition " + partition(letter, "unknown")
+                        : letter.partition() + "/" + letter.sequence());
         field(
                 out,
                 "Groups",
@@ -405,6 +445,10 @@ final class DeadLetterCommand extends CommandGroup {
         out.printDocument(PayloadFields.readable(letter.payload(), fields));
     }
 
+    private static String partition(DeadLettersView.DeadLetter letter, String unknown) {
+        return Boolean.FALSE.equals(letter.partitionKnown()) ? unknown : String.valueOf(letter.partition());
+    }
+
     private static void field(Output out, String label, String value) {
         out.printf("%-15s%s%n", label + ":", value);
     }
@@ -419,10 +463,10 @@ final class DeadLetterCommand extends CommandGroup {
                 "ID", "STATION", "PARTITION", "SEQUENCE", "GROUPS", "LAST FAILURE", "REASON");
         for (DeadLettersView.DeadLetter letter : view.deadLetters()) {
             out.printf(
-                    "%-8d %-24s %9d %10d %-20s %-20s %s%n",
+                    "%-8d %-24s %9s %10d %-20s %-20s %s%n",
                     letter.id(),
                     letter.station(),
-                    letter.partition(),
+                    partition(letter, "-"),
                     letter.sequence(),
                     String.join(",", letter.groups()),
                     TypedValues.formatTime(letter.lastMillis()),

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.desktop.link.SchemaDefinitionFile;
 import dev.stationmaster.gateway.api.SchemaEndpoints;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaHistoryView;
@@ -136,8 +137,8 @@ final class SchemaCommand extends CommandGroup {
         }
         SchemaRequest request = new SchemaRequest(
                 name,
-                kind == null && file != null ? SchemaFiles.kind(file) : kind,
-                file == null ? null : SchemaFiles.readSchema(file),
+                kind == null && file != null ? SchemaDefinitionFile.kind(file) : kind,
+                file == null ? null : SchemaDefinitionFile.read(file),
                 message,
                 rule,
                 dryRun);
@@ -201,8 +202,18 @@ final class SchemaCommand extends CommandGroup {
     int activate(
             @Mixin Remote remote,
             @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
-            @Parameters(paramLabel = "VERSION", description = "Version number.") int version) {
+            @Parameters(paramLabel = "VERSION", description = "Version number.") int version,
+            @Option(
+                            names = "--dry-run",
+                            description =
+                                    "Show how many of each station's last 1,000 messages would be rejected, without activating. Exits with 1 if any would be.")
+                    boolean dryRun) {
         try (ApiClient api = remote.connect()) {
+            SchemaImpact impact = new SchemaImpact(api, name);
+            if (dryRun) {
+                return SchemaImpact.report(remote, impact.ofActivating(version));
+            }
+            SchemaImpact.warn(() -> impact.ofActivating(version));
             JsonNode reply = api.json(SchemaEndpoints.ACTIVATE.call(name).body(new SchemaActivation(version)));
             if (remote.json()) {
                 Output.stdout().printJson(reply);
@@ -222,10 +233,13 @@ final class SchemaCommand extends CommandGroup {
     @Command(
             name = "undo",
             mixinStandardHelpOptions = true,
-            description = "Undo an activation made within the last hour.")
+            description = "Undo an activation, attach or detach made within the last hour.")
     int undo(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "UNDO_ID", description = "ID printed by 'schema activate'.") long undo) {
+            @Parameters(
+                            paramLabel = "UNDO_ID",
+                            description = "ID printed by 'schema activate', 'schema attach' or 'schema detach'.")
+                    long undo) {
         return Undo.run(remote, undo);
     }
 
@@ -240,23 +254,37 @@ final class SchemaCommand extends CommandGroup {
                             arity = "1",
                             description = "Have the brokers reject invalid messages from any client.")
                     @Nullable
-                    Boolean enforced) {
-        return set(remote, stations, new StationSchema(name, enforced), "Attached schema " + name + " to");
+                    Boolean enforced,
+            @Option(
+                            names = "--dry-run",
+                            description =
+                                    "Show how many of each station's last 1,000 messages would be rejected, without attaching. Exits with 1 if any would be.")
+                    boolean dryRun) {
+        try (ApiClient api = remote.connect()) {
+            SchemaImpact impact = new SchemaImpact(api, name);
+            if (dryRun) {
+                return SchemaImpact.report(remote, impact.ofAttaching(stations));
+            }
+            SchemaImpact.warn(() -> impact.ofAttaching(stations));
+            return set(api, remote, stations, new StationSchema(name, enforced), "Attached schema " + name + " to");
+        }
     }
 
     @Command(name = "detach", mixinStandardHelpOptions = true, description = "Detach the schema from stations.")
     int detach(
             @Mixin Remote remote,
             @Parameters(paramLabel = "STATION", arity = "1..*", description = "Station name.") List<String> stations) {
-        return set(remote, stations, new StationSchema("", null), "Detached the schema from");
+        try (ApiClient api = remote.connect()) {
+            return set(api, remote, stations, new StationSchema("", null), "Detached the schema from");
+        }
     }
 
-    private static int set(Remote remote, List<String> stations, StationSchema wish, String done) {
-        try (ApiClient api = remote.connect()) {
-            for (String station : stations) {
-                JsonNode reply = api.json(SchemaEndpoints.ATTACH.call(station).body(wish));
-                remote.report(reply, done + " station " + station + ".");
-            }
+    private static int set(ApiClient api, Remote remote, List<String> stations, StationSchema wish, String done) {
+        for (String station : stations) {
+            JsonNode reply = api.json(SchemaEndpoints.ATTACH.call(station).body(wish));
+            String summary = done + " station " + station + ".";
+            long undo = reply.path("undo").asLong(0);
+            remote.report(reply, undo == 0 ? List.of(summary) : List.of(summary, Undo.hint(remote, "schema", undo)));
         }
         return 0;
     }

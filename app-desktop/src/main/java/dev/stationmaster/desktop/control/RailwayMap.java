@@ -39,6 +39,9 @@ import javafx.scene.text.TextAlignment;
 /// A line is as thick as its rate (on a log scale) and dotted when idle; its colour is the group's. A click on a
 /// group chooses it.
 public final class RailwayMap extends CanvasControl {
+    private static final double RATE_WIDTH = 140;
+    private static final int DETAIL_FONT_SIZE = 12;
+    private static final int DETAIL_FONT_SIZE_MIN = 10;
     private static final double STOP = 10;
     private static final double GROUP_STOP_GAP = 22;
     private static final double[] DOTS = {2.5, 7};
@@ -89,7 +92,12 @@ public final class RailwayMap extends CanvasControl {
     /// All that lines and boxes show; the figures stand on signs.
     private List<Object> tracks() {
         List<Object> all = new ArrayList<>(List.of(chosen, plan.noProducers(), plan.noGroups()));
-        plan.producers().forEach(producer -> all.add(List.of(producer.name(), producer.line(), producer.flows())));
+        plan.producers()
+                .forEach(producer -> all.add(List.of(
+                        producer.name(),
+                        producer.line(),
+                        producer.flows(),
+                        producer.rejected().isEmpty())));
         plan.groups().forEach(group -> all.add(List.of(group.name(), group.members(), group.warned())));
         for (Platform platform : plan.platforms()) {
             all.add(List.of(platform.partition(), platform.node(), platform.copies(), platform.sound()));
@@ -120,8 +128,8 @@ public final class RailwayMap extends CanvasControl {
             Producer producer = plan.producers().get(i);
             double y = rows.y(i) + PRODUCER_HEIGHT / 2;
             signs.add(new Sign(
-                    new Rectangle2D(SIDE + columns.producer() + 14, y - 28, 100, 18),
-                    List.of(producer.flow(), producer.flows()),
+                    new Rectangle2D(SIDE + columns.producer() + 14, y - 28, RATE_WIDTH, 58),
+                    List.of(producer.flow(), producer.flows(), producer.rejected()),
                     graphics -> rateText(graphics, palette, producer, y)));
         }
         rows = platforms(height);
@@ -218,9 +226,9 @@ public final class RailwayMap extends CanvasControl {
         graphics.setFill(palette.get("muted"));
         graphics.setTextBaseline(VPos.TOP);
         graphics.setTextAlign(TextAlignment.LEFT);
-        graphics.fillText(t("map.producers"), SIDE, 12);
-        graphics.fillText(t("map.partitions"), platformLeft(width), 12);
-        graphics.fillText(t("map.groups"), groupLeft(width), 12);
+        CanvasText.draw(graphics, t("map.producers"), SIDE, 12);
+        CanvasText.draw(graphics, t("map.partitions"), platformLeft(width), 12);
+        CanvasText.draw(graphics, t("map.groups"), groupLeft(width), 12);
     }
 
     private void nobody(GraphicsContext graphics, Palette palette, double width, double height) {
@@ -229,10 +237,10 @@ public final class RailwayMap extends CanvasControl {
         graphics.setTextBaseline(VPos.CENTER);
         graphics.setTextAlign(TextAlignment.LEFT);
         if (plan.producers().isEmpty()) {
-            graphics.fillText(plan.noProducers(), SIDE, height / 2);
+            CanvasText.draw(graphics, plan.noProducers(), SIDE, height / 2);
         }
         if (plan.groups().isEmpty()) {
-            graphics.fillText(plan.noGroups(), groupLeft(width), height / 2);
+            CanvasText.draw(graphics, plan.noGroups(), groupLeft(width), height / 2);
         }
     }
 
@@ -243,7 +251,7 @@ public final class RailwayMap extends CanvasControl {
             graphics.setFill(palette.get("muted"));
             graphics.setTextBaseline(VPos.BOTTOM);
             graphics.setTextAlign(TextAlignment.LEFT);
-            graphics.fillText(t("map.more", Figures.count(count - rows.shown())), x, height - 8);
+            CanvasText.draw(graphics, t("map.more", Figures.count(count - rows.shown())), x, height - 8);
         }
     }
 
@@ -277,14 +285,22 @@ public final class RailwayMap extends CanvasControl {
         graphics.setTextBaseline(VPos.BOTTOM);
         graphics.setFont(producer.flows() ? Fonts.strong(12) : Fonts.medium(12));
         graphics.setFill(palette.get(producer.flows() ? "text" : "muted"));
-        String text = producer.flow();
+        rateLabel(graphics, palette, producer.flow(), y - 12);
+        if (!producer.rejected().isEmpty()) {
+            graphics.setFont(Fonts.strong(12));
+            graphics.setFill(palette.get("bad"));
+            rateLabel(graphics, palette, producer.rejected(), y + 28);
+        }
+    }
+
+    private void rateLabel(GraphicsContext graphics, Palette palette, String text, double bottom) {
         double x = SIDE + columns.producer() + 18;
         double width = Ellipsis.width(text, graphics.getFont());
         graphics.save();
         graphics.setFill(palette.get("surface"));
-        graphics.fillRoundRect(x - 4, y - 28, width + 8, 17, 6, 6);
+        graphics.fillRoundRect(x - 4, bottom - 16, width + 8, 17, 6, 6);
         graphics.restore();
-        graphics.fillText(text, x, y - 12);
+        CanvasText.draw(graphics, text, x, bottom);
     }
 
     private void outbound(GraphicsContext graphics, Palette palette, double width, double height) {
@@ -339,7 +355,7 @@ public final class RailwayMap extends CanvasControl {
         box(
                 graphics,
                 palette.get("raised"),
-                palette.get("border-strong"),
+                palette.get(producer.rejected().isEmpty() ? "border-strong" : "bad"),
                 SIDE,
                 y,
                 columns.producer(),
@@ -352,17 +368,10 @@ public final class RailwayMap extends CanvasControl {
                 SIDE + 16,
                 y + 19,
                 columns.producer() - 44);
-        left(
-                graphics,
-                Fonts.text(12),
-                palette.get("muted"),
-                producer.line(),
-                SIDE + 16,
-                y + 38,
-                columns.producer() - 36);
+        detail(graphics, palette, producer.line(), SIDE + 16, y + 38, columns.producer() - 28);
         stop(
                 graphics,
-                palette.get(producer.flows() ? "accent" : "faint"),
+                palette.get(!producer.rejected().isEmpty() ? "bad" : producer.flows() ? "accent" : "faint"),
                 palette.get("surface"),
                 SIDE + columns.producer(),
                 y + PRODUCER_HEIGHT / 2);
@@ -435,7 +444,17 @@ public final class RailwayMap extends CanvasControl {
                 x + 16,
                 y + 40,
                 columns.group() - 28);
-        left(graphics, Fonts.text(12), palette.get("muted"), group.line(), x + 16, y + 60, columns.group() - 28);
+        detail(graphics, palette, group.line(), x + 16, y + 60, columns.group() - 24);
+    }
+
+    /// Draws the last line of a box. It contains figures, so the font shrinks before the text is truncated.
+    private static void detail(
+            GraphicsContext graphics, Palette palette, String text, double x, double y, double maxWidth) {
+        int size = DETAIL_FONT_SIZE;
+        while (size > DETAIL_FONT_SIZE_MIN && Ellipsis.width(text, Fonts.text(size)) > maxWidth) {
+            size--;
+        }
+        left(graphics, Fonts.text(size), palette.get("muted"), text, x, y, maxWidth);
     }
 
     private static void box(
@@ -469,7 +488,7 @@ public final class RailwayMap extends CanvasControl {
         graphics.setFill(colour);
         graphics.setTextAlign(TextAlignment.LEFT);
         graphics.setTextBaseline(VPos.CENTER);
-        graphics.fillText(Ellipsis.fit(text, font, room), x, y);
+        CanvasText.draw(graphics, text, x, y, room);
     }
 
     private static void right(
@@ -478,7 +497,7 @@ public final class RailwayMap extends CanvasControl {
         graphics.setFill(colour);
         graphics.setTextAlign(TextAlignment.RIGHT);
         graphics.setTextBaseline(VPos.CENTER);
-        graphics.fillText(text, x, y);
+        CanvasText.draw(graphics, text, x, y);
     }
 
     /// The strip of one platform: a track, what each group has in hand, and a tick where it stands.

@@ -19,7 +19,8 @@ public record RailwayPlan(
     /// @param line what stands below the name, such as `2 connections · Go 1.3.2`
     /// @param flow what stands above its line, such as `620 / s`
     /// @param partitions how much goes to each; none of it to those that are not named
-    public record Producer(String name, String line, String flow, Map<Integer, Double> partitions) {
+    /// @param rejected what stands below its line, such as `10 rejected / s`; `""` if the schema rejects nothing
+    public record Producer(String name, String line, String flow, Map<Integer, Double> partitions, String rejected) {
         /// Whether anything comes from it now.
         boolean flows() {
             return partitions.values().stream().anyMatch(rate -> rate >= RATE_MIN);

@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.DeleteMessages;
+import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.ExportView;
 import dev.stationmaster.gateway.contract.GroupChange;
@@ -12,6 +13,7 @@ import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.JobRequest;
+import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.JobsView;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
@@ -154,6 +156,9 @@ public interface ConsoleLink {
     /// Returns when all are through, however long that takes. The cluster goes on with it when the caller leaves.
     DeadLettersView.Resent resend(JobRequest request);
 
+    /// The dry run of a resend.
+    JobView previewResend(JobRequest request);
+
     /// Sets how long dead letters are kept after they failed last.
     void keepLetters(long hours);
 
@@ -208,8 +213,8 @@ public interface ConsoleLink {
 
     void removeSchema(String name);
 
-    /// Attaches a schema to a station, or takes it off.
-    void setSchema(String station, StationSchema schema);
+    /// Attaches a schema to a station, or takes it off. It can be taken back by [#undo].
+    DoneView setSchema(String station, StationSchema schema);
 
     /// Who is told elsewhere of what needs somebody.
     NotificationsView notifications();

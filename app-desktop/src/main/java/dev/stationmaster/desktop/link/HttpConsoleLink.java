@@ -15,6 +15,7 @@ import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.DeleteMessages;
+import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.ExportView;
 import dev.stationmaster.gateway.contract.GroupChange;
@@ -22,6 +23,7 @@ import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.JobRequest;
+import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.JobsView;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
@@ -240,6 +242,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public JobView previewResend(JobRequest request) {
+        return api.send(JobEndpoints.START.call().body(request.asDryRun()));
+    }
+
+    @Override
     public void keepLetters(long hours) {
         api.execute(DeadLetterEndpoints.SET_RETENTION.call().body(new DeadLettersView.Keeping(hours)));
     }
@@ -342,8 +349,8 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
-    public void setSchema(String station, StationSchema schema) {
-        api.execute(SchemaEndpoints.ATTACH.call(station).body(schema));
+    public DoneView setSchema(String station, StationSchema schema) {
+        return api.send(SchemaEndpoints.ATTACH.call(station).body(schema));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.desktop.link.SchemaDefinitionFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -27,26 +28,26 @@ class SchemaFilesTest {
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void everySavedFormGivesTheSameSchema(String encoding) throws IOException {
         for (String text : List.of(SCHEMA, "\uFEFF" + SCHEMA, (SCHEMA + "\n \n").replace("\n", "\r\n"))) {
-            assertThat(SchemaFiles.readSchema(file(text.getBytes(Charset.forName(encoding)))))
+            assertThat(SchemaDefinitionFile.read(file(text.getBytes(Charset.forName(encoding)))))
                     .isEqualTo(SCHEMA);
         }
     }
 
     @Test
     void windows1252IsNamed() {
-        assertThatThrownBy(() -> SchemaFiles.readSchema(file(SCHEMA.getBytes(ISO_8859_1))))
+        assertThatThrownBy(() -> SchemaDefinitionFile.read(file(SCHEMA.getBytes(ISO_8859_1))))
                 .hasMessageContaining("Windows-1252");
     }
 
     @Test
     void filesPastTheirLimitAreRefusedWithSizeAndLimit() throws IOException {
-        assertThat(SchemaFiles.readSchema(file("x".repeat(250_000).getBytes(UTF_8))))
+        assertThat(SchemaDefinitionFile.read(file("x".repeat(250_000).getBytes(UTF_8))))
                 .hasSize(250_000);
         Path large = directory.resolve("large.avsc");
         try (RandomAccessFile sparse = new RandomAccessFile(large.toFile(), "rw")) {
             sparse.setLength(8_388_609);
         }
-        assertThatThrownBy(() -> SchemaFiles.readSchema(large)).hasMessageContainingAll("8,388,609", "250,000");
+        assertThatThrownBy(() -> SchemaDefinitionFile.read(large)).hasMessageContainingAll("8,388,609", "250,000");
         assertThatThrownBy(() -> SchemaFiles.readPayload(large)).hasMessageContainingAll("8,388,609", "8,388,608");
     }
 

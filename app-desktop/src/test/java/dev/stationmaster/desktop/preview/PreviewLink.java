@@ -14,6 +14,7 @@ import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.Diagnosis;
+import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.ExportView;
@@ -38,6 +39,7 @@ import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.ResendPlacement;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.SchemaActivation;
@@ -691,6 +693,9 @@ public class PreviewLink implements ConsoleLink {
     /// Whether each look at the dead letters finds another one.
     public volatile boolean isFailing;
 
+    /// Whether a resend to a station reports unknown partition keys.
+    public volatile boolean areKeysUnknown;
+
     @Override
     public DeadLettersView deadLetters(LetterSelection which, String after, int limit) {
         answer("deadletters " + which);
@@ -765,8 +770,20 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public DeadLettersView.Resent resend(JobRequest request) {
         LetterSelection which = request.selection();
-        answer("resend " + letters.ids(which) + " to " + request.toStation() + " edited " + request.edits());
+        answer("resend " + letters.ids(which) + " to " + request.toStation() + " edited " + request.edits()
+                + (request.keyFrom() == null ? "" : " by " + request.keyFrom()));
         return new DeadLettersView.Resent(letters.ids(which).size(), List.of(), null);
+    }
+
+    @Override
+    public JobView previewResend(JobRequest request) {
+        int count = letters.ids(request.selection()).size();
+        int byKey = areKeysUnknown && request.keyFrom() != null ? count : 0;
+        int unknown = areKeysUnknown ? count - byKey : 0;
+        ResendPlacement placement =
+                new ResendPlacement(count, count - byKey - unknown, byKey, 0, unknown, 0, Map.of(2, count));
+        return new JobView(
+                0, JobRequest.RESEND, "", JobView.State.PLANNED, count, 0, 0, 0, 0, "", "root", NOW, NOW, placement);
     }
 
     @Override
@@ -834,6 +851,13 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public SchemaTrial trySchema(String name, SchemaTrial.Request request) {
         int version = request.version() == null ? 3 : request.version();
+        if (request.station() != null) {
+            SchemaTrial.Failure failure =
+                    new SchemaTrial.Failure(new MessagePlace(2, 12_377), "required", "region", "region is missing");
+            return version == 3
+                    ? new SchemaTrial(3, 1_000, 110, List.of(failure), List.of("import"), true)
+                    : new SchemaTrial(version, 1_000, 0, List.of(), List.of(), true);
+        }
         return version == 3
                 ? new SchemaTrial(
                         3, 1, 1, List.of(new SchemaTrial.Failure(null, "required", "region", "region is missing")))
@@ -851,8 +875,9 @@ public class PreviewLink implements ConsoleLink {
     }
 
     @Override
-    public void setSchema(String station, StationSchema schema) {
+    public DoneView setSchema(String station, StationSchema schema) {
         calls.add("station " + station + " has schema " + schema.schema() + ", enforced " + schema.enforced());
+        return new DoneView(true, 9L);
     }
 
     @Override

@@ -6,12 +6,17 @@ import static org.awaitility.Awaitility.await;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Row;
 import dev.stationmaster.desktop.place.Place;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableCell;
+import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -40,6 +45,47 @@ class DeadLettersWindowTest extends WindowTest {
                 .as("seen beside the buttons")
                 .isPresent();
         assertThat(robot.lookup("#act-letters-move").queryButton().isDisabled()).isFalse();
+    }
+
+    @Test
+    void eachValueIsUnderItsHeadingAndAnUnknownKeyIsReportedBeforeSending(FxRobot robot) {
+        link.areKeysUnknown = true;
+        look(robot);
+        robot.interact(() -> assertThat(cells(table(robot), 1))
+                .containsEntry("station", "orders")
+                .containsEntry("group", "none")
+                .containsEntry("producer", "checkout")
+                .hasEntrySatisfying("size", size -> assertThat(size).endsWith(" B")));
+
+        select(robot, 1, 3);
+        robot.interact(() -> robot.lookup("#act-letters-move").queryButton().fire());
+        await().atMost(PATIENCE)
+                .until(() -> text(robot, "#move-warning")
+                        .startsWith("The partition key of 2 of 2 dead letters is unknown."));
+        ComboBox<String> key = robot.lookup("#move-key").queryComboBox();
+        assertThat(key.getItems()).contains("id", "headers.region");
+        robot.interact(() -> key.getEditor().setText("region"));
+        Button send = robot.lookup("#dialog-act").queryButton();
+        await().atMost(PATIENCE).until(() -> send.getText().equals("Send 2") && !send.isDisabled());
+        assertThat(text(robot, "#move-command")).contains("--key-from=region");
+        robot.interact(send::fire);
+        await().atMost(PATIENCE).until(() -> link.calls.contains("resend [1, 2] to . edited [] by region"));
+    }
+
+    /// The texts of a row by heading, including those of hidden columns.
+    private static Map<String, String> cells(TableView<Row> table, int row) {
+        Map<String, String> cells = new HashMap<>();
+        table.getColumns().forEach(column -> cells.put(column.getText(), cell(column, row)));
+        return cells;
+    }
+
+    private static <T> String cell(TableColumn<Row, T> column, int row) {
+        column.setVisible(true);
+        TableCell<Row, T> cell = column.getCellFactory().call(column);
+        cell.updateTableView(column.getTableView());
+        cell.updateTableColumn(column);
+        cell.updateIndex(row);
+        return cell.getText();
     }
 
     @Test

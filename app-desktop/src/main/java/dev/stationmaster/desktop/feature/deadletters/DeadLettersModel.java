@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.deadletters;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.CauseText;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
@@ -203,7 +204,7 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
     /// The cause in words; the gateway leaves it empty where deliveries simply ran out.
     static String text(Cause cause) {
         if (!cause.cause().isEmpty()) {
-            return cause.cause();
+            return CauseText.of(cause.cause());
         }
         Integer deliveries = cause.deliveries();
         return deliveries == null ? t("dead.kind.poison") : t("dead.past", deliveries);
@@ -282,12 +283,20 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
     public void resend(
             String toStation, List<String> edits, Consumer<DeadLettersView.Resent> done, Consumer<Throwable> failed) {
         Chosen now = chosen.get();
+        resend(
+                JobRequest.resend(now.which(), toStation.isEmpty() ? null : toStation, null, null)
+                        .edited(edits),
+                now.count(),
+                done,
+                failed);
+    }
+
+    /// @param count how many dead letters the request selects
+    void resend(JobRequest request, long count, Consumer<DeadLettersView.Resent> done, Consumer<Throwable> failed) {
         ConsoleLink cluster = link.get();
-        if (now.count() > 0 && !isSending) {
+        if (count > 0 && !isSending) {
             isSending = true;
-            JobRequest request = JobRequest.resend(now.which(), toStation.isEmpty() ? null : toStation, null, null)
-                    .edited(edits);
-            runner().run(BackgroundTask.shown(t("dead.task.resend", now.count()), progress -> cluster.resend(request))
+            runner().run(BackgroundTask.shown(t("dead.task.resend", count), progress -> cluster.resend(request))
                     .onSuccess(done)
                     .onFailure(failed)
                     .onFinished(() -> {

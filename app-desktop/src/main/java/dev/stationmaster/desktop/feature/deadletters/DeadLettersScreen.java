@@ -23,7 +23,6 @@ import dev.stationmaster.desktop.shell.Actions;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.gateway.contract.DeadLettersView;
-import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,6 +33,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.ObservableList;
+import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
@@ -42,6 +42,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -102,7 +103,7 @@ public final class DeadLettersScreen implements Screen {
         kept.setDisable(!desk.actions().isOpen(Action.LETTERS_KEEP));
         kept.setOnAction(event -> keepings().show(kept, Side.BOTTOM, 0, 4));
         headline = (Label) list.head().getChildren().getFirst();
-        table.getColumns().setAll(LetterColumns.all(model));
+        LetterColumns.addTo(table, model);
         table.getStyleClass().add("tight");
         table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         drop = desk.actions().button(life, Action.LETTERS_DROP, dropping, "danger");
@@ -113,11 +114,12 @@ public final class DeadLettersScreen implements Screen {
         for (Region fixed : List.of(chosenText, drop, fix, move, resend)) {
             fixed.setMinWidth(Region.USE_PREF_SIZE);
         }
-        VBox foot = new VBox(
-                8, Labels.row(8, chosenText, chosenOf), Labels.row(8, Labels.spring(), drop, fix, move, resend));
+        FlowPane buttons = new FlowPane(8, 8, drop, fix, move, resend);
+        buttons.setAlignment(Pos.CENTER_RIGHT);
+        VBox foot = new VBox(8, Labels.row(8, chosenText, chosenOf), buttons);
         foot.getStyleClass().add("card-foot");
         list.with(table).getChildren().add(foot);
-        Inspected split = new Inspected(list, inspector.node(), 0.535);
+        Inspected split = new Inspected(list, inspector.node(), 0.6);
         StatePane<Board> states = new StatePane<>(life, split, model, offers());
         VBox.setVgrow(states, Priority.ALWAYS);
         root = new VBox(12, head, Labels.row(12, filter), states);
@@ -235,7 +237,10 @@ public final class DeadLettersScreen implements Screen {
         resending.set(sending);
         List<String> home =
                 Stream.concat(now.words().stream(), Stream.of("--to-station=.")).toList();
-        moving.set(Deed.of(Action.LETTERS_MOVE, home, () -> MoveLetters.open(desk, life, model, now, this::sent))
+        moving.set(Deed.of(
+                        Action.LETTERS_MOVE,
+                        home,
+                        () -> new MoveLetters(desk, life, model, List.of(), this::sentToStation).show())
                 .unless(refusal));
         fixing.set(Deed.of(Action.LETTERS_FIX, now.words(), () -> mend(compare.suggested()))
                 .unless(refusal));
@@ -266,12 +271,17 @@ public final class DeadLettersScreen implements Screen {
 
     /// Back to the groups that failed; what no group had goes to its station.
     private void sendMended(List<PayloadEdit> edits) {
-        boolean hasGroup = model.chosenProperty().get().hasGroup();
-        model.resend(
-                hasGroup ? "" : JobRequest.HOME,
-                edits.stream().map(PayloadEdit::toString).toList(),
-                this::sent,
-                desk.notices()::failed);
+        List<String> lines = edits.stream().map(PayloadEdit::toString).toList();
+        if (model.chosenProperty().get().hasGroup()) {
+            model.resend("", lines, this::sent, desk.notices()::failed);
+        } else {
+            new MoveLetters(desk, life, model, lines, this::sentToStation).sendOrShow();
+        }
+    }
+
+    private void sentToStation(DeadLettersView.Resent sent) {
+        int stay = sent.noMember().size();
+        desk.notices().done(stay == 0 ? t("dead.resent", sent.sent()) : t("dead.moved.some", sent.sent(), stay));
     }
 
     private void sent(DeadLettersView.Resent sent) {

@@ -9,62 +9,84 @@ import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.CauseKey;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Row;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.gateway.contract.DeadLettersView.Cause;
 import dev.stationmaster.gateway.contract.DeadLettersView.DeadLetter;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
+import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
-import javafx.scene.control.Tooltip;
+import javafx.scene.control.TableView;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
-/// The columns of the list: of a cause what its letters have in common, of a letter what is its own.
+/// The columns of the dead-letter list. A column means the same in the row of a cause and in that of a dead letter.
 final class LetterColumns {
+
+    /// Two lines: a cause wraps, and a dead letter shows the start of its payload.
+    private static final double ROW_HEIGHT = 44;
+
+    /// Enough of a cause to distinguish it from another.
+    private static final double NAME_WIDTH_MIN = 190;
+
+    private static final int PAYLOAD_BYTES_SHOWN = 150;
+
     private LetterColumns() {}
 
-    static List<TableColumn<Row, Row>> all(DeadLettersModel model) {
-        return List.of(
-                Tables.column(t("dead.cause"), 254, (cell, row) -> name(model, cell, row)),
-                Tables.text(t("dead.letters"), 50, LetterColumns::letters, "figure", "strong"),
-                Tables.column(t("dead.station"), 78, (cell, row) -> tell(cell, row, station(row))),
-                Tables.column(t("dead.group"), 84, (cell, row) -> tell(cell, row, group(row))),
-                Tables.column(t("dead.lasttime"), 76, (cell, row) -> tell(cell, row, last(row)), "mono"));
-    }
-
-    private static String letters(Row row) {
-        return row instanceof Row.CauseRow(var cause, var _) ? Figures.count(cause.count()) : "";
-    }
-
-    private static String station(Row row) {
-        return switch (row) {
-            case Row.CauseRow(var cause, var _) -> cause.station();
-            case Row.LetterRow(var letter, var _) -> letter.producer();
-            case Row.MoreRow _ -> "";
-        };
-    }
-
-    private static String group(Row row) {
-        return switch (row) {
-            case Row.CauseRow(var cause, var _) ->
-                cause.groups().isEmpty() ? t("dead.before") : String.join(", ", cause.groups());
-            case Row.LetterRow(var letter, var _) -> Figures.bytes(letter.size());
-            case Row.MoreRow _ -> "";
-        };
-    }
-
-    private static String last(Row row) {
-        return switch (row) {
-            case Row.CauseRow(var cause, var _) -> Figures.time(cause.lastMillis());
-            case Row.LetterRow(var letter, var _) -> Figures.time(letter.lastMillis());
-            case Row.MoreRow _ -> "";
-        };
-    }
-
-    private static void tell(TableCell<Row, Row> cell, Row row, String text) {
-        cell.setText(text);
-        cell.getStyleClass().remove("muted");
-        if (row instanceof Row.LetterRow) {
-            cell.getStyleClass().add("muted");
+    static void addTo(TableView<Row> table, DeadLettersModel model) {
+        TableColumn<Row, Row> station = column("dead.station", 78, Cause::station, DeadLetter::station);
+        TableColumn<Row, Row> group =
+                column("dead.group", 64, cause -> groups(cause.groups()), letter -> groups(letter.groups()));
+        TableColumn<Row, Row> producer = column("dead.producer", 72, _ -> "", DeadLetter::producer);
+        TableColumn<Row, Row> size = column("dead.size", 56, _ -> "", letter -> Figures.bytes(letter.size()), "figure");
+        TableColumn<Row, Row> last = column(
+                "dead.lasttime",
+                76,
+                cause -> Figures.time(cause.lastMillis()),
+                letter -> Figures.time(letter.lastMillis()),
+                "mono");
+        TableColumn<Row, Row> name = Tables.column(t("dead.cause"), 254, (cell, row) -> name(model, cell, row));
+        name.setMinWidth(NAME_WIDTH_MIN);
+        TableColumn<Row, Row> count =
+                column("dead.letters", 50, cause -> Figures.count(cause.count()), _ -> "", "figure", "strong");
+        table.setFixedCellSize(ROW_HEIGHT);
+        table.getColumns().setAll(List.of(name, count, station, group, producer, size, last));
+        if (!model.station().isEmpty()) {
+            table.getColumns().remove(station);
         }
+        Tables.makeRoom(table, List.of(size, producer, last, group));
+    }
+
+    private static TableColumn<Row, Row> column(
+            String titleKey,
+            double width,
+            Function<Cause, String> ofCause,
+            Function<DeadLetter, String> ofLetter,
+            String... styles) {
+        return Tables.column(
+                t(titleKey),
+                width,
+                (cell, row) -> {
+                    cell.setText(
+                            switch (row) {
+                                case Row.CauseRow(var cause, var _) -> ofCause.apply(cause);
+                                case Row.LetterRow(var letter, var _) -> ofLetter.apply(letter);
+                                case Row.MoreRow _ -> "";
+                            });
+                    cell.getStyleClass().remove("muted");
+                    if (row instanceof Row.LetterRow) {
+                        cell.getStyleClass().add("muted");
+                    }
+                },
+                styles);
+    }
+
+    private static String groups(List<String> groups) {
+        return groups.isEmpty() ? t("dead.before") : String.join(", ", groups);
     }
 
     private static void name(DeadLettersModel model, TableCell<Row, Row> cell, Row row) {
@@ -77,11 +99,21 @@ final class LetterColumns {
                 toggle.setAccessibleText(t(isOpen ? "dead.close" : "dead.open"));
                 toggle.setOnAction(event -> model.toggle(CauseKey.of(cause)));
                 Label text = Labels.text(DeadLettersModel.text(cause), "medium");
-                text.setTooltip(new Tooltip(text.getText()));
-                cell.setGraphic(Labels.row(8, toggle, text));
+                text.setWrapText(true);
+                text.setMaxHeight(ROW_HEIGHT - 4);
+                HBox name = Labels.row(8, toggle, text);
+                name.setMinHeight(ROW_HEIGHT - 4);
+                cell.setGraphic(name);
             }
-            case Row.LetterRow(var letter, var _) ->
-                cell.setGraphic(Labels.row(8, Labels.text(place(letter), "mono", "letter-name"), again(letter)));
+            case Row.LetterRow(var letter, var _) -> {
+                VBox name = new VBox(
+                        1,
+                        Labels.row(8, Labels.text(identity(letter), "mono"), again(letter)),
+                        Labels.text(payloadStart(letter), "small", "muted"));
+                name.getStyleClass().add("letter-name");
+                name.setAlignment(Pos.CENTER_LEFT);
+                cell.setGraphic(name);
+            }
             case Row.MoreRow more ->
                 cell.setGraphic(Labels.button(
                         "act-more-letters",
@@ -91,9 +123,18 @@ final class LetterColumns {
         }
     }
 
-    static String place(DeadLetter letter) {
-        return letter.station() + "/" + letter.partition()
-                + (letter.sequence() == 0 ? "" : " · " + Figures.count(letter.sequence()));
+    /// The ID that the command line uses, and where the message is stored, if it ever was.
+    private static String identity(DeadLetter letter) {
+        return letter.sequence() == 0
+                ? "#" + letter.id()
+                : t("dead.identity", String.valueOf(letter.id()), letter.partition(), Figures.count(letter.sequence()));
+    }
+
+    private static String payloadStart(DeadLetter letter) {
+        byte[] payload = Base64.getDecoder().decode(letter.payload());
+        int length = Math.min(payload.length, PAYLOAD_BYTES_SHOWN);
+        return new String(payload, 0, length, StandardCharsets.UTF_8).replaceAll("\\s+", " ")
+                + (length < letter.size() ? "…" : "");
     }
 
     /// Whether it was here before, or is on its way to its groups.

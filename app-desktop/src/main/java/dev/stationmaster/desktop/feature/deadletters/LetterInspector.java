@@ -89,7 +89,7 @@ final class LetterInspector {
         shown = whole;
         DeadLetter now = whole.letter();
         card.getChildren().setAll(head, tabs, body, foot);
-        title.setText(LetterColumns.place(now));
+        title.setText(MendModel.name(now));
         head.getChildren().setAll(title, Labels.pill(kind(now), "bad"), Labels.spring());
         if (now.sequence() > 0) {
             head.getChildren()
@@ -116,6 +116,12 @@ final class LetterInspector {
                                 t("dead.deliveries"),
                                 now.deliveries() == null ? Figures.UNKNOWN : String.valueOf(now.deliveries())),
                         pair(t("dead.producer"), now.producer()),
+                        pair(t("dead.size"), Figures.bytes(now.size())),
+                        pair(
+                                t("dead.partition"),
+                                Boolean.FALSE.equals(now.partitionKnown())
+                                        ? t("dead.partition.unknown")
+                                        : String.valueOf(now.partition())),
                         pair(t("dead.first"), at(now.firstMillis())),
                         pair(t("dead.last"), at(now.lastMillis())),
                         pair(t("dead.expires"), Figures.day(now.expiresMillis())));

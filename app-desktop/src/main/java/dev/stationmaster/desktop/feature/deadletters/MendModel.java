@@ -115,14 +115,16 @@ public final class MendModel {
 
     /// Fields of the first letter that can be named in an edit.
     public List<String> fields() {
+        return samples.isEmpty() ? List.of() : fields(samples.getFirst());
+    }
+
+    /// The paths of the payload's values.
+    static List<String> fields(DeadLetter letter) {
         Set<String> fields = new LinkedHashSet<>();
-        if (!samples.isEmpty()) {
-            try {
-                byte[] payload = Base64.getDecoder().decode(samples.getFirst().payload());
-                collect(JsonMapper.shared().readTree(payload), List.of(), fields);
-            } catch (JacksonException _) {
-                // No JSON, or only the beginning of some: then fields are typed.
-            }
+        try {
+            collect(JsonMapper.shared().readTree(Base64.getDecoder().decode(letter.payload())), List.of(), fields);
+        } catch (JacksonException _) {
+            // Not JSON, or truncated: the user types the field.
         }
         return List.copyOf(fields);
     }
@@ -225,6 +227,8 @@ public final class MendModel {
     }
 
     static String name(DeadLetter letter) {
-        return letter.station() + "/" + letter.partition() + " · " + Figures.count(letter.sequence());
+        return letter.sequence() == 0
+                ? letter.station() + " · #" + letter.id()
+                : letter.station() + "/" + letter.partition() + " · " + Figures.count(letter.sequence());
     }
 }

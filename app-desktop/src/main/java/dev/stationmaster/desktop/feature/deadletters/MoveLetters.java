@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Chosen;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Actions;
@@ -12,72 +13,168 @@ import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.JobRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 
-/// Asks which station dead letters go to, and says who will see them there.
+/// Asks which station dead letters go to, and shows which partitions they will be in and who will receive them.
 final class MoveLetters {
+
+    /// Longer commands, which list many IDs, are truncated.
+    private static final int COMMAND_LENGTH_MAX = 300;
+
     private final Desk desk;
     private final Lifetime life;
     private final DeadLettersModel model;
     private final Chosen letters;
+    private final List<String> edits;
     private final Consumer<DeadLettersView.Resent> sent;
+    private final PlacementModel placement;
     private final TextField target = new TextField();
-    private final Label readers = Labels.paragraph("", "dialog-text");
+    private final ComboBox<String> key = new ComboBox<>();
+    private final Label warning = Labels.paragraph("", "tone-text-warn");
+    private final Label partitions = Labels.paragraph("", "muted");
+    private final Label readers = Labels.paragraph("", "muted");
     private final Label command = Labels.paragraph("", "mono", "tone-text-accent");
     private final ObjectProperty<List<GroupsView.Row>> groups = new SimpleObjectProperty<>(List.of());
 
-    private MoveLetters(
-            Desk desk, Lifetime life, DeadLettersModel model, Chosen letters, Consumer<DeadLettersView.Resent> sent) {
+    /// @param edits of the payloads, as in [JobRequest]
+    MoveLetters(
+            Desk desk,
+            Lifetime life,
+            DeadLettersModel model,
+            List<String> edits,
+            Consumer<DeadLettersView.Resent> sent) {
         this.desk = desk;
         this.life = life;
         this.model = model;
-        this.letters = letters;
+        this.letters = model.chosenProperty().get();
+        this.edits = edits;
         this.sent = sent;
+        this.placement = new PlacementModel(desk.session()::link, desk.runner());
+        target.setText(letters.station());
+        key.setEditable(true);
     }
 
-    static void open(
-            Desk desk, Lifetime life, DeadLettersModel model, Chosen letters, Consumer<DeadLettersView.Resent> sent) {
-        new MoveLetters(desk, life, model, letters, sent).show();
+    /// Sends the dead letters to their own station at once, unless there is something to warn about.
+    void sendOrShow() {
+        PlacementModel once = new PlacementModel(desk.session()::link, desk.runner());
+        life.follow(once.previewProperty(), preview -> {
+            if (!preview.isPending()) {
+                if (preview.warning().isEmpty()) {
+                    send();
+                } else {
+                    show();
+                }
+            }
+        });
+        once.preview(request());
     }
 
-    private void show() {
+    void show() {
         target.setId("move-target");
         target.setAccessibleText(t("dead.move.target"));
         target.setPromptText(t("dead.move.home"));
-        target.setText(letters.station());
+        key.setId("move-key");
+        key.setAccessibleText(t("dead.move.key"));
+        key.getEditor().setAccessibleText(t("dead.move.key"));
+        key.setPromptText(t("dead.move.key.prompt"));
+        key.setMaxWidth(Double.MAX_VALUE);
+        key.getItems().setAll(keyCandidates());
+        warning.setId("move-warning");
+        partitions.setId("move-partitions");
         readers.setId("move-readers");
         command.setId("move-command");
-        life.follow(target.textProperty(), text -> tell());
-        life.follow(groups, rows -> tell());
+        warning.managedProperty().bind(warning.textProperty().isNotEmpty());
+        VBox keyField = new VBox(6, Labels.text(t("dead.move.key"), "strong"), key);
+        keyField.managedProperty().bind(keyField.visibleProperty());
+        Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
+        Button act = Labels.button(
+                "dialog-act",
+                "",
+                () -> {
+                    desk.dialogs().close();
+                    send();
+                },
+                "main");
+        life.follow(target.textProperty(), _ -> onEdit());
+        life.onChange(key.getEditor().textProperty(), this::onEdit);
+        life.follow(groups, _ -> showReaders());
+        life.follow(placement.previewProperty(), preview -> {
+            warning.setText(VisibleText.line(preview.warning()));
+            partitions.setText(preview.summary());
+            keyField.setVisible(preview.needsKey() || !keyFrom().isEmpty());
+            act.setDisable(preview.isPending());
+            act.setText(t(preview.warning().isEmpty() ? "dead.move.act" : "dead.move.anyway", letters.count()));
+        });
         model.groups(groups::set);
         VBox body = new VBox(
                 12,
-                Labels.paragraph(t("dead.move.text"), "dialog-text"),
+                Labels.paragraph(t("dead.move.text"), "muted"),
                 new VBox(6, Labels.text(t("dead.move.target"), "strong"), target),
+                warning,
+                keyField,
+                partitions,
                 readers,
                 command);
         body.setPrefWidth(520);
-        Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
-        Button act = Labels.button("dialog-act", t("dead.move.act", letters.count()), this::act, "main");
         desk.dialogs().show(t("dead.move.title", letters.count()), body, target, cancel, act);
     }
 
-    /// A station's name, or the sign for the one that each letter is from.
+    /// The payload fields and headers of the dead letter in the inspector.
+    private List<String> keyCandidates() {
+        DeadLettersView.Whole inspected = model.inspectedProperty().get();
+        if (inspected == null) {
+            return List.of();
+        }
+        return Stream.concat(
+                        MendModel.fields(inspected.letter()).stream(),
+                        inspected.letter().headers().keySet().stream().map(name -> "headers." + name))
+                .toList();
+    }
+
+    /// A station's name, or [JobRequest#HOME].
     private String station() {
         String typed = target.getText().strip().toLowerCase(Locale.ROOT);
         return typed.isEmpty() || typed.equals(letters.station()) ? JobRequest.HOME : typed;
     }
 
-    private void tell() {
+    private String keyFrom() {
+        return Objects.requireNonNullElse(key.getEditor().getText(), "").strip();
+    }
+
+    private JobRequest request() {
+        return JobRequest.resend(letters.which(), station(), null, null)
+                .edited(edits)
+                .withKeyFrom(keyFrom().isEmpty() ? null : keyFrom());
+    }
+
+    private void onEdit() {
+        showReaders();
+        List<String> arguments = new ArrayList<>(letters.words());
+        arguments.add("--to-station=" + station());
+        if (!keyFrom().isEmpty()) {
+            arguments.add("--key-from=" + keyFrom());
+        }
+        edits.forEach(edit -> arguments.add("--set=" + edit));
+        command.setText(desk.actions()
+                .command(Deed.of(Action.LETTERS_MOVE, arguments, () -> {}))
+                .map(line -> line.length() <= COMMAND_LENGTH_MAX ? line : Actions.shown(line))
+                .orElse(""));
+        placement.preview(request());
+    }
+
+    private void showReaders() {
         String name = station().equals(JobRequest.HOME) ? letters.station() : station();
         List<String> names = groups.get().stream()
                 .filter(row -> row.station().equals(name))
@@ -89,16 +186,9 @@ final class MoveLetters {
                         : names.isEmpty()
                                 ? t("dead.move.readers.none", name)
                                 : t("dead.move.readers", name, String.join(", ", names)));
-        List<String> words = Stream.concat(letters.words().stream(), Stream.of("--to-station=" + station()))
-                .toList();
-        command.setText(desk.actions()
-                .command(Deed.of(Action.LETTERS_MOVE, words, () -> {}))
-                .map(Actions::shown)
-                .orElse(""));
     }
 
-    private void act() {
-        desk.dialogs().close();
-        model.resend(station(), List.of(), sent, desk.notices()::failed);
+    private void send() {
+        model.resend(request(), letters.count(), sent, desk.notices()::failed);
     }
 }

@@ -3,11 +3,16 @@ package dev.stationmaster.desktop.feature.schemas;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.link.SchemaDefinitionFile;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.gateway.contract.SchemaChange;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.SchemaView;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,7 +22,9 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
+import javafx.scene.input.TransferMode;
 import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
 
 /// A new schema, or a new version of one. The text is checked while it is written.
 final class SchemaForm {
@@ -54,7 +61,22 @@ final class SchemaForm {
             text.setText(known.versions().getFirst().text());
         });
         life.follow(text.textProperty(), typed -> check());
-        life.follow(kind.valueProperty(), chosen -> check());
+        life.follow(kind.valueProperty(), chosen -> {
+            if (KINDS.stream().map(SchemaExamples::of).anyMatch(text.getText()::equals)) {
+                insertExample();
+            }
+            check();
+        });
+        text.setPromptText(t("schemas.text.prompt"));
+        text.setOnDragOver(event -> {
+            if (event.getDragboard().hasFiles()) {
+                event.acceptTransferModes(TransferMode.COPY);
+            }
+        });
+        text.setOnDragDropped(event -> {
+            event.getDragboard().getFiles().stream().findFirst().ifPresent(file -> open(file.toPath()));
+            event.setDropCompleted(true);
+        });
         save.disableProperty()
                 .bind(name.textProperty()
                         .map(String::isBlank)
@@ -66,12 +88,56 @@ final class SchemaForm {
         if (schema.isEmpty()) {
             body.getChildren().add(Labels.row(10, line("schemas.name", name), line("schemas.kind", kind)));
         }
-        body.getChildren().addAll(text, verdict);
+        body.getChildren()
+                .addAll(
+                        Labels.row(
+                                14,
+                                Labels.text(t("schemas.text"), "strong"),
+                                Labels.spring(),
+                                Labels.button("schema-example", t("schemas.example"), this::insertExample, "link"),
+                                Labels.button("schema-open", t("schemas.open"), this::chooseFile, "link")),
+                        text,
+                        verdict);
         body.setPrefWidth(620);
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
         String title =
                 schema.map(known -> t("schemas.version.title", known.name())).orElse(t("schemas.new.title"));
         desk.dialogs().show(title, body, schema.isEmpty() ? name : text, cancel, save);
+    }
+
+    /// Replaces the text as an edit, so that the editor's undo restores it.
+    private void insertExample() {
+        text.replaceText(0, text.getLength(), SchemaExamples.of(kind.getValue()));
+    }
+
+    private void chooseFile() {
+        FileChooser chooser = new FileChooser();
+        chooser.getExtensionFilters()
+                .addAll(
+                        new FileChooser.ExtensionFilter(t("schemas.title"), SchemaDefinitionFile.patterns()),
+                        new FileChooser.ExtensionFilter(t("schemas.open.all"), "*"));
+        File file = chooser.showOpenDialog(text.getScene().getWindow());
+        if (file != null) {
+            open(file.toPath());
+        }
+    }
+
+    /// Loads a definition. A new schema gets its format, and a missing name, from the file's name.
+    void open(Path file) {
+        desk.runner()
+                .run(BackgroundTask.quiet("read a schema file", _ -> SchemaDefinitionFile.read(file))
+                        .onSuccess(definition -> {
+                            String implied = SchemaDefinitionFile.kind(file);
+                            if (schema.isEmpty() && implied != null) {
+                                kind.setValue(implied);
+                            }
+                            if (name.getText().isBlank()) {
+                                name.setText(String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", ""));
+                            }
+                            text.replaceText(0, text.getLength(), definition);
+                            text.home();
+                        })
+                        .onFailure(failure -> fail(Problem.of(failure).message())));
     }
 
     private static VBox line(String key, Node field) {
@@ -108,7 +174,7 @@ final class SchemaForm {
             return;
         }
         verdict.getStyleClass().remove("tone-text-bad");
-        verdict.setText(answer.change() == null ? t("schemas.fine") : SchemasScreen.words(answer.change()));
+        verdict.setText(answer.change() == null ? t("schemas.fine") : ChangeList.verdict(answer.change()));
     }
 
     private void fail(String why) {

@@ -1,11 +1,15 @@
 package dev.stationmaster.desktop.feature.schemas;
 
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
 import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.SchemaTrial;
 import dev.stationmaster.gateway.contract.SchemaView;
@@ -111,6 +115,36 @@ public final class SchemasModel extends LiveModel<SchemasModel.Seen> {
         return new Verdict(
                 version,
                 trial.failures().stream().map(SchemaTrial.Failure::text).findFirst());
+    }
+
+    /// Reads the first rejected message among the results, or else the newest message of the schema's first station.
+    void sample(
+            SchemaView schema, List<ImpactModel.Result> results, Consumer<String> found, Consumer<Throwable> failed) {
+        ConsoleLink cluster = link.get();
+        runner().run(BackgroundTask.quiet("read a message", _ -> sample(cluster, schema, results))
+                .onSuccess(found)
+                .onFailure(failed));
+    }
+
+    private static String sample(ConsoleLink cluster, SchemaView schema, List<ImpactModel.Result> results) {
+        for (ImpactModel.Result result : results) {
+            SchemaTrial trial = result.trial();
+            MessagePlace place = trial == null || trial.failures().isEmpty()
+                    ? null
+                    : trial.failures().getFirst().place();
+            if (place != null) {
+                return payload(cluster, result.station(), place.partition(), place.sequence());
+            }
+        }
+        String station = schema.stations().getFirst();
+        return cluster.messages(station, MessageQuery.NEWEST.atMost(1)).messages().stream()
+                .findFirst()
+                .map(newest -> payload(cluster, station, newest.partition(), newest.sequence()))
+                .orElseThrow(() -> new IllegalStateException(t("schemas.impact.empty", station)));
+    }
+
+    private static String payload(ConsoleLink cluster, String station, int partition, long sequence) {
+        return new String(cluster.message(station, partition, sequence).readable(), StandardCharsets.UTF_8);
     }
 
     /// Makes a schema or a new version, or only says what is wrong with it.

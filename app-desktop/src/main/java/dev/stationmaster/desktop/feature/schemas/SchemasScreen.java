@@ -6,21 +6,18 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Glyph;
-import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
+import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.TabStrip;
-import dev.stationmaster.desktop.control.Tables;
-import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
-import dev.stationmaster.desktop.task.BackgroundTask;
-import dev.stationmaster.gateway.contract.SchemaChange;
 import dev.stationmaster.gateway.contract.SchemaView;
 import dev.stationmaster.gateway.contract.SchemasView;
 import dev.stationmaster.gateway.contract.StationSchema;
@@ -33,9 +30,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.TableCell;
-import javafx.scene.control.TableView;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -44,23 +44,34 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// All schemas; of the chosen one its versions, what each changed, who uses it, and a message to try.
+/// All schemas; of the selected one its versions, what each changed and would reject, and its stations.
 public final class SchemasScreen implements Screen {
+
+    /// Stations that are validated when a version is only selected. The confirmation validates all.
+    private static final int PREVIEWED_STATIONS_MAX = 3;
+
     private final Desk desk;
     private final Lifetime life;
     private final SchemasModel model;
     private final Supplier<List<String>> stationNames;
-    private final TableView<SchemasView.Row> schemas = Tables.table("schemas-table");
-    private final TableView<SchemaView.Version> versions = Tables.table("versions-table");
-    private final TableView<SchemaChange.Difference> differences = Tables.table("differences-table");
-    private final TextArea text = new TextArea();
-    private final TextArea message = new TextArea();
-    private final VBox verdicts = new VBox();
+    private final ImpactModel impact;
+    private final PageHead head =
+            new PageHead(t("schemas.title"), List.of(new PageHead.Crumb(t("nav.schemas"), () -> {})));
+    private final ListView<SchemasView.Row> schemas = new ListView<>();
+    private final Label schemaCount = Labels.text("", "card-title");
+    private final VersionLine versions;
+    private final ChangeList changes = new ChangeList();
+    private final Label compared = Labels.text("", "strong");
+    private final Label command = Labels.paragraph("", "mono", "tone-text-accent", "card-foot");
+    private final TextArea definition = new TextArea();
+    private final PayloadTrialPane trial;
     private final VBox stations = new VBox();
     private final ObjectProperty<Deed> activating = new SimpleObjectProperty<>();
     private final ObjectProperty<Deed> removing = new SimpleObjectProperty<>();
+    private final Button activate;
     private final VBox root;
     private @Nullable SchemaView shown;
+    private boolean isUpdating;
 
     /// @param stationNames all that a schema can be attached to
     public SchemasScreen(Desk desk, Lifetime life, SchemasModel model, Supplier<List<String>> stationNames) {
@@ -68,12 +79,11 @@ public final class SchemasScreen implements Screen {
         this.life = life;
         this.model = model;
         this.stationNames = stationNames;
-        PageHead head = new PageHead(t("schemas.title"), List.of(new PageHead.Crumb(t("nav.schemas"), () -> {})));
+        versions = new VersionLine(life);
+        impact = new ImpactModel(desk.session()::link, desk.runner());
+        trial = new PayloadTrialPane(desk, life, model, impact);
+        activate = desk.actions().button(life, Action.SCHEMA_ACTIVATE, activating, "main");
         head.actions(
-                desk.actions()
-                        .leadingTo(
-                                Action.SCHEMA_ACTIVATE,
-                                Labels.button("schema-new", t("schemas.new"), () -> form(Optional.empty()))),
                 desk.actions()
                         .leadingTo(
                                 Action.SCHEMA_ACTIVATE,
@@ -81,21 +91,7 @@ public final class SchemasScreen implements Screen {
                                         "schema-version",
                                         t("schemas.version"),
                                         () -> form(Optional.ofNullable(shown)))),
-                desk.actions().button(life, Action.SCHEMA_ACTIVATE, activating, "main"));
-        columns();
-        desk.actions().menu(schemas, this::deeds);
-        text.setEditable(false);
-        text.setId("schema-shown");
-        text.setAccessibleText(t("schemas.text"));
-        text.getStyleClass().add("mono");
-        message.setId("schema-message");
-        message.setPromptText(t("schemas.try.prompt"));
-        message.setAccessibleText(t("schemas.try"));
-        message.getStyleClass().add("mono");
-        Card list = new Card().with(schemas);
-        list.setMinWidth(254);
-        list.setPrefWidth(254);
-        HBox content = new HBox(12, list, middle(), side());
+                activate);
         StatePane.Offer none = new StatePane.Offer(
                 Glyph.BRACES,
                 t("schemas.none"),
@@ -103,15 +99,21 @@ public final class SchemasScreen implements Screen {
                 desk.actions().isOpen(Action.SCHEMA_ACTIVATE) ? t("schemas.new") : "",
                 () -> form(Optional.empty()));
         StatePane<SchemasModel.Seen> states =
-                new StatePane<>(life, content, model, Map.of(ViewState.Reason.NONE_EXIST, none));
+                new StatePane<>(life, content(), model, Map.of(ViewState.Reason.NONE_EXIST, none));
         VBox.setVgrow(states, Priority.ALWAYS);
         root = new VBox(12, head, states);
         root.setId("screen-schemas");
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
-        life.follow(schemas.getSelectionModel().selectedItemProperty(), this::choose);
-        life.follow(versions.getSelectionModel().selectedItemProperty(), this::look);
-        life.follow(message.textProperty(), typed -> attempt());
-        life.follow(model.verdictsProperty(), this::judge);
+        life.follow(schemas.getSelectionModel().selectedItemProperty(), row -> {
+            if (row != null && !isUpdating) {
+                model.choose(row.name());
+            }
+        });
+        life.follow(versions.selectedProperty(), _ -> {
+            if (!isUpdating) {
+                showVersion();
+            }
+        });
     }
 
     @Override
@@ -131,124 +133,137 @@ public final class SchemasScreen implements Screen {
                 .toList();
     }
 
-    private void columns() {
-        schemas.getColumns()
-                .setAll(List.of(
-                        Tables.text(t("schemas.column.name"), 106, SchemasView.Row::name, "strong"),
-                        Tables.text(t("schemas.column.kind"), 104, row -> t("schemas.kind." + row.kind()), "muted"),
-                        Tables.text(t("schemas.column.active"), 40, row -> "v" + row.active(), "figure")));
-        versions.getColumns()
-                .setAll(List.of(
-                        Tables.column(t("schemas.column.version"), 92, SchemasScreen::version),
-                        Tables.text(
-                                t("schemas.column.made"), 136, version -> Figures.day(version.createdMillis()), "mono"),
-                        Tables.text(t("schemas.column.by"), 64, SchemaView.Version::createdBy, "muted"),
-                        Tables.column(t("schemas.column.verdict"), 190, SchemasScreen::verdict)));
-        differences
-                .getColumns()
-                .setAll(List.of(
-                        Tables.text(t("schemas.column.field"), 130, SchemaChange.Difference::field, "mono"),
-                        Tables.column(t("schemas.column.verdict"), 180, SchemasScreen::effect),
-                        Tables.text(t("schemas.column.change"), 250, SchemaChange.Difference::text)));
-        differences.setPlaceholder(Labels.text(t("schemas.same"), "faint"));
+    private Region content() {
+        Card list = listCard();
+        Card changed = changesCard();
+        Region side = side();
+        HBox lower = new HBox(12, changed, side);
+        VBox right = new VBox(12, new Card(versions), lower);
+        HBox content = new HBox(12, list, right);
+        HBox.setHgrow(changed, Priority.ALWAYS);
+        HBox.setHgrow(right, Priority.ALWAYS);
+        VBox.setVgrow(lower, Priority.ALWAYS);
+        changed.setPrefWidth(0);
+        right.setPrefWidth(0);
+        life.follow(content.widthProperty(), width -> {
+            fixWidth(list, Math.clamp(width.doubleValue() * 0.22, 184, 260));
+            fixWidth(side, Math.clamp(width.doubleValue() * 0.29, 236, 380));
+        });
+        return content;
     }
 
-    private Node middle() {
-        versions.setPrefHeight(170);
+    private static void fixWidth(Region region, double width) {
+        region.setMinWidth(Math.floor(width));
+        region.setPrefWidth(Math.floor(width));
+    }
+
+    private Card listCard() {
+        schemas.setId("schemas-list");
+        schemas.getStyleClass().add("schema-list");
+        schemas.setAccessibleText(t("schemas.title"));
+        schemas.setCellFactory(_ -> new SchemaCell());
+        desk.actions().menu(schemas, this::deeds);
+        Button create = Labels.button("schema-new", t("schemas.new.short"), () -> form(Optional.empty()), "link");
+        create.setAccessibleText(t("schemas.new"));
+        HBox title =
+                Labels.row(8, schemaCount, Labels.spring(), desk.actions().leadingTo(Action.SCHEMA_ACTIVATE, create));
+        title.getStyleClass().add("card-head");
+        return new Card(title).with(schemas);
+    }
+
+    private Card changesCard() {
+        definition.setEditable(false);
+        definition.setId("schema-shown");
+        definition.setAccessibleText(t("schemas.text"));
+        definition.getStyleClass().add("mono");
+        ImpactPane rejected = new ImpactPane(life, impact);
+        rejected.getStyleClass().add("card-body");
         StackPane body = new StackPane();
-        VBox.setVgrow(body, Priority.ALWAYS);
         TabStrip tabs = new TabStrip(body);
-        tabs.add("schema-changes", t("schemas.changes"), differences);
-        tabs.add("schema-source", t("schemas.text"), text);
+        tabs.add("schema-changes", t("schemas.changes"), new PlainScroll(new VBox(changes, rejected)));
+        tabs.add("schema-source", t("schemas.text"), definition);
         tabs.select(0);
-        Card whole = new Card(tabs, body);
-        VBox.setVgrow(whole, Priority.ALWAYS);
-        VBox middle = new VBox(12, new Card().with(versions), whole);
-        HBox.setHgrow(middle, Priority.ALWAYS);
-        return middle;
+        tabs.getStyleClass().add("trailing-tabs");
+        StackPane title = new StackPane(tabs, compared);
+        StackPane.setAlignment(compared, Pos.CENTER_LEFT);
+        StackPane.setMargin(compared, new Insets(0, 0, 0, 13));
+        command.setMaxWidth(Double.MAX_VALUE);
+        command.managedProperty().bind(command.visibleProperty());
+        command.visibleProperty().bind(command.textProperty().isNotEmpty());
+        Card card = new Card(title).with(body);
+        card.getChildren().add(command);
+        return card;
     }
 
-    private Node side() {
-        message.setPrefRowCount(9);
-        Card trial = Card.titled(t("schemas.try")).with(new VBox(message, verdicts));
-        VBox.setVgrow(trial, Priority.ALWAYS);
-        Card used = Card.titled(
-                        t("schemas.stations"),
-                        desk.actions()
-                                .leadingTo(
-                                        Action.SCHEMA_ATTACH,
-                                        Labels.button("schema-attach", t("schemas.attach"), this::attach)))
-                .with(stations);
-        VBox side = new VBox(12, trial, used);
-        side.setMinWidth(280);
-        side.setPrefWidth(280);
-        return side;
-    }
-
-    private static void version(TableCell<SchemaView.Version, SchemaView.Version> cell, SchemaView.Version version) {
-        cell.setText("v" + version.number());
-        if (version.active()) {
-            cell.setGraphic(Labels.pill(t("schemas.active"), "ok"));
-        }
-    }
-
-    private static void verdict(TableCell<SchemaView.Version, SchemaView.Version> cell, SchemaView.Version version) {
-        SchemaChange change = version.change();
-        cell.setText(change == null ? "" : words(change));
-        if (change != null) {
-            cell.setGraphic(mark(change.backward() && change.forward()));
-        }
-    }
-
-    private static void effect(
-            TableCell<SchemaChange.Difference, SchemaChange.Difference> cell, SchemaChange.Difference difference) {
-        cell.setText(words(!difference.breaksBackward(), !difference.breaksForward()));
-        cell.setGraphic(mark(!difference.breaksBackward() && !difference.breaksForward()));
-    }
-
-    private static Icon mark(boolean isFine) {
-        return new Icon(isFine ? Glyph.CHECK : Glyph.TRIANGLE, 11, isFine ? "tone-ok" : "tone-warn");
-    }
-
-    /// What a version means for who writes and who reads.
-    static String words(SchemaChange change) {
-        return words(change.backward(), change.forward());
-    }
-
-    private static String words(boolean isBackward, boolean isForward) {
-        return t("schemas.change." + (isBackward ? isForward ? "none" : "forward" : isForward ? "backward" : "both"));
+    private Region side() {
+        PlainScroll attached = new PlainScroll(stations);
+        attached.minHeightProperty()
+                .bind(stations.heightProperty().map(height -> Math.min(height.doubleValue() + 2, 130)));
+        attached.prefHeightProperty().bind(attached.minHeightProperty());
+        Button attach = Labels.button("schema-attach", t("schemas.attach"), this::attach, "link");
+        Card used = Card.titled(t("schemas.stations"), desk.actions().leadingTo(Action.SCHEMA_ATTACH, attach))
+                .with(attached);
+        VBox.setVgrow(trial.node(), Priority.ALWAYS);
+        return new VBox(12, trial.node(), used);
     }
 
     private void show(SchemasModel.Seen seen) {
-        Tables.update(schemas, seen.schemas(), SchemasView.Row::name);
         SchemaView chosen = seen.chosen();
-        if (chosen == null || chosen.equals(shown)) {
+        schemaCount.setText(t("schemas.count", seen.schemas().size()));
+        isUpdating = true;
+        if (!schemas.getItems().equals(seen.schemas())) {
+            schemas.getItems().setAll(seen.schemas());
+        }
+        seen.schemas().stream()
+                .filter(row -> chosen != null && row.name().equals(chosen.name()))
+                .findFirst()
+                .ifPresent(schemas.getSelectionModel()::select);
+        boolean isChanged = !Objects.equals(chosen, shown);
+        if (chosen != null && isChanged) {
+            versions.show(
+                    chosen.versions(),
+                    shown != null
+                            && shown.name().equals(chosen.name())
+                            && shown.versions().size() == chosen.versions().size());
+        }
+        isUpdating = false;
+        if (isChanged) {
+            shown = chosen;
+            showSchema(chosen);
+            showVersion();
+        }
+    }
+
+    private void showSchema(@Nullable SchemaView schema) {
+        if (schema == null) {
+            head.title().setText(t("schemas.title"));
+            head.beside();
+            removing.set(null);
             return;
         }
-        boolean isOther = shown == null || !shown.name().equals(chosen.name());
-        shown = chosen;
-        Tables.select(schemas, chosen.name(), SchemasView.Row::name);
-        Tables.update(versions, chosen.versions(), SchemaView.Version::number);
-        if (isOther || versions.getSelectionModel().isEmpty()) {
-            versions.getSelectionModel().select(0);
-        }
-        look(versions.getSelectionModel().getSelectedItem());
+        head.title().setText(VisibleText.line(schema.name()));
+        head.beside(
+                Labels.pill(t("schemas.kind." + schema.kind()), "accent"),
+                Labels.pill(Glyph.DOT, t("schemas.version.active", String.valueOf(activeVersion(schema))), "ok"),
+                Labels.text(t("schemas.rule", schema.rule().word()), "key-value"));
         stations.getChildren()
-                .setAll(chosen.stations().stream().map(this::station).toList());
-        if (chosen.stations().isEmpty()) {
+                .setAll(schema.stations().stream().map(this::station).toList());
+        if (schema.stations().isEmpty()) {
             stations.getChildren().add(row(Labels.text(t("schemas.stations.none"), "faint")));
         }
-        removing.set(Deed.of(
-                        Action.SCHEMA_REMOVE,
-                        List.of(chosen.name()),
-                        () -> once("remove", cluster -> {
-                            cluster.removeSchema(chosen.name());
-                            return t("schemas.removed", chosen.name());
-                        }))
+        removing.set(Deed.of(Action.SCHEMA_REMOVE, List.of(schema.name()), () -> remove(schema.name()))
                 .saying(Action.SCHEMA_REMOVE.text(
-                        ".text", chosen.name(), chosen.versions().size()))
-                .unless(chosen.stations().isEmpty() ? "" : t("schemas.used")));
-        attempt();
+                        ".text", schema.name(), schema.versions().size()))
+                .unless(schema.stations().isEmpty() ? "" : t("schemas.used")));
+        trial.show(schema);
+    }
+
+    private static int activeVersion(SchemaView schema) {
+        return schema.versions().stream()
+                .filter(SchemaView.Version::active)
+                .findFirst()
+                .orElse(schema.versions().getFirst())
+                .number();
     }
 
     private static Node row(Node... nodes) {
@@ -261,45 +276,66 @@ public final class SchemasScreen implements Screen {
         Deed detach = Deed.of(
                 Action.SCHEMA_DETACH,
                 List.of(name),
-                () -> once("detach", cluster -> {
-                    cluster.setSchema(name, new StationSchema("", null));
-                    return t("schemas.detached", name);
-                }));
-        return row(Labels.text(name, "strong"), Labels.spring(), desk.actions().button(detach));
+                () -> change(
+                        "detach",
+                        t("schemas.detached", name),
+                        cluster -> Optional.ofNullable(cluster.setSchema(name, new StationSchema("", null))
+                                .undo())));
+        Button button = desk.actions().button(detach, "link");
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        return row(Labels.text(name, "strong"), Labels.spring(), button);
     }
 
-    private void choose(SchemasView.@Nullable Row row) {
-        if (row != null) {
-            model.choose(row.name());
-        }
-    }
-
-    private void look(SchemaView.@Nullable Version version) {
+    private void showVersion() {
         SchemaView schema = shown;
+        SchemaView.Version version = versions.selectedProperty().get();
         if (version == null || schema == null) {
             activating.set(null);
             return;
         }
-        text.setText(version.text());
-        SchemaChange change = version.change();
-        Tables.update(differences, change == null ? List.of() : change.differences(), difference -> difference);
         String number = String.valueOf(version.number());
-        activating.set(Deed.of(Action.SCHEMA_ACTIVATE, List.of(schema.name(), number), () -> activate(schema, version))
-                .unless(version.active() ? t("schemas.active.now") : ""));
+        definition.setText(version.text());
+        compared.setText(version.change() == null ? "v" + number : "v" + (version.number() - 1) + " → v" + number);
+        changes.show(version);
+        List<String> previewed = version.active()
+                ? List.of()
+                : schema.stations().stream().limit(PREVIEWED_STATIONS_MAX).toList();
+        impact.validate(schema.name(), version.number(), previewed);
+        Deed deed = Deed.of(
+                        Action.SCHEMA_ACTIVATE,
+                        List.of(schema.name(), number),
+                        () -> confirmActivation(schema, version.number()))
+                .unless(version.active() ? t("schemas.active.now") : "");
+        activating.set(deed);
+        activate.setText(t(schema.stations().isEmpty() ? "schemas.activate.now" : "schemas.activate.ask", number));
+        command.setText(
+                previewed.isEmpty()
+                        ? ""
+                        : desk.actions()
+                                .command(deed)
+                                .map(line -> line + " --dry-run")
+                                .orElse(""));
     }
 
-    private void activate(SchemaView schema, SchemaView.Version version) {
-        once("activate", cluster -> {
-            cluster.activateSchema(schema.name(), version.number());
-            return t("schemas.activated", String.valueOf(version.number()), schema.name());
-        });
-    }
-
-    /// Does something to the cluster, and says what came of it.
-    private void once(String what, Function<ConsoleLink, String> deed) {
-        ConsoleLink cluster = model.link();
-        BackgroundTask.Work<String> work = progress -> deed.apply(cluster);
-        model.once(what, work, desk.notices()::done, desk.notices()::failed);
+    private void confirmActivation(SchemaView schema, int version) {
+        String number = String.valueOf(version);
+        Runnable confirmed = () -> change(
+                "activate",
+                t("schemas.activated", number, schema.name()),
+                cluster -> Optional.ofNullable(
+                        cluster.activateSchema(schema.name(), version).undo()));
+        if (schema.stations().isEmpty()) {
+            confirmed.run();
+            return;
+        }
+        ImpactDialog dialog = new ImpactDialog(desk, life);
+        dialog.impact().validate(schema.name(), version, schema.stations());
+        dialog.show(
+                t("schemas.activate.title", number, schema.name()),
+                Labels.paragraph(t("schemas.activate.text")),
+                null,
+                Action.SCHEMA_ACTIVATE,
+                confirmed);
     }
 
     private void attach() {
@@ -308,37 +344,50 @@ public final class SchemasScreen implements Screen {
             List<String> free = stationNames.get().stream()
                     .filter(name -> !schema.stations().contains(name))
                     .toList();
-            new AttachForm(desk, schema.name(), free, this::attached).show();
+            new AttachForm(
+                            desk,
+                            life,
+                            schema.name(),
+                            activeVersion(schema),
+                            free,
+                            (station, wish) -> change(
+                                    "attach",
+                                    t("schemas.attached", station, schema.name()),
+                                    cluster -> Optional.ofNullable(
+                                            cluster.setSchema(station, wish).undo())))
+                    .show();
         }
     }
 
-    private void attached(String station, StationSchema wish) {
-        once("attach", cluster -> {
-            cluster.setSchema(station, wish);
-            return t("schemas.attached", station, String.valueOf(wish.schema()));
+    private void remove(String name) {
+        change("remove", t("schemas.removed", name), cluster -> {
+            cluster.removeSchema(name);
+            return Optional.empty();
         });
+    }
+
+    /// Changes the cluster and reports that, with an Undo button if the call returns an undo ID.
+    private void change(String task, String done, Function<ConsoleLink, Optional<Long>> call) {
+        ConsoleLink cluster = model.link();
+        model.once(
+                task,
+                _ -> call.apply(cluster),
+                undo -> undo.ifPresentOrElse(
+                        id -> desk.notices().undoable(done, () -> undo(id), () -> {}),
+                        () -> desk.notices().done(done)),
+                desk.notices()::failed);
+    }
+
+    private void undo(long id) {
+        ConsoleLink cluster = model.link();
+        model.once(
+                "undo " + id,
+                _ -> cluster.undo(id),
+                undone -> desk.notices().done(t("schemas.undone", undone.what())),
+                desk.notices()::failed);
     }
 
     private void form(Optional<SchemaView> schema) {
         new SchemaForm(desk, life, model, schema).show();
-    }
-
-    private void attempt() {
-        if (shown != null) {
-            model.attempt(shown, message.getText());
-        }
-    }
-
-    private void judge(List<SchemasModel.Verdict> all) {
-        verdicts.getChildren()
-                .setAll(all.stream()
-                        .map(one -> row(
-                                Labels.text("v" + one.version(), "mono"),
-                                new Icon(
-                                        one.text().isEmpty() ? Glyph.CHECK : Glyph.CROSS,
-                                        11,
-                                        one.text().isEmpty() ? "tone-ok" : "tone-bad"),
-                                Labels.paragraph(one.text().orElse(t("schemas.takes")))))
-                        .toList());
     }
 }

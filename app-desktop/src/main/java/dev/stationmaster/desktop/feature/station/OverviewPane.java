@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.LineChart;
 import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.RailwayMap;
+import dev.stationmaster.desktop.i18n.CauseText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.theme.Palette;
@@ -157,7 +158,7 @@ final class OverviewPane {
             causes.getChildren().add(none);
         }
         for (StationView.Cause cause : view.deadLetterCauses().stream().limit(3).toList()) {
-            Label text = Labels.text(cause.cause().isEmpty() ? t("dead.kind.poison") : cause.cause());
+            Label text = Labels.text(cause.cause().isEmpty() ? t("dead.kind.poison") : CauseText.of(cause.cause()));
             text.setMinWidth(0);
             Label count = Labels.text(Figures.count(cause.count()));
             count.setMinWidth(Region.USE_PREF_SIZE);

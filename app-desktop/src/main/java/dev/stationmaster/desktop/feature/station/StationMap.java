@@ -7,12 +7,17 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Turns a station into the plan of its railway map, and into the words that say the same.
 final class StationMap {
     private static final double STEADY = 0.5;
+
+    /// A rate covers only seconds. Without this, the warning about occasional rejections would flicker.
+    private static final long REJECTION_SHOWN_MILLIS = 60_000;
 
     /// The producer of the messages that a dead-letter station gets.
     private static final String DEAD_LETTERS = "$memphis_dls";
@@ -43,12 +48,13 @@ final class StationMap {
                     .append(t("map.summary.group", group.name(), Figures.count(group.lag()), members(group)));
         }
         return t(
-                "map.summary",
-                view.settings().name(),
-                connected,
-                Figures.rate(inbound(view)),
-                view.partitions().size(),
-                groups.isEmpty() ? t("map.no.groups") : groups.toString());
+                        "map.summary",
+                        view.settings().name(),
+                        connected,
+                        Figures.rate(inbound(view)),
+                        view.partitions().size(),
+                        groups.isEmpty() ? t("map.no.groups") : groups.toString())
+                + (rejectedPerSecond(view.producers()) < RailwayPlan.RATE_MIN ? "" : " " + t("map.summary.rejected"));
     }
 
     /// Messages stored each second; null when a partition does not tell.
@@ -101,7 +107,12 @@ final class StationMap {
     private static RailwayPlan.Producer producer(StationView.Producer producer, long nowMillis) {
         String sdk = producer.lang().isEmpty() ? "" : " · " + sdk(producer);
         String line = producer.active() ? t("map.connections", producer.connections()) : t("map.gone");
-        return new RailwayPlan.Producer(name(producer), line + sdk, flow(producer, nowMillis), producer.partitions());
+        return new RailwayPlan.Producer(
+                name(producer),
+                line + sdk,
+                flow(producer, nowMillis),
+                producer.partitions(),
+                rejected(List.of(producer), nowMillis));
     }
 
     static String name(StationView.Producer producer) {
@@ -115,9 +126,35 @@ final class StationMap {
     /// `620 / s`, `idle 7 min`, or that it is not known.
     static String flow(StationView.Producer producer, long nowMillis) {
         Double rate = producer.perSecond();
-        return rate != null && rate < RailwayPlan.RATE_MIN
+        return rate != null
+                        && rate < RailwayPlan.RATE_MIN
+                        && rejectedPerSecond(List.of(producer)) < RailwayPlan.RATE_MIN
                 ? t("map.idle", Figures.span(nowMillis - producer.lastSeenMillis()))
                 : t("map.rate", Figures.rate(rate));
+    }
+
+    /// `10 rejected / s`, `rejected 20 s ago`, or `""` if the schema rejected nothing of these producers lately.
+    static String rejected(List<StationView.Producer> producers, long nowMillis) {
+        double rate = rejectedPerSecond(producers);
+        if (rate >= RailwayPlan.RATE_MIN) {
+            return t("map.rejected", Figures.rate(rate));
+        }
+        return producers.stream()
+                .map(StationView.Producer::lastRejectedMillis)
+                .filter(Objects::nonNull)
+                .map(last -> Math.max(0, nowMillis - last))
+                .filter(age -> age < REJECTION_SHOWN_MILLIS)
+                .min(Comparator.naturalOrder())
+                .map(age -> t("map.rejected.ago", Figures.span(age)))
+                .orElse("");
+    }
+
+    private static double rejectedPerSecond(List<StationView.Producer> producers) {
+        return producers.stream()
+                .map(StationView.Producer::rejectedPerSecond)
+                .filter(Objects::nonNull)
+                .mapToDouble(Double::doubleValue)
+                .sum();
     }
 
     /// Language and version; a bare number is the protocol's version and says nothing to a person.

@@ -40,6 +40,7 @@ public final class StationScreen implements Screen {
     private static final int HEAD_BEATS = 5;
 
     private final Desk desk;
+    private final Clock clock;
     private final StationModel model;
     private final MessagesModel messages;
     private final Deed edit;
@@ -68,6 +69,7 @@ public final class StationScreen implements Screen {
             boolean isReading,
             @Nullable TabScreen ordering,
             Clock clock) {
+        this.clock = clock;
         this.desk = desk;
         this.model = model;
         this.messages = messages;
@@ -211,14 +213,15 @@ public final class StationScreen implements Screen {
         boolean served = view.partitions().stream().allMatch(partition -> partition.leader() != 0);
         boolean full = view.partitions().stream().anyMatch(StationView.Partition::full);
         boolean silent = !view.missing().isEmpty() || messages.isPartitionSilent();
-        List<Object> facts = List.of(whole, served, full, silent, settings);
-        headDrawing.of(facts, () -> beside(settings, health(whole, served, full, silent)));
+        boolean rejects = !StationMap.rejected(view.producers(), clock.millis()).isEmpty();
+        List<Object> facts = List.of(whole, served, full, silent, rejects, settings);
+        headDrawing.of(facts, () -> beside(settings, health(whole, served, full, silent, rejects)));
         Long dead = view.deadLetters();
         deadLetters.setVisible(dead != null && dead > 0);
         deadLetters.setText(Figures.count(dead));
     }
 
-    private static Node health(boolean whole, boolean served, boolean full, boolean silent) {
+    private static Node health(boolean whole, boolean served, boolean full, boolean silent, boolean rejects) {
         if (!served) {
             return Labels.pill(Glyph.CROSS, t("station.no.leader"), "bad");
         }
@@ -227,6 +230,9 @@ public final class StationScreen implements Screen {
         }
         if (silent) {
             return Labels.pill(Glyph.TRIANGLE, t("messages.silent"), "warn");
+        }
+        if (rejects) {
+            return Labels.pill(Glyph.TRIANGLE, t("station.rejecting"), "warn");
         }
         if (!whole) {
             return Labels.pill(Glyph.TRIANGLE, t("station.no.spare"), "warn");

@@ -50,7 +50,7 @@ final class StationTable {
                     t("map.table.producer"),
                     StationMap.name(producer),
                     producer.active() ? t("map.connections", producer.connections()) : t("map.gone"),
-                    "",
+                    StationMap.rejected(List.of(producer), nowMillis),
                     "",
                     Figures.rate(producer.perSecond())));
         }

@@ -45,7 +45,7 @@ class VersionVerdictsTest {
                     admin.put(request(name, kind, pair.get("old")), "ana");
                     SchemaChange change = admin.put(request(name, kind, pair.get("new")), "ana")
                             .change();
-                    assertThat(SchemasScreen.words(change))
+                    assertThat(ChangeList.verdict(change))
                             .as("%s %s", kind, pair.get("name"))
                             .isEqualTo(WORDS.get(pair.get("backward") + " " + pair.get("forward")));
                 }

@@ -6,6 +6,8 @@ import dev.stationmaster.desktop.control.RailwayPlan;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.gateway.contract.StationView;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StationMapTest {
@@ -24,6 +26,27 @@ class StationMapTest {
         assertThat(plan.producers()).extracting(RailwayPlan.Producer::flow).containsExactly("620 / s", "idle 3 h");
         assertThat(plan.producers().getFirst().partitions()).containsEntry(3, 214.0);
         assertThat(plan.producers().getLast().partitions()).isEmpty();
+    }
+
+    @Test
+    void aProducerWhoseMessagesAreRejectedIsNotIdle() {
+        long now = PreviewLink.NOW;
+        StationView.Producer shop =
+                new StationView.Producer("shop", 1, "node.js", "", 0.0, Map.of(), true, now, 10.0, now);
+
+        assertThat(StationMap.flow(shop, now)).isEqualTo("0 / s");
+        assertThat(StationMap.rejected(List.of(shop), now)).isEqualTo("10 rejected / s");
+        assertThat(StationMap.rejected(view.producers(), now)).isEmpty();
+    }
+
+    @Test
+    void anOccasionalRejectionIsShownForAMinute() {
+        long now = PreviewLink.NOW;
+        List<StationView.Producer> shop =
+                List.of(new StationView.Producer("shop", 1, "go", "", 5.0, Map.of(1, 5.0), true, now, 0.0, now));
+
+        assertThat(StationMap.rejected(shop, now + 20_000)).isEqualTo("rejected 20 s ago");
+        assertThat(StationMap.rejected(shop, now + 60_000)).isEmpty();
     }
 
     @Test
