@@ -65,7 +65,7 @@ build_runtime() {
 build_image() {
   fresh "$images"
   lay_out
-  cp -R "$work/app/." LICENSE NOTICE jpackage/launch.sh "$app"
+  cp -R "$work/app/." LICENSE NOTICE jpackage/launch.sh app-desktop/src/main/resources/monitoring "$app"
   jar_names >"$app/jars.txt"
   java_options >"$app/options.txt"
   # An archive of classes remembers the times of the JARs, and some packages keep only even seconds.

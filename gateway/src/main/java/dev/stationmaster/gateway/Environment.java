@@ -27,7 +27,7 @@ public final class Environment {
                 .filter(text -> !text.isEmpty());
     }
 
-    long number(String name, long usual, long min, long max) {
+    public long number(String name, long usual, long min, long max) {
         Optional<String> text = text(name);
         if (text.isEmpty()) {
             return usual;
@@ -44,7 +44,7 @@ public final class Environment {
         return usual;
     }
 
-    boolean flag(String name) {
+    public boolean flag(String name) {
         String text = text(name).orElse("false");
         Optional<Boolean> truth = truth(text);
         if (truth.isEmpty()) {

@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,17 +88,21 @@ class ExporterTest {
     void showsCountsLagAndNodes() {
         assertThat(get(gateway.exporter()).body())
                 .contains(
-                        "memphis_station_produced_messages_total{account=\"$memphis\",station=\"or.ders\",partition=\"1\"}"
-                                + " 3\n")
-                .contains("memphis_cg_lag_messages{account=\"$memphis\",station=\"or.ders\",partition=\"1\","
-                        + "consumer_group=\"rest-gateway\"} 2\n")
+                        "memphis_station_produced_messages_total{account=\"$memphis\",partition=\"1\",station=\"or.ders\"}"
+                                + " 3.0\n")
+                .contains("memphis_cg_lag_messages{account=\"$memphis\",consumer_group=\"rest-gateway\","
+                        + "partition=\"1\",station=\"or.ders\"} 2.0\n")
                 .contains("stream_name=\"or#ders$1\"")
-                .contains("memphis_node_up{node=\"1\"} 1\n")
-                .contains("memphis_dls_added_total{node=\"1\"} 7\n")
-                .contains("memphis_dls_resent_total{node=\"1\"} 3\n")
-                .contains("memphis_dls_waiting{node=\"1\"} 1\n")
+                .contains("memphis_node_up{node=\"1\"} 1.0\n")
+                .contains("memphis_dls_added_total{node=\"1\"} 7.0\n")
+                .contains("memphis_dls_resent_total{node=\"1\"} 3.0\n")
+                .contains("memphis_dls_waiting{node=\"1\"} 1.0\n")
                 .contains("memphis_dls_dropped_total 0")
-                .contains("memphis_dls_messages{account=\"$memphis\",station=\"or.ders\"} 0\n")
+                .contains("memphis_metadata_up 1.0\n")
+                .contains(
+                        "memphis_http_request_seconds_bucket{api=\"rest\",path=\"/stations/{station}/produce/single\","
+                                + "status=\"2xx\",le=\"+Inf\"} 3\n")
+                .contains("memphis_dls_messages{account=\"$memphis\",station=\"or.ders\"} 0.0\n")
                 .contains(
                         "memphis_rest_requests_total{code=\"200\",method=\"POST\",path=\"/stations/{station}/produce/single\"}"
                                 + " 3");
@@ -103,11 +112,11 @@ class ExporterTest {
     void noNodeIsUpAndNoGroupHasAQuorumWhileAllBrokersAreDown() {
         gateway.brokers.down = true;
         try {
-            awaitPage("memphis_node_up{node=\"1\"} 0\n", "memphis_raft_has_quorum{group=\"r1-1\"} 0\n");
+            awaitPage("memphis_node_up{node=\"1\"} 0.0\n", "memphis_raft_has_quorum{group=\"r1-1\"} 0.0\n");
         } finally {
             gateway.brokers.down = false;
         }
-        awaitPage("memphis_node_up{node=\"1\"} 1\n", "consumer_group=\"rest-gateway\"");
+        awaitPage("memphis_node_up{node=\"1\"} 1.0\n", "consumer_group=\"rest-gateway\"");
     }
 
     private static void awaitPage(String... parts) {
@@ -115,6 +124,18 @@ class ExporterTest {
                 .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> assertThat(get(gateway.exporter()).body()).contains(parts));
+    }
+
+    @Test
+    void compressesThePageIfTheClientAcceptsGzip() throws IOException {
+        URLConnection connection = URI.create(gateway.exporter()).toURL().openConnection();
+        connection.setRequestProperty("Accept-Encoding", "gzip");
+        try (InputStream in = new GZIPInputStream(connection.getInputStream())) {
+            assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).contains("memphis_node_up");
+        }
+        assertThat(connection.getContentEncoding()).isEqualTo("gzip");
+        assertThat(get(gateway.exporter(), "Accept-Encoding", "gzip;q=0").body())
+                .contains("memphis_node_up");
     }
 
     @Test

@@ -66,6 +66,7 @@ class GatewayArchitectureTest {
                                 "dev.stationmaster.engine.contract..",
                                 "dev.stationmaster.engine.input",
                                 "dev.stationmaster.engine.message",
+                                "dev.stationmaster.engine.metrics.registry",
                                 "dev.stationmaster.engine.net.http",
                                 "dev.stationmaster.engine.schema"))))
                 .because("brokers are other processes: what crosses their border is all that is known of them, and how"

@@ -12,6 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.auth0.jwt.JWT;
 import com.auth0.jwt.algorithms.Algorithm;
 import dev.stationmaster.gateway.boot.Gateway;
+import dev.stationmaster.gateway.export.MetricsSettings;
 import dev.stationmaster.metadata.PasswordHash;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.IOException;
@@ -209,8 +210,12 @@ class RestSettingsTest {
                     .isEqualTo(401);
             assertThat(produce(gateway, other.path("jwt").asString())).isEqualTo(200);
 
-            try (Gateway second =
-                    Gateway.start(RunningGateway.config(), RestSettings.DEFAULT, gateway.brokers, gateway.metadata)) {
+            try (Gateway second = Gateway.start(
+                    RunningGateway.config(),
+                    RestSettings.DEFAULT,
+                    MetricsSettings.DEFAULT,
+                    gateway.brokers,
+                    gateway.metadata)) {
                 String[] headers = {"Authorization", "Bearer " + renewed, "Content-Type", "text/plain"};
                 assertThat(post(second.addresses().rest() + "/stations/set/produce/single", "x", headers)
                                 .statusCode())

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import dev.stationmaster.gateway.boot.Gateway;
+import dev.stationmaster.gateway.export.MetricsSettings;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.User;
 import java.io.IOException;
@@ -69,7 +70,13 @@ final class RunningGateway implements AutoCloseable {
         this.brokers = brokers;
         metadata.users().create(User.create("root", User.UserType.ROOT, PASSWORD_HASH));
         metadata.users().create(User.create("app", User.UserType.APPLICATION, PASSWORD_HASH));
-        gateway = Gateway.start(config, RestSettings.of(new Environment(environment)), brokers, metadata, clock);
+        gateway = Gateway.start(
+                config,
+                RestSettings.of(new Environment(environment)),
+                MetricsSettings.from(environment),
+                brokers,
+                metadata,
+                clock);
         DOCUMENTS.put(URI.create(rest()).getPort(), ApiDocument.of(gateway.restRoutes()));
         DOCUMENTS.put(URI.create(api()).getPort(), ApiDocument.of(gateway.apiRoutes()));
     }

@@ -52,7 +52,7 @@ final class MetricsPage {
             %s
             ## Monitoring port
 
-            Each node's monitoring port (8222) serves JSON as nats-server does, not Prometheus text. The gateway exports the
+            Each node's monitoring port (8222) serves JSON as nats-server does. The gateway exports the
             numeric fields of `/varz`, `/connz`, `/subsz` and `/routez` as `memphis_ENDPOINT_FIELD`, with the meaning they have
             in nats-server. A text field is exported as the constant 1 with a `value` label. A cluster of several nodes
             has additional fields.
@@ -71,7 +71,8 @@ final class MetricsPage {
     }
 
     private String row(String name) {
-        String family = types.get(name).equals("summary") ? name.replaceFirst("_(count|sum)$", "") : name;
+        String family =
+                types.get(name).matches("summary|histogram") ? name.replaceFirst("_(bucket|count|sum)$", "") : name;
         String labelNames =
                 labels.get(name).stream().map(label -> "`" + label + "`").collect(Collectors.joining(", "));
         return "| `%s` | %s | %s | %s |\n".formatted(name, types.get(name), labelNames, help.getOrDefault(family, ""));

@@ -241,7 +241,7 @@ final class RunningCluster implements AutoCloseable {
     }
 
     /// Empty while the database is stopped. The folder is not searched: files come and go in that of a running cluster.
-    private Optional<Long> postmaster() {
+    Optional<Long> postmaster() {
         try {
             return Files.readAllLines(data.resolve("postgres/postmaster.pid")).stream()
                     .findFirst()

@@ -125,7 +125,9 @@ final class AccountRooms implements AutoCloseable {
                 ? ClusterFacts.NONE
                 : new NodeFacts(config.clusterName(), this::groups, directory, neighbours.names(), followerReports);
         duties.add(NameRepair.duty(this::metaMachine, this::names));
-        this.logs = config.isBare() ? GroupLogs.bare(config) : GroupLogs.ofCluster(config);
+        this.logs = config.isBare()
+                ? GroupLogs.bare(config, parts.metrics())
+                : GroupLogs.ofCluster(config, parts.metrics());
         this.groups = new NodeGroups(
                 config,
                 LogLimitOverrides.from(System.getenv()),
@@ -133,7 +135,8 @@ final class AccountRooms implements AutoCloseable {
                 neighbours.transport(),
                 (context, folder) -> openMeta(context),
                 DataMachine.factory(this::leader, config.timeouts().scrubInterval()),
-                Node::onBroken);
+                Node::onBroken,
+                parts.metrics());
         this.survey = new FeatureSurvey(groups, config.node());
         this.levelWait = new FeatureLevelWait(groups.features(), survey, this::isNew);
         this.names = new NameChanges(

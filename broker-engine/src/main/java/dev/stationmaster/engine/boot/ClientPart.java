@@ -141,7 +141,7 @@ final class ClientPart {
         if (config.ports().monitor() < 0) {
             return;
         }
-        MonitorServer server = new MonitorServer(loops);
+        MonitorServer server = new MonitorServer(loops, parts.metrics());
         server.start(monitorHost(), config.ports().monitor());
         monitor = server;
         started.add("monitoring", server);

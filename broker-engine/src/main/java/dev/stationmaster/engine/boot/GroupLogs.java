@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica;
 import dev.stationmaster.engine.replication.ReplicatedLog;
@@ -21,22 +22,28 @@ public final class GroupLogs implements ReplicatedLogs {
     private final NodeConfig config;
     private final Set<GroupId> alwaysRaft;
     private final LocalLogs local;
+    private final NodeMetrics metrics;
     private volatile DiskIds diskIds = DiskIds.UNKNOWN;
     private volatile @Nullable RatisLogs raft;
 
-    private GroupLogs(NodeConfig config, Set<GroupId> alwaysRaft) {
+    private GroupLogs(NodeConfig config, Set<GroupId> alwaysRaft, NodeMetrics metrics) {
         this.config = config;
         this.alwaysRaft = alwaysRaft;
-        this.local = new LocalLogs(config);
+        this.local = new LocalLogs(config, metrics);
+        this.metrics = metrics;
     }
 
     public static GroupLogs ofCluster(NodeConfig config) {
-        return new GroupLogs(config, Set.of(GroupId.META));
+        return ofCluster(config, NodeMetrics.NONE);
+    }
+
+    static GroupLogs ofCluster(NodeConfig config, NodeMetrics metrics) {
+        return new GroupLogs(config, Set.of(GroupId.META), metrics);
     }
 
     /// A broker by itself starts no Raft server, unless an earlier version began its groups so.
-    static GroupLogs bare(NodeConfig config) {
-        return new GroupLogs(config, Set.of());
+    static GroupLogs bare(NodeConfig config, NodeMetrics metrics) {
+        return new GroupLogs(config, Set.of(), metrics);
     }
 
     @Override
@@ -58,7 +65,7 @@ public final class GroupLogs implements ReplicatedLogs {
     private synchronized RatisLogs raft() {
         RatisLogs running = raft;
         if (running == null) {
-            running = new RatisLogs(config);
+            running = new RatisLogs(config, metrics);
             running.lookUpDisksWith(diskIds);
             running.start();
             raft = running;

@@ -54,7 +54,8 @@ final class Node implements AutoCloseable {
                         1,
                         Thread.ofPlatform().daemon().name("node-timer").factory(),
                         new ThreadPoolExecutor.DiscardPolicy()),
-                new LeafPart(terms));
+                new LeafPart(terms),
+                MetricsSetup.open(config, System.getenv(), started));
         this.routes = routes;
         this.clients = new ClientPart(config, authenticator, serverId, parts, started);
     }

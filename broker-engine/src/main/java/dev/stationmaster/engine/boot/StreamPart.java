@@ -251,6 +251,7 @@ final class StreamPart {
         startLink();
         startCleanup();
         monitorHealth();
+        MetricsSetup.addHeadroom(parts.metrics(), config.directory(), groups().memory());
         first.office().start();
         started.add("dead letters", first.office());
         roster.ifPresent(open -> {

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.metrics.NodeMeter;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.router.Router;
@@ -16,11 +17,14 @@ import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import java.util.Collection;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The leader's active side of one consumer: what it delivers next, what clients say about it, and its one timer.
 /// [PullDelivery] and [PushDelivery] say who gets it. Confined to the group loop.
 public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery {
+    private static final long ACK_SAMPLE_INTERVAL_NANOS = 1_000_000;
+
     /// Messages delivered in one turn before others on the loop get theirs.
     static final int TURN = 512;
 
@@ -46,6 +50,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     private long deliveredCount;
     private long redeliveryCount;
     private long ackedCount;
+    private final LongConsumer ackLatencyNanos;
+    private long ackSampledTicks;
     private long lastDeliveredTicks;
     private long lastAckedTicks;
     private GroupScope.@Nullable Timer timer;
@@ -72,6 +78,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         this.createdNanos = opening.createdNanos();
         this.ackPrefix = AckSubject.prefix(partition.config().name(), config.name());
         this.lastActiveTicks = context.ticker();
+        this.ackLatencyNanos = context.metrics().recorder(NodeMeter.ACK_LATENCY);
+        this.ackSampledTicks = lastActiveTicks - ACK_SAMPLE_INTERVAL_NANOS;
         this.samplePercent = Advisories.samplePercent(config.sampleFrequency());
         this.pausedUntilNanos = config.pausedUntilNanos();
         this.state.onMaxDeliveries((sequence, deliveries) -> {
@@ -301,6 +309,13 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         lastActiveTicks = nowTicks;
     }
 
+    private void maybeRecordAckLatency(long nanos) {
+        if (lastActiveTicks - ackSampledTicks >= ACK_SAMPLE_INTERVAL_NANOS) {
+            ackSampledTicks = lastActiveTicks;
+            ackLatencyNanos.accept(nanos);
+        }
+    }
+
     /// Who reads from this consumer.
     final Reader reader(ClientIdentity client) {
         return readers.of(client);
@@ -328,6 +343,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
                 if (entry != null) {
                     long taken = lastActiveTicks - entry.sentTicks;
                     reader.acked(lastActiveTicks, taken);
+                    maybeRecordAckLatency(taken);
                     sample(subject, message.subject(), taken);
                     note(Kind.ACKED, reader, sequence, entry.deliveries, lastActiveTicks);
                 }

@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.group;
 
 import dev.stationmaster.engine.group.LoopQueue.Item;
+import dev.stationmaster.engine.metrics.NodeMeter;
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.origin.OriginSessions;
@@ -98,6 +100,10 @@ final class GroupLoop implements LogReplica, GroupScope {
             return Long.MAX_VALUE;
         }
 
+        default NodeMetrics metrics() {
+            return NodeMetrics.NONE;
+        }
+
         /// The highest among the group's nodes.
         default MemoryPressure memoryPressure() {
             return MemoryPressure.NONE;
@@ -177,7 +183,8 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     /// The log is open.
     void attach(ReplicatedLog openLog) {
-        Proposer fresh = new Proposer(openLog, clock, this::admitted);
+        Proposer fresh =
+                new Proposer(openLog, clock, this::admitted, ticker, metrics().recorder(NodeMeter.COMMIT));
         runtime.workers().accept(fresh.worker());
         runInLoop(() -> {
             log = openLog;
@@ -310,6 +317,11 @@ final class GroupLoop implements LogReplica, GroupScope {
             boolean worked = own.transferLeadership(to, HAND_OVER_MILLIS);
             execute(() -> done.accept(worked));
         });
+    }
+
+    @Override
+    public NodeMetrics metrics() {
+        return listener.metrics();
     }
 
     @Override

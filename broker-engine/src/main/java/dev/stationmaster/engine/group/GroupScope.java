@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.group;
 
 import dev.stationmaster.engine.error.JetStreamError;
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LargeMessage;
@@ -111,6 +112,11 @@ public interface GroupScope {
     /// Disk space that compaction may take now; negative when it must stop.
     default long spareDiskBytes() {
         return Long.MAX_VALUE;
+    }
+
+    /// From any thread; never in apply.
+    default NodeMetrics metrics() {
+        return NodeMetrics.NONE;
     }
 
     /// See [dev.stationmaster.engine.replication.ReplicatedLog#roll].

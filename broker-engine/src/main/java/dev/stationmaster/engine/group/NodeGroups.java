@@ -4,6 +4,8 @@ import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.metrics.NodeMeter;
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.origin.Origin;
@@ -30,6 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +59,7 @@ public final class NodeGroups implements GroupHost {
     private static final long LEAVE_NANOS = 5_000_000_000L;
 
     private final NodeConfig config;
+    private final NodeMetrics metrics;
     private final LogLimits logLimits;
     private final ReplicatedLogs logs;
     private final BatchTransport transport;
@@ -107,7 +111,20 @@ public final class NodeGroups implements GroupHost {
             GroupMachine.Factory metaMachine,
             GroupMachine.Factory dataMachine,
             BiConsumer<GroupId, String> onBroken) {
+        this(config, logLimits, logs, transport, metaMachine, dataMachine, onBroken, NodeMetrics.NONE);
+    }
+
+    public NodeGroups(
+            NodeConfig config,
+            LogLimits logLimits,
+            ReplicatedLogs logs,
+            BatchTransport transport,
+            GroupMachine.Factory metaMachine,
+            GroupMachine.Factory dataMachine,
+            BiConsumer<GroupId, String> onBroken,
+            NodeMetrics metrics) {
         this.config = config;
+        this.metrics = metrics;
         this.logLimits = logLimits;
         this.logs = logs;
         this.transport = transport;
@@ -162,6 +179,10 @@ public final class NodeGroups implements GroupHost {
     @Override
     public FeatureLevel features() {
         return features;
+    }
+
+    public NodeMetrics metrics() {
+        return metrics;
     }
 
     @Override
@@ -445,7 +466,20 @@ public final class NodeGroups implements GroupHost {
                     System::nanoTime,
                     WallClock.system(),
                     waitingBytes,
-                    pump::wake);
+                    pump::wake,
+                    produceLatency());
+        }
+
+        private LongConsumer produceLatency() {
+            String durability = layout.members(id).size() > 1 ? "quorum" : "leader";
+            return id.equals(GroupId.META)
+                    ? _ -> {}
+                    : metrics.recorder(NodeMeter.PRODUCE_LATENCY, "durability", durability);
+        }
+
+        @Override
+        public NodeMetrics metrics() {
+            return metrics;
         }
 
         @Override

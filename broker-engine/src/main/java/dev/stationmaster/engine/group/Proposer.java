@@ -5,6 +5,7 @@ import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLog.Proposal;
 import dev.stationmaster.engine.replication.ReplicatedLog.Proposed;
+import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.worker.Worker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /// Group commit (docs/architecture.md#entries-and-group-time): takes what has gathered from all origins into one entry,
@@ -57,6 +59,8 @@ final class Proposer {
     private final ReplicatedLog log;
     private final GroupClock clock;
     private final UnaryOperator<Batch> admission;
+    private final Ticker ticker;
+    private final LongConsumer commitNanos;
     private final Worker worker;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
@@ -68,7 +72,15 @@ final class Proposer {
     private boolean tickWanted;
 
     /// @param admission takes out of a batch what may not be proposed now
-    Proposer(ReplicatedLog log, GroupClock clock, UnaryOperator<Batch> admission) {
+    /// @param commitNanos receives the time from submitting each entry until the log reports it as committed
+    Proposer(
+            ReplicatedLog log,
+            GroupClock clock,
+            UnaryOperator<Batch> admission,
+            Ticker ticker,
+            LongConsumer commitNanos) {
+        this.ticker = ticker;
+        this.commitNanos = commitNanos;
         this.admission = admission;
         this.log = log;
         this.clock = clock;
@@ -242,17 +254,22 @@ final class Proposer {
     private static final class Answer implements Consumer<Proposed> {
         private final Proposer proposer;
         private final List<Batch> batches;
+        private final long submittedTicks;
         private final AtomicBoolean told = new AtomicBoolean();
 
         Answer(Proposer proposer, List<Batch> batches) {
             this.proposer = proposer;
             this.batches = batches;
+            this.submittedTicks = proposer.ticker.nanos();
         }
 
         @Override
         public void accept(Proposed proposed) {
             if (told.compareAndSet(false, true)) {
                 proposer.onProposed(batches, proposed);
+                if (proposed == Proposed.APPLIED) {
+                    proposer.commitNanos.accept(proposer.ticker.nanos() - submittedTicks);
+                }
             }
         }
     }

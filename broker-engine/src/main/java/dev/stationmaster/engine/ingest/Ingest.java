@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// Where published messages enter a stream: finds the stream by subject, hands the message to the origin of its group,
 /// and answers on the reply subject. Everything that other messages can change is decided in apply. Thread-safe.
 public final class Ingest implements StreamSink {
-    private static final OutcomeHandler SILENT = outcome -> {};
     private static final Outcome GONE = new Outcome.Refused(JetStreamErrors.STREAM_NOT_FOUND);
 
     private final Directory directory;
@@ -35,6 +34,10 @@ public final class Ingest implements StreamSink {
     private final AccountUsage usage;
     private final Publishers publishers;
     private final SchemaCheck schemas;
+    private final RejectionCounters rejections;
+
+    /// For a message without a reply subject.
+    private final OutcomeHandler silent;
 
     /// @param router delivers the answers
     /// @param domain of JetStream, `""` for none
@@ -54,6 +57,8 @@ public final class Ingest implements StreamSink {
         this.usage = usage;
         this.publishers = publishers;
         this.schemas = schemas;
+        this.rejections = new RejectionCounters(groups.metrics());
+        this.silent = rejections::onOutcome;
     }
 
     @Override
@@ -77,8 +82,11 @@ public final class Ingest implements StreamSink {
         JetStreamError problem = problem(subject, message, said);
         if (problem == null) {
             problem = schemas.problem(stream, message, from);
-        }
-        if (problem == null) {
+            if (problem != null) {
+                rejections.countSchemaViolation();
+                replyWithError(stream.name(), message, problem);
+                return true;
+            }
             problem = groups.tryRefuseForMemory(stream.group());
         }
         if (problem != null) {
@@ -98,7 +106,7 @@ public final class Ingest implements StreamSink {
                 stream.station().isEmpty() ? HeaderRules.ofPlainStream(said) : HeaderRules.STATION);
         OutcomeHandler handler = counted(
                 publishers.of(stream.id(), message, from),
-                message.hasReply() ? answer(stream.name(), message, from) : SILENT);
+                message.hasReply() ? answer(stream.name(), message, from) : silent);
         boolean inMemory = directory.isInMemory(stream);
         if (usage.isCounting()) {
             int size = message.size();
@@ -128,6 +136,11 @@ public final class Ingest implements StreamSink {
     }
 
     private void refuse(String stream, Message message, JetStreamError error) {
+        rejections.count(error);
+        replyWithError(stream, message, error);
+    }
+
+    private void replyWithError(String stream, Message message, JetStreamError error) {
         if (message.hasReply()) {
             tell(message.reply(), PubAck.of(stream, domain, new Outcome.Refused(error)));
         }
@@ -146,6 +159,7 @@ public final class Ingest implements StreamSink {
     private OutcomeHandler answer(String stream, Message message, ClientIdentity from) {
         String reply = message.reply();
         return outcome -> {
+            rejections.onOutcome(outcome);
             if (from.noResponders() && GONE.equals(outcome) && !router.hasInterest(message.subject())) {
                 byte[] noResponders = HeaderBlock.status(503, "", List.of());
                 router.deliver(reply, new Message(reply, "", noResponders, new byte[0]));

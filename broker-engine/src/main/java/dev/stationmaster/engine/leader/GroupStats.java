@@ -95,6 +95,8 @@ final class GroupStats {
                 .put("waiting", desk.waiting())
                 .put("deliveredSeq", state.deliveredStream())
                 .put("ackFloorSeq", state.ackFloorStream())
+                .put("deliveredConsumerSeq", state.deliveredConsumer())
+                .put("ackFloorConsumerSeq", state.ackFloorConsumer())
                 .put("delivered", desk.deliveredCount())
                 .put("acked", desk.ackedCount())
                 .put("oldestUnsettledTs", oldestUnsettled(desk) / MILLI)

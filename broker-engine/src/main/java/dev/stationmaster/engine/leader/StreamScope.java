@@ -11,6 +11,7 @@ import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.group.ReplicaHealth;
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.OutcomeHandler;
@@ -59,6 +60,11 @@ final class StreamScope implements GroupScope, DeliveryHost {
     @Override
     public GroupScope context() {
         return this;
+    }
+
+    @Override
+    public NodeMetrics metrics() {
+        return group.metrics();
     }
 
     @Override

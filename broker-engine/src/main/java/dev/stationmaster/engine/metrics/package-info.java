@@ -1,4 +1,4 @@
-/// What a node counts. Counters are written by everybody and read by `monitor`.
+/// The counters and meters of a node. Every package may record; `monitor` reads them.
 @NullMarked
 package dev.stationmaster.engine.metrics;
 

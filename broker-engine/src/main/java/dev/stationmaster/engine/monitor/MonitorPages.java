@@ -1,8 +1,11 @@
 package dev.stationmaster.engine.monitor;
 
+import dev.stationmaster.engine.metrics.NodeMetrics;
+import dev.stationmaster.engine.metrics.registry.MetricsRegistry;
 import dev.stationmaster.engine.monitor.Page.Answer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectWriter;
@@ -12,6 +15,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class MonitorPages {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
+    private final NodeMetrics metrics;
+
     /// Null while the node recovers its streams.
     private volatile @Nullable JsonPages jsonPages;
 
@@ -19,6 +24,10 @@ final class MonitorPages {
         static Reply text(int status, String text) {
             return new Reply(status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    MonitorPages(NodeMetrics metrics) {
+        this.metrics = metrics;
     }
 
     void serve(JsonPages pages) {
@@ -42,6 +51,10 @@ final class MonitorPages {
             return clean.equals("/healthz")
                     ? json(HealthzPage.recovering(), true, "")
                     : Reply.text(503, "The node is recovering its streams; try again later\n");
+        }
+        Optional<String> meters = clean.equals("/metrics") ? metrics.scrape() : Optional.empty();
+        if (meters.isPresent()) {
+            return new Reply(200, MetricsRegistry.CONTENT_TYPE, meters.get().getBytes(StandardCharsets.UTF_8));
         }
         Page page = pages.page(clean).orElse(null);
         if (page == null) {

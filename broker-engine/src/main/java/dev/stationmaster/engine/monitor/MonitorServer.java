@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.monitor;
 
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.net.EventLoops;
 import dev.stationmaster.engine.net.HttpRequestLimits;
 import dev.stationmaster.engine.net.Listener;
@@ -17,8 +18,8 @@ public final class MonitorServer implements AutoCloseable {
     private final MonitorPages pages;
     private final Listener listener;
 
-    public MonitorServer(EventLoops loops) {
-        pages = new MonitorPages();
+    public MonitorServer(EventLoops loops, NodeMetrics metrics) {
+        pages = new MonitorPages(metrics);
         Semaphore working = new Semaphore(REQUESTS_MAX);
         Strangers strangers = new Strangers(STRANGERS_MAX);
         listener = new Listener("monitoring", loops, new ChannelInitializer<Channel>() {

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -87,6 +88,7 @@ public final class Origin {
     private final WallClock wallClock;
     private final AtomicLong waitingBytes;
     private final Runnable wake;
+    private final LongConsumer latencyNanos;
 
     /// Refused commands whose handlers the pump has yet to call.
     private final Queue<Oversized> oversized = new ConcurrentLinkedQueue<>();
@@ -110,6 +112,7 @@ public final class Origin {
     /// @param wallClock numbers the sessions
     /// @param waitingBytes of all origins of the node; what waits here is in it
     /// @param wake makes the pump run soon
+    /// @param latencyNanos receives, for each applied batch, how long its oldest command waited
     public Origin(
             GroupId group,
             int node,
@@ -118,7 +121,8 @@ public final class Origin {
             LongSupplier ticker,
             WallClock wallClock,
             AtomicLong waitingBytes,
-            Runnable wake) {
+            Runnable wake,
+            LongConsumer latencyNanos) {
         this.group = group;
         this.node = node;
         this.leader = leader;
@@ -127,6 +131,7 @@ public final class Origin {
         this.wallClock = wallClock;
         this.waitingBytes = waitingBytes;
         this.wake = wake;
+        this.latencyNanos = latencyNanos;
         this.leaderLostTicks = ticker.getAsLong();
         this.notBeforeTicks = leaderLostTicks;
         this.session = newSession(0);
@@ -399,7 +404,7 @@ public final class Origin {
             return;
         }
         switch (reply.kind()) {
-            case APPLIED -> onApplied(reply);
+            case APPLIED -> onApplied(reply, now);
             case NOT_LEADER, BUSY -> retryLater(now);
             case OUT_OF_ORDER -> onOutOfOrder(reply, now);
             case SESSION_ENDED -> {
@@ -411,7 +416,7 @@ public final class Origin {
         }
     }
 
-    private void onApplied(BatchReply reply) {
+    private void onApplied(BatchReply reply, long now) {
         if (reply.outcomes().length == 0) {
             onForgotten(reply);
             return;
@@ -423,6 +428,7 @@ public final class Origin {
                 each.remove();
                 Sealed oldest = sealed.peekFirst();
                 acknowledgedUpTo = oldest == null ? nextNumber - 1 : oldest.batch.number() - 1;
+                latencyNanos.accept(now - one.firstOfferedTicks);
                 answerApplied(one, reply.outcomes());
                 return;
             }

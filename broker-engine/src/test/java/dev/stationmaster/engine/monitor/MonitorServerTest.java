@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.engine.auth.SubjectSpaces;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.metrics.NodeCounters;
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.net.TestServer;
 import dev.stationmaster.engine.router.Subscriber;
 import dev.stationmaster.engine.router.Subscription;
@@ -52,7 +53,7 @@ class MonitorServerTest {
                 () -> server.port(),
                 () -> serving,
                 Instant.now().minusSeconds(3723));
-        server = new MonitorServer(broker.loops);
+        server = new MonitorServer(broker.loops, NodeMetrics.NONE);
         server.start("127.0.0.1", 0);
         server.serve(new JsonPages(sources));
     }
@@ -129,7 +130,7 @@ class MonitorServerTest {
     @Test
     void aRecoveringNodeIsAliveButNotHealthy() throws Exception {
         server.close();
-        server = new MonitorServer(broker.loops);
+        server = new MonitorServer(broker.loops, NodeMetrics.NONE);
         server.start("127.0.0.1", 0);
         assertThat(get("/").statusCode()).isEqualTo(200);
         assertThat(get("/healthz").statusCode()).isEqualTo(500);

@@ -58,7 +58,8 @@ class OriginModelTest {
     @MethodSource("seeds")
     void everyCommandIsAppliedOnceAtMostInOrderAndAnsweredTruthfully(long seed) {
         random = new Random(seed);
-        origin = new Origin(GROUP, 1, () -> leader, this::send, () -> now, WallClock.system(), waiting, () -> {});
+        origin = new Origin(
+                GROUP, 1, () -> leader, this::send, () -> now, WallClock.system(), waiting, () -> {}, _ -> {});
         int count = 3000;
         for (int i = 0; i < count; i++) {
             step(random.nextInt(3) * MILLI);

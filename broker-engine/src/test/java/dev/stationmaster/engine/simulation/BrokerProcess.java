@@ -88,7 +88,15 @@ final class BrokerProcess implements SteppedReplica.Host {
         log = new SimulatedLog(this, timeline, broker.store, replica.asLogReplica(), quorum);
         pump = new OriginPump(this);
         origin = new Origin(
-                Simulation.GROUP, node(), log::leader, this::send, this::nanos, this, new AtomicLong(), pump::wake);
+                Simulation.GROUP,
+                node(),
+                log::leader,
+                this::send,
+                this::nanos,
+                this,
+                new AtomicLong(),
+                pump::wake,
+                _ -> {});
         ingest = simulation.seams.ingest((command, handler) -> origin.propose(command, true, handler));
         pump.attach(List.of(origin), () -> {});
         replica.attach(log);

@@ -22,6 +22,7 @@ import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.deadletter.ResendKind;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.export.ExporterSite;
+import dev.stationmaster.gateway.export.MetricsSettings;
 import dev.stationmaster.gateway.export.OwnMetrics;
 import dev.stationmaster.gateway.feed.Feed;
 import dev.stationmaster.gateway.http.HttpServer;
@@ -68,6 +69,7 @@ public final class Gateway implements AutoCloseable {
     private final KnownUsers users;
     private final Jobs jobs;
     private final AuditTrail audit;
+    private final OwnMetrics own;
     private final HttpServer http;
     private final ScheduledExecutorService sweeper;
     private final Addresses addresses;
@@ -77,7 +79,8 @@ public final class Gateway implements AutoCloseable {
     /// Opens all ports. Brokers and database may still be coming up: what needs them answers 503 until then.
     ///
     /// @throws IOException when a port is taken
-    public static Gateway start(GatewayConfig config, RestSettings settings) throws IOException {
+    public static Gateway start(GatewayConfig config, RestSettings settings, MetricsSettings metrics)
+            throws IOException {
         Brokers brokers = new NatsBrokers(
                         config.brokers(),
                         config.internalUser(),
@@ -89,23 +92,39 @@ public final class Gateway implements AutoCloseable {
                 config.metadata().jdbcUrl(),
                 config.metadata().user(),
                 config.metadata().password()));
-        return start(config, settings, brokers, metadata);
+        return start(config, settings, metrics, brokers, metadata);
     }
 
     /// The same over given brokers and stores, for tests.
-    public static Gateway start(GatewayConfig config, RestSettings settings, Brokers brokers, MetadataStores metadata)
+    public static Gateway start(
+            GatewayConfig config,
+            RestSettings settings,
+            MetricsSettings metrics,
+            Brokers brokers,
+            MetadataStores metadata)
             throws IOException {
-        return new Gateway(config, settings, brokers, metadata, Clock.systemUTC());
+        return new Gateway(config, settings, metrics, brokers, metadata, Clock.systemUTC());
     }
 
     /// The same with a clock for tokens and the audit log, for tests.
     public static Gateway start(
-            GatewayConfig config, RestSettings settings, Brokers brokers, MetadataStores metadata, Clock clock)
+            GatewayConfig config,
+            RestSettings settings,
+            MetricsSettings metrics,
+            Brokers brokers,
+            MetadataStores metadata,
+            Clock clock)
             throws IOException {
-        return new Gateway(config, settings, brokers, metadata, clock);
+        return new Gateway(config, settings, metrics, brokers, metadata, clock);
     }
 
-    private Gateway(GatewayConfig config, RestSettings settings, Brokers brokers, MetadataStores metadata, Clock clock)
+    private Gateway(
+            GatewayConfig config,
+            RestSettings settings,
+            MetricsSettings metrics,
+            Brokers brokers,
+            MetadataStores metadata,
+            Clock clock)
             throws IOException {
         this.brokers = brokers;
         this.metadata = metadata;
@@ -128,6 +147,7 @@ public final class Gateway implements AutoCloseable {
                         station -> metadata.producers().ofStation(station, ResendKind.PRODUCERS_MAX),
                         Clock.systemUTC())));
         this.audit = new AuditTrail(metadata.audit(), clock);
+        this.own = new OwnMetrics(metrics);
         this.http = new HttpServer(TrustedProxies.of(config.trustedProxies()));
         this.sweeper = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("sweeper").factory());
@@ -160,11 +180,9 @@ public final class Gateway implements AutoCloseable {
         DeadLetterAdmin deadLetters = new DeadLetterAdmin(metadata, jobs);
         Sites.Ports ports = new Sites.Ports();
         Sites sites = new Sites(config, brokers, metadata, watching, shelf, ports);
-        OwnMetrics own = new OwnMetrics();
         own.sessions(sessions::count);
         own.droppedLetters(deadLetters, DeadLetterAdmin::dropped);
-        ExporterSite exporter =
-                new ExporterSite(watching.watch(), deadLetters::counts, config.monitors(), own, List.of("memphis"));
+        ExporterSite exporter = new ExporterSite(watching.watch(), metadata, config.monitors(), own, clock);
         String host = config.host();
         Optional<TlsFiles> secured = Optional.ofNullable(config.tls()).map(GatewayConfig.Tls::listeners);
         HttpServer.Port restPort = http.open(
@@ -172,7 +190,7 @@ public final class Gateway implements AutoCloseable {
                 config.ports().rest(),
                 Limits.of(() -> settings.bodyBytesMax() > 0 ? settings.bodyBytesMax() : bodyBytesMax(), 4)
                         .connections(settings.connectionsMax()),
-                new MeasuredSite(rest, rest.routes(), own, settings.logsAccess()),
+                new MeasuredSite(OwnMetrics.REST, rest, rest.routes(), own, settings.logsAccess()),
                 tls(ofRest(settings, secured)));
         ports.rest = restPort.port();
         ports.restUrl = restPort.url();
@@ -183,8 +201,13 @@ public final class Gateway implements AutoCloseable {
         ManagementSite management = sites.management(
                 passwords, users, new UserNews(users, sessions, brokers.internal()), deadLetters, jobs, audit, clock);
         apiRouter = management.routes();
-        HttpServer.Port apiPort =
-                http.open(host, config.ports().api(), Limits.of(this::bodyBytesMax, 6), management, tls(secured));
+        HttpServer.Port apiPort = http.open(
+                host,
+                config.ports().api(),
+                Limits.of(this::bodyBytesMax, 6),
+                new MeasuredSite(
+                        OwnMetrics.MANAGEMENT, management, management.routes().router(), own, false),
+                tls(secured));
         ports.api = apiPort.port();
         Feed feed = new Feed(brokers.internal(), management::get, clock);
         sweeper.scheduleWithFixedDelay(feed::maybeStart, 0, 250, TimeUnit.MILLISECONDS);
@@ -249,6 +272,7 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         sweeper.shutdownNow();
+        own.close();
         http.close();
         jobs.close();
         audit.close();

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.boot;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.EventView;
+import dev.stationmaster.gateway.export.MetricsSettings;
 import dev.stationmaster.gateway.export.OwnMetrics;
 import dev.stationmaster.gateway.http.HttpServer;
 import dev.stationmaster.metadata.ProcessLog;
@@ -31,7 +32,7 @@ public final class GatewayMain {
     private static void loadAhead() {
         var _ = Json.mapper().readerFor(GatewayConfig.class);
         var _ = Json.mapper().readerFor(EventView.class);
-        var _ = new OwnMetrics();
+        new OwnMetrics(MetricsSettings.DEFAULT).close();
         HttpServer.load();
         var _ = Json.bytes(Map.of("", List.of("")));
     }

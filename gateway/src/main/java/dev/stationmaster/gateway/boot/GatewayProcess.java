@@ -1,10 +1,12 @@
 package dev.stationmaster.gateway.boot;
 
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Environment;
 import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.RestSettings;
 import dev.stationmaster.gateway.WithoutEffect;
+import dev.stationmaster.gateway.export.MetricsSettings;
 import dev.stationmaster.gateway.format.NewerFormatException;
 import dev.stationmaster.metadata.ParentWatch;
 import java.io.IOException;
@@ -39,6 +41,7 @@ final class GatewayProcess {
         }
         GatewayConfig config;
         RestSettings settings;
+        MetricsSettings metrics;
         List<String> warnings;
         try {
             Environment environment = new Environment(variables);
@@ -46,13 +49,14 @@ final class GatewayProcess {
             settings = RestSettings.of(environment);
             warnings = WithoutEffect.of(environment, config, settings);
             environment.check();
-        } catch (GatewayConfig.InvalidConfigException e) {
+            metrics = MetricsSettings.from(variables);
+        } catch (GatewayConfig.InvalidConfigException | InvalidInputException e) {
             return fail(out, 2, "SM-CONFIG-INVALID", String.valueOf(e.getMessage()));
         }
         warnings.forEach(log::warn);
         Gateway gateway;
         try {
-            gateway = Gateway.start(config, settings);
+            gateway = Gateway.start(config, settings, metrics);
         } catch (IOException e) {
             boolean taken = e.getCause() instanceof BindException;
             return fail(

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 final class MeasuredSite implements Site {
     private static final Logger access = LoggerFactory.getLogger("access");
 
+    private final String api;
     private final Site site;
     private final Router routes;
     private final OwnMetrics metrics;
@@ -25,7 +26,8 @@ final class MeasuredSite implements Site {
     private final Set<String> methods = new HashSet<>(Set.of("HEAD", "OPTIONS"));
 
     /// @param routes of the site: anything else is one series
-    MeasuredSite(Site site, Router routes, OwnMetrics metrics, boolean isLogged) {
+    MeasuredSite(String api, Site site, Router routes, OwnMetrics metrics, boolean isLogged) {
+        this.api = api;
         this.site = site;
         this.routes = routes;
         this.metrics = metrics;
@@ -57,7 +59,7 @@ final class MeasuredSite implements Site {
     private void record(String path, Head head, Response response, long start) {
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         String method = head.method();
-        metrics.request(path, methods.contains(method) ? method : "other", response.status(), took);
+        metrics.request(api, path, methods.contains(method) ? method : "other", response.status(), took);
         if (isLogged) {
             access.info(
                     "{} - {} ms {} {}",

@@ -1,27 +1,25 @@
 package dev.stationmaster.gateway.export;
 
+import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Turns the counts of partition leaders into totals that never decrease while the gateway runs. A leader starts
-/// counting at zero when it takes over and when a consumer group is reset. Thread-safe.
+/// Turns the counts of nodes and partition leaders into totals that never decrease while the gateway runs. A count
+/// starts at zero when a node restarts, a leader takes over or a consumer group is reset. Thread-safe.
 final class CounterTotals {
     /// A series is absent during an election too, so it is kept well beyond that.
     private static final Duration RETENTION = Duration.ofMinutes(15);
 
-    private record Series(String name, Map<String, String> labels) {}
+    private record Series(String name, Tags labels) {}
 
     private record Reading(long count, long total, long atNanos) {}
 
     private final Map<Series, Reading> readings = new HashMap<>();
 
     /// @param atNanos when `count` was read, on the monotonic clock; concurrent scrapes may report out of order
-    synchronized long total(String name, Map<String, String> labels, long count, long atNanos) {
-        return readings.merge(
-                        new Series(name, Map.copyOf(labels)),
-                        new Reading(count, count, atNanos),
-                        CounterTotals::advance)
+    synchronized long total(String name, Tags labels, long count, long atNanos) {
+        return readings.merge(new Series(name, labels), new Reading(count, count, atNanos), CounterTotals::advance)
                 .total();
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.engine.metrics.registry.MetricsRegistry;
 import dev.stationmaster.gateway.http.Head;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Response;
@@ -8,44 +9,45 @@ import dev.stationmaster.gateway.http.Router;
 import dev.stationmaster.gateway.http.Site;
 import dev.stationmaster.gateway.http.Verdict;
 import dev.stationmaster.gateway.watch.Watch;
-import java.nio.charset.StandardCharsets;
+import dev.stationmaster.metadata.MetadataStores;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Everything on port 7777: `/metrics`.
 public final class ExporterSite implements Site {
     private static final Logger log = LoggerFactory.getLogger(ExporterSite.class);
-    private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+    private static final Duration DATABASE_TIMEOUT = Duration.ofSeconds(2);
 
-    private final CounterTotals counters = new CounterTotals();
-    private final Watch watch;
-    private final Supplier<Optional<Map<String, Long>>> deadLetters;
-    private final MonitorScrape monitors;
-    private final OwnMetrics own;
-    private final List<String> prefixes;
+    /// `gzip` without a weight of 0.
+    private static final Pattern ACCEPTS_GZIP = Pattern.compile("(?i)\\bgzip\\b(?!\\s*;\\s*q=0(\\.0*)?\\s*(,|$))");
+
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private final ClusterReader reader;
+    private final MetricsCollector collector;
     private final Router router = new Router()
             .add(Route.get("/", _ -> Response.text(200, "Stationmaster exporter: see /metrics"))
                     .open())
-            .add(Route.get("/metrics", _ -> metrics()).open());
+            .add(Route.get("/metrics", this::metrics).open());
 
-    /// @param deadLetters by station, empty while the database is away
     /// @param monitors `host:port` of every node's monitoring port
-    /// @param prefixes of the cluster's metrics; `memphis` first, then aliases
-    public ExporterSite(
-            Watch watch,
-            Supplier<Optional<Map<String, Long>>> deadLetters,
-            List<String> monitors,
-            OwnMetrics own,
-            List<String> prefixes) {
-        this.watch = watch;
-        this.deadLetters = deadLetters;
-        this.monitors = new MonitorScrape(monitors);
-        this.own = own;
-        this.prefixes = List.copyOf(prefixes);
+    public ExporterSite(Watch watch, MetadataStores metadata, List<String> monitors, OwnMetrics own, Clock clock) {
+        this.reader = new ClusterReader(
+                watch, new DatabaseProbe(metadata, own.databaseLatency(), clock, DATABASE_TIMEOUT), monitors);
+        this.collector = new MetricsCollector(own.registry(), own.settings());
+        own.registry().beforePush(() -> collector.updateMeters(reader.read()));
     }
 
     @Override
@@ -69,17 +71,25 @@ public final class ExporterSite implements Site {
         }
     }
 
-    private Response metrics() {
-        Exposition cluster = new Exposition();
-        new ClusterMetrics(watch.look(), deadLetters.get(), counters, cluster).collect();
-        try {
-            monitors.collect(cluster);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return Response.text(503, "The gateway is shutting down");
+    private Response metrics(Request request) throws IOException {
+        ClusterReading reading = reader.read();
+        boolean gzip = ACCEPTS_GZIP
+                .matcher(request.head().headers().list("Accept-Encoding"))
+                .find();
+        ByteArrayOutputStream body = new ByteArrayOutputStream(BUFFER_BYTES);
+        try (OutputStream out = new BufferedOutputStream(gzip ? new FastGzip(body) : body, BUFFER_BYTES)) {
+            collector.writePage(reading, out);
         }
-        String page = cluster.text(prefixes) + own.text();
-        return Response.bytes(200, CONTENT_TYPE, page.getBytes(StandardCharsets.UTF_8));
+        Response response = Response.bytes(200, MetricsRegistry.CONTENT_TYPE, body.toByteArray())
+                .with("Vary", "Accept-Encoding");
+        return gzip ? response.with("Content-Encoding", "gzip") : response;
+    }
+
+    private static final class FastGzip extends GZIPOutputStream {
+        FastGzip(OutputStream out) throws IOException {
+            super(out, BUFFER_BYTES);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
     }
 
     @Override

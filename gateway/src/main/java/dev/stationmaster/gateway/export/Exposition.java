@@ -1,109 +1,112 @@
 package dev.stationmaster.gateway.export;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
-/// A page in Prometheus' text format 0.0.4, collected by metric name. Confined to one scrape.
+/// The metrics of the Memphis.dev exporter in the Prometheus text format 0.0.4. Confined to one scrape.
 ///
-/// The names and types of the monitored brokers' metrics are given by existing dashboards and break the naming
-/// rules of
-/// the Prometheus library (gauges that end in `_total`), so this page is written by hand; the library serves the
-/// gateway's own metrics.
+/// They are written by hand because existing dashboards dictate their names, which Micrometer would change: it removes
+/// `_total` from a gauge and appends it to a counter.
 final class Exposition {
-    private static final int SERIES_MAX = 100_000;
+    /// The labels of a sample, encoded once for all samples that share them.
+    static final class Labels {
+        private final String pairs;
+        private final byte[] encoded;
 
-    private static final class Family {
-        private final String type;
-        private final String help;
-        private final StringBuilder samples = new StringBuilder();
+        private Labels(String pairs) {
+            this.pairs = pairs;
+            this.encoded = bytes("{" + pairs + "} ");
+        }
 
-        Family(String type, String help) {
-            this.type = type;
-            this.help = help;
+        /// @param labels names and values in turn
+        static Labels of(String... labels) {
+            return new Labels(join(labels));
+        }
+
+        Labels and(String... labels) {
+            return new Labels(pairs + "," + join(labels));
+        }
+
+        private static String join(String... labels) {
+            StringJoiner pairs = new StringJoiner(",");
+            for (int i = 0; i < labels.length; i += 2) {
+                String value = labels[i + 1]
+                        .replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\n", "\\n");
+                pairs.add(labels[i] + "=\"" + value + "\"");
+            }
+            return pairs.toString();
         }
     }
 
+    private record Line(Labels labels, double value) {}
+
+    private record Family(String type, String help, List<Line> lines) {}
+
     private final Map<String, Family> families = new LinkedHashMap<>();
+    private final int seriesMax;
     private int series;
     private int dropped;
 
-    void gauge(String name, String help, Map<String, String> labels, Number value) {
+    Exposition(int seriesMax) {
+        this.seriesMax = seriesMax;
+    }
+
+    /// @param name without the prefix
+    void gauge(String name, String help, Labels labels, Number value) {
         add("gauge", name, help, labels, value);
     }
 
-    void counter(String name, String help, Map<String, String> labels, Number value) {
+    /// @param name without the prefix
+    void counter(String name, String help, Labels labels, Number value) {
         add("counter", name, help, labels, value);
     }
 
-    private void add(String type, String name, String help, Map<String, String> labels, Number value) {
-        if (series >= SERIES_MAX) {
+    private void add(String type, String name, String help, Labels labels, Number value) {
+        if (series >= seriesMax) {
             dropped++;
             return;
         }
         series++;
-        StringBuilder out = families.computeIfAbsent(name, _ -> new Family(type, help)).samples;
-        out.append(name);
-        if (!labels.isEmpty()) {
-            char before = '{';
-            for (Map.Entry<String, String> label : labels.entrySet()) {
-                out.append(before).append(label.getKey()).append("=\"");
-                out.append(escape(label.getValue())).append('"');
-                before = ',';
+        families.computeIfAbsent(name, _ -> new Family(type, help, new ArrayList<>()))
+                .lines()
+                .add(new Line(labels, value.doubleValue()));
+    }
+
+    /// The number of series beyond the limit.
+    int dropped() {
+        return dropped;
+    }
+
+    void writeTo(OutputStream out, String prefix) throws IOException {
+        for (Map.Entry<String, Family> entry : families.entrySet()) {
+            String name = prefix + "_" + entry.getKey();
+            Family family = entry.getValue();
+            out.write(bytes("# HELP " + name + " " + family.help() + "\n# TYPE " + name + " " + family.type() + "\n"));
+            byte[] encodedName = bytes(name);
+            for (Line line : family.lines()) {
+                out.write(encodedName);
+                out.write(line.labels().encoded);
+                out.write(bytes(format(line.value())));
+                out.write('\n');
             }
-            out.append('}');
         }
-        out.append(' ').append(number(value)).append('\n');
     }
 
-    private static String escape(String text) {
-        return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-    }
-
-    private static String number(Number number) {
-        if (number instanceof Long || number instanceof Integer) {
-            return number.toString();
-        }
-        double value = number.doubleValue();
+    private static String format(double value) {
         return value == Math.rint(value) && Math.abs(value) < 1e15
                 ? Long.toString((long) value)
                 : Double.toString(value);
     }
 
-    /// @param prefixes emitted one after the other; all but the first are aliases
-    String text(List<String> prefixes) {
-        if (dropped > 0) {
-            gauge(
-                    "memphis_exporter_series_dropped",
-                    "Series dropped because the series limit was reached",
-                    Map.of(),
-                    dropped);
-        }
-        StringBuilder page = new StringBuilder();
-        for (String prefix : prefixes) {
-            families.forEach((name, family) -> {
-                String shown = name.startsWith("memphis_") ? prefix + name.substring("memphis".length()) : name;
-                page.append("# HELP ")
-                        .append(shown)
-                        .append(' ')
-                        .append(family.help)
-                        .append('\n');
-                page.append("# TYPE ")
-                        .append(shown)
-                        .append(' ')
-                        .append(family.type)
-                        .append('\n');
-                page.append(shown.equals(name) ? family.samples : renamed(family.samples, name, shown));
-            });
-        }
-        return page.toString();
-    }
-
-    private static String renamed(StringBuilder samples, String from, String to) {
-        StringBuilder out = new StringBuilder();
-        for (String line : samples.toString().split("\n")) {
-            out.append(to).append(line.substring(from.length())).append('\n');
-        }
-        return out.toString();
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

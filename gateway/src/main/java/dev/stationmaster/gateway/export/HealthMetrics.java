@@ -2,17 +2,16 @@ package dev.stationmaster.gateway.export;
 
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.watch.ClusterReply;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.micrometer.core.instrument.Tags;
 
 /// The health of nodes, Raft groups and replicas as metrics.
 ///
 /// A verdict such as `memphis_node_up` is 1 only if it is known to hold. A measurement that is unknown is left out.
 final class HealthMetrics {
     private final ClusterReply cluster;
-    private final Exposition out;
+    private final SampledMeters out;
 
-    HealthMetrics(ClusterReply cluster, Exposition out) {
+    HealthMetrics(ClusterReply cluster, SampledMeters out) {
         this.cluster = cluster;
         this.out = out;
     }
@@ -23,7 +22,7 @@ final class HealthMetrics {
     }
 
     private void node(ClusterReply.Node node) {
-        Map<String, String> labels = Map.of("node", Integer.toString(node.id()));
+        Tags labels = Tags.of("node", Integer.toString(node.id()));
         verdict("memphis_node_up", "Whether the node is reachable from the other nodes", labels, node.up());
         verdict(
                 "memphis_node_healthy",
@@ -35,7 +34,7 @@ final class HealthMetrics {
         }
         if (node.memoryRefusals() != null) {
             out.counter(
-                    "memphis_node_memory_refused_messages_total",
+                    "memphis_node_memory_refused_messages",
                     "Messages rejected because the node was low on memory",
                     labels,
                     node.memoryRefusals());
@@ -55,24 +54,24 @@ final class HealthMetrics {
                 refusing);
     }
 
-    private void repairs(Map<String, String> labels, NodeHealth.Replica replica) {
+    private void repairs(Tags labels, NodeHealth.Replica replica) {
         out.gauge(
                 "memphis_replica_damaged_records",
                 "Corrupt records not yet repaired",
                 labels,
                 replica.damagedRecords());
         out.counter(
-                "memphis_replica_repaired_records_total",
+                "memphis_replica_repaired_records",
                 "Records restored from another replica",
                 labels,
                 replica.repairedRecords());
         out.counter(
-                "memphis_replica_lost_messages_total",
+                "memphis_replica_lost_messages",
                 "Messages lost because they are corrupt on every replica; reported by each replica",
                 labels,
                 replica.lostMessages());
         out.counter(
-                "memphis_replica_snapshots_installed_total",
+                "memphis_replica_snapshots_installed",
                 "Snapshots installed from another replica",
                 labels,
                 replica.snapshotsInstalled());
@@ -89,7 +88,7 @@ final class HealthMetrics {
     }
 
     private void group(ClusterReply.Group group) {
-        Map<String, String> labels = Map.of("group", group.id());
+        Tags labels = Tags.of("group", group.id());
         out.gauge("memphis_raft_leader", "Node ID of the Raft group's leader, or 0 if none", labels, group.leader());
         if (group.count(ClusterReply.Member::isUp) > 0) {
             out.gauge("memphis_raft_term", "Current term of the Raft group", labels, group.term());
@@ -106,7 +105,7 @@ final class HealthMetrics {
                 labels,
                 group.count(ClusterReply.Member::isInSync));
         for (ClusterReply.Member member : group.memberList()) {
-            Map<String, String> replica = labels(member.node(), "group", group.id());
+            Tags replica = labels(member.node(), "group", group.id());
             verdict("memphis_replica_in_sync", "Whether the replica is in sync", replica, member.isInSync());
             if (group.leader() != 0) {
                 out.gauge("memphis_replica_lag_entries", "Log entries behind the leader", replica, member.lag());
@@ -114,14 +113,11 @@ final class HealthMetrics {
         }
     }
 
-    private void verdict(String name, String help, Map<String, String> labels, boolean holds) {
+    private void verdict(String name, String help, Tags labels, boolean holds) {
         out.gauge(name, help, labels, holds ? 1 : 0);
     }
 
-    private static Map<String, String> labels(int node, String name, String value) {
-        Map<String, String> labels = new LinkedHashMap<>();
-        labels.put("node", Integer.toString(node));
-        labels.put(name, value);
-        return labels;
+    private static Tags labels(int node, String name, String value) {
+        return Tags.of("node", Integer.toString(node), name, value);
     }
 }

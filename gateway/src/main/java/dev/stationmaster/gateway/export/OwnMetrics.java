@@ -1,24 +1,29 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.engine.metrics.registry.MetricsRegistry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/// The gateway's own metrics: REST requests, sessions, and the process. Thread-safe.
-public final class OwnMetrics {
+/// The gateway's own metrics: HTTP requests, sessions, and the process. Thread-safe.
+public final class OwnMetrics implements AutoCloseable {
+    public static final String REST = "rest";
+    public static final String MANAGEMENT = "management";
+
+    private record Endpoint(String api, String path, int statusClass) {}
+
     private record Kind(String path, String method, int status) {}
 
     private record Series(Timer timer, Counter counter) {
@@ -28,10 +33,16 @@ public final class OwnMetrics {
         }
     }
 
-    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final MetricsSettings settings;
+    private final MetricsRegistry outputs;
+    private final MeterRegistry registry;
+    private final Map<Endpoint, Timer> histograms = new ConcurrentHashMap<>();
     private final Map<Kind, Series> series = new ConcurrentHashMap<>();
 
-    public OwnMetrics() {
+    public OwnMetrics(MetricsSettings settings) {
+        this.settings = settings;
+        this.outputs = new MetricsRegistry(settings.otlp(), "gateway");
+        this.registry = outputs.meters();
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
@@ -51,9 +62,23 @@ public final class OwnMetrics {
                 .register(registry);
     }
 
+    /// @param api [#REST] or [#MANAGEMENT]
     /// @param path the route, not what was sent: its values must stay few
-    public void request(String path, String method, int status, Duration time) {
-        series.computeIfAbsent(new Kind(path, method, status), this::open).record(time);
+    public void request(String api, String path, String method, int status, Duration time) {
+        histograms
+                .computeIfAbsent(new Endpoint(api, path, status / 100), this::histogram)
+                .record(time);
+        if (api.equals(REST)) {
+            series.computeIfAbsent(new Kind(path, method, status), this::open).record(time);
+        }
+    }
+
+    private Timer histogram(Endpoint endpoint) {
+        return Timer.builder("memphis_http_request")
+                .description("Time from receiving an HTTP request to the start of its response")
+                .tags("api", endpoint.api(), "path", endpoint.path(), "status", endpoint.statusClass() + "xx")
+                .serviceLevelObjectives(MetricsRegistry.latencyBuckets())
+                .register(registry);
     }
 
     private Series open(Kind kind) {
@@ -69,7 +94,23 @@ public final class OwnMetrics {
                         .register(registry));
     }
 
-    String text() {
-        return registry.scrape();
+    Timer databaseLatency() {
+        return Timer.builder("memphis_metadata_query")
+                .description("Duration of the query that checks the database")
+                .serviceLevelObjectives(MetricsRegistry.latencyBuckets())
+                .register(registry);
+    }
+
+    MetricsRegistry registry() {
+        return outputs;
+    }
+
+    MetricsSettings settings() {
+        return settings;
+    }
+
+    @Override
+    public void close() {
+        outputs.close();
     }
 }

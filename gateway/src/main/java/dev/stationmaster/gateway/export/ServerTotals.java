@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /// What one node holds, as its own page would tell it: each copy of a partition counts where it is.
 ///
-/// @param complete false if a partition did not respond, so that only `streams` is known
+/// @param complete false if a stream did not respond or is not listed, so that only `streams` is known
 record ServerTotals(long streams, long consumers, long messages, long bytes, boolean complete) {
     private static final ServerTotals NOTHING = new ServerTotals(0, 0, 0, 0, true);
 
@@ -26,13 +26,15 @@ record ServerTotals(long streams, long consumers, long messages, long bytes, boo
                         (one, _) -> one));
         Map<Integer, ServerTotals> totals = new TreeMap<>();
         cluster.nodeList().stream().filter(ClusterReply.Node::up).forEach(node -> totals.put(node.id(), NOTHING));
-        for (StationFigures station : picture.stations()) {
+        for (StationFigures station : picture.all()) {
             for (StationFigures.OnPartition on : station.partitions()) {
                 ServerTotals copy = of(on);
                 holders.getOrDefault(on.partition().group(), List.of())
                         .forEach(node -> totals.computeIfPresent(node, (_, before) -> before.plus(copy)));
             }
         }
+        cluster.nodeList()
+                .forEach(node -> totals.computeIfPresent(node.id(), (_, listed) -> listed.outOf(node.holds())));
         return totals;
     }
 
@@ -41,6 +43,11 @@ record ServerTotals(long streams, long consumers, long messages, long bytes, boo
         return stream == null
                 ? new ServerTotals(1, 0, 0, 0, false)
                 : new ServerTotals(1, stream.consumerList().size(), stream.messages(), stream.bytes(), true);
+    }
+
+    /// The gateway lists only the first thousand or so plain streams, but a node counts all that it holds.
+    private ServerTotals outOf(int held) {
+        return new ServerTotals(held, consumers, messages, bytes, complete && held <= streams);
     }
 
     private ServerTotals plus(ServerTotals other) {

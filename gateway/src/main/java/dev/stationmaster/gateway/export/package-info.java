@@ -1,6 +1,5 @@
-/// The Prometheus exporter (port 7777): the cluster's figures under the names that existing dashboards query,
-/// and this
-/// process's own.
+/// The metrics of the cluster, served on port 7777 and optionally pushed over OTLP. Our own metrics are Micrometer
+/// meters; only the names of the Memphis.dev exporter are written by hand.
 @NullMarked
 package dev.stationmaster.gateway.export;
 

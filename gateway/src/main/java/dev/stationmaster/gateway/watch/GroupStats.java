@@ -40,7 +40,8 @@ public record GroupStats(
     /// @param readers connections that asked for messages lately
     /// @param lastPullTs when somebody last asked this leader, since 1970; 0 for never
     /// @param slowestAckMs mean of the slowest reader; 0 when nobody acknowledged lately
-    /// @param redeliveries counter since the leader took over; null from an older broker
+    /// @param redeliveries counter since the leader took over; null from an older broker, as are the two consumer
+    /// sequences
     public record Consumer(
             String name,
             long undelivered,
@@ -60,7 +61,9 @@ public record GroupStats(
             int readers,
             long lastPullTs,
             double slowestAckMs,
-            @Nullable Long redeliveries) {
+            @Nullable Long redeliveries,
+            @Nullable Long deliveredConsumerSeq,
+            @Nullable Long ackFloorConsumerSeq) {
 
         public long lag() {
             return undelivered + ackPending;

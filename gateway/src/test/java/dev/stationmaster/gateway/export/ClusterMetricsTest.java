@@ -1,14 +1,12 @@
 package dev.stationmaster.gateway.export;
 
+import static dev.stationmaster.gateway.export.ExporterPage.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.watch.ClusterReply;
-import dev.stationmaster.gateway.watch.Picture;
-import dev.stationmaster.gateway.watch.Sample;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -29,27 +27,27 @@ class ClusterMetricsTest {
                          {"node":2,"state":"follower","inSync":false,"lag":1},{"node":3,"state":"down"}]}]}
             """, ClusterReply.class);
 
-    /// Negative, so that the reading is current however slowly the test runs.
-    private static final Duration CURRENT = Duration.ofHours(-1);
-
     @Test
     void noNodeIsUpAndNoGroupHasAQuorumOnceTheBrokersStopResponding() {
         assertThat(page(CURRENT))
-                .contains("memphis_node_up{node=\"1\"} 1", "memphis_raft_has_quorum{group=\"meta\"} 1")
+                .contains("memphis_node_up{node=\"1\"} 1.0", "memphis_raft_has_quorum{group=\"meta\"} 1.0")
                 .anyMatch(line -> line.startsWith("memphis_server_total_messages"));
         List<String> stale = page(Duration.ofMinutes(1));
         assertThat(stale)
                 .contains(
-                        "memphis_node_up{node=\"1\"} 0",
-                        "memphis_node_healthy{node=\"1\"} 0",
-                        "memphis_raft_has_quorum{group=\"meta\"} 0",
-                        "memphis_raft_leader{group=\"meta\"} 0",
-                        "memphis_raft_in_sync_replicas{group=\"meta\"} 0");
+                        "memphis_node_up{node=\"1\"} 0.0",
+                        "memphis_node_healthy{node=\"1\"} 0.0",
+                        "memphis_raft_has_quorum{group=\"meta\"} 0.0",
+                        "memphis_raft_leader{group=\"meta\"} 0.0",
+                        "memphis_raft_in_sync_replicas{group=\"meta\"} 0.0");
         assertThat(stale)
                 .extracting(line -> line.split("[{ ]", -1)[0])
                 .as("measurements are left out")
                 .containsOnly(
                         "memphis_cluster_nodes",
+                        "memphis_exporter_series_dropped",
+                        "memphis_metadata_up",
+                        "memphis_system_info",
                         "memphis_cluster_reading_age_seconds",
                         "memphis_node_up",
                         "memphis_node_healthy",
@@ -64,39 +62,33 @@ class ClusterMetricsTest {
     void onlyReplicasThatAreInSyncMakeAQuorum() {
         assertThat(page(CURRENT))
                 .contains(
-                        "memphis_raft_has_quorum{group=\"r3-1\"} 0",
-                        "memphis_raft_in_sync_replicas{group=\"r3-1\"} 1",
-                        "memphis_replica_lag_entries{node=\"2\",group=\"r3-1\"} 1");
+                        "memphis_raft_has_quorum{group=\"r3-1\"} 0.0",
+                        "memphis_raft_in_sync_replicas{group=\"r3-1\"} 1.0",
+                        "memphis_replica_lag_entries{group=\"r3-1\",node=\"2\"} 1.0");
     }
 
     @Test
     void repairsAreExportedForNodesThatReportThem() {
-        String replica = "{node=\"2\",group=\"r3-1\"} ";
+        String replica = "{group=\"r3-1\",node=\"2\"} ";
         assertThat(page(CURRENT))
                 .contains(
-                        "memphis_node_healthy{node=\"1\"} 1",
-                        "memphis_node_healthy{node=\"2\"} 0",
-                        "memphis_node_refusing_writes{node=\"2\",reason=\"disk\"} 1",
-                        "memphis_replica_damaged_records" + replica + 2,
-                        "memphis_replica_repaired_records_total" + replica + 3,
-                        "memphis_replica_lost_messages_total" + replica + 4,
-                        "memphis_replica_snapshot_received_bytes" + replica + 50,
-                        "memphis_replica_snapshot_size_bytes" + replica + 200,
-                        "memphis_replica_snapshots_installed_total" + replica + 1)
-                .noneMatch(line -> line.startsWith("memphis_replica_damaged_records{node=\"1\""));
+                        "memphis_node_healthy{node=\"1\"} 1.0",
+                        "memphis_node_healthy{node=\"2\"} 0.0",
+                        "memphis_node_refusing_writes{node=\"2\",reason=\"disk\"} 1.0",
+                        "memphis_replica_damaged_records" + replica + 2.0,
+                        "memphis_replica_repaired_records_total" + replica + 3.0,
+                        "memphis_replica_lost_messages_total" + replica + 4.0,
+                        "memphis_replica_snapshot_received_bytes" + replica + 50.0,
+                        "memphis_replica_snapshot_size_bytes" + replica + 200.0,
+                        "memphis_replica_snapshots_installed_total" + replica + 1.0)
+                .noneMatch(line -> line.matches("memphis_replica_damaged_records.*node=\"1\".*"));
     }
 
     private static List<String> page(Duration age) {
-        long nanos = System.nanoTime() - age.toNanos();
-        long millis = System.currentTimeMillis() - age.toMillis();
-        Sample sample =
-                new Sample(nanos, millis, Optional.of(REPLY), Optional.of(List.of()), Map.of(), Map.of(), List.of());
-        Picture picture = new Picture(sample, Optional.of(REPLY), nanos, List.of(), List.of(), Map.of(), Map.of());
-        Exposition out = new Exposition();
-        new ClusterMetrics(picture, Optional.empty(), new CounterTotals(), out).collect();
-        return out.text(List.of("memphis"))
-                .lines()
-                .filter(line -> !line.startsWith("#"))
-                .toList();
+        return new ExporterPage(MetricsSettings.DEFAULT)
+                .scrape(new ClusterReading(
+                        ExporterPage.picture(REPLY, age, List.of()),
+                        new DatabaseProbe.Reading(true, Optional.empty()),
+                        List.of()));
     }
 }

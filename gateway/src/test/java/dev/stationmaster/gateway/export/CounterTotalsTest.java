@@ -2,8 +2,8 @@ package dev.stationmaster.gateway.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class CounterTotalsTest {
@@ -11,7 +11,7 @@ class CounterTotalsTest {
 
     private long read(String group, long count, long second) {
         long nanos = Duration.ofSeconds(second).toNanos();
-        long total = totals.total("acks", Map.of("group", group), count, nanos);
+        long total = totals.total("acks", Tags.of("group", group), count, nanos);
         totals.expire(nanos);
         return total;
     }

@@ -60,6 +60,8 @@ class DerivationTest {
                         0,
                         0,
                         0,
+                        null,
+                        null,
                         null)));
     }
 
@@ -130,7 +132,8 @@ class DerivationTest {
     private static GroupFigures.OnPartition partition(int number, long lag, double in, double settled) {
         return new GroupFigures.OnPartition(
                 number,
-                new GroupStats.Consumer("g", lag, 0, 0, 0, 0, 0, 0, 0, null, 3, -1, 30_000, 0, 0, 0, 0, 0, null),
+                new GroupStats.Consumer(
+                        "g", lag, 0, 0, 0, 0, 0, 0, 0, null, 3, -1, 30_000, 0, 0, 0, 0, 0, null, null, null),
                 in,
                 settled,
                 settled);

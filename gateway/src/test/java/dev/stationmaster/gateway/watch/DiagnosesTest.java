@@ -46,6 +46,8 @@ class DiagnosesTest {
                         1,
                         lastPull,
                         slowestAck,
+                        null,
+                        null,
                         null),
                 in,
                 settled,

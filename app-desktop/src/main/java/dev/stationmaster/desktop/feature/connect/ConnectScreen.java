@@ -172,6 +172,9 @@ public final class ConnectScreen implements Screen {
             box.getChildren().add(Labels.paragraph(t("connect.run", copied.file(), copied.run()), "key-value"));
         }
         box.getChildren().add(block(copied.code().stripTrailing(), masked.code().stripTrailing()));
+        if (copied.name().equals("Prometheus")) {
+            box.getChildren().add(new MonitoringFilesPane(desk));
+        }
         return new PlainScroll(box);
     }
 

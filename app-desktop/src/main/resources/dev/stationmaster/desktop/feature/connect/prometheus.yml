@@ -1,3 +1,5 @@
+rule_files:
+  - stationmaster-alerts.yml
 scrape_configs:
   - job_name: stationmaster
 «    scheme: https

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,7 @@ final class LocalLog implements ReplicatedLog {
     private final LogFiles files;
     private final LogReplica replica;
     private final boolean flushesEach;
+    private final LongConsumer fsyncNanos;
     private volatile boolean closed;
 
     /// Confined to the thread that calls [#trimIfIdle].
@@ -34,12 +36,14 @@ final class LocalLog implements ReplicatedLog {
     private long slotStartNanos;
 
     /// @param flushesEach whether an entry is flushed before it is committed; else [#flush] does it in time
-    LocalLog(GroupId group, int node, LogFiles files, LogReplica replica, boolean flushesEach) {
+    LocalLog(
+            GroupId group, int node, LogFiles files, LogReplica replica, boolean flushesEach, LongConsumer fsyncNanos) {
         this.group = group;
         this.node = node;
         this.files = files;
         this.replica = replica;
         this.flushesEach = flushesEach;
+        this.fsyncNanos = fsyncNanos;
     }
 
     @Override
@@ -84,7 +88,7 @@ final class LocalLog implements ReplicatedLog {
             boolean flushes = flushesEach && entries.stream().anyMatch(Proposal::lasting);
             files.write(flushes);
             if (flushes) {
-                files.flush();
+                fsync();
             }
             return positions;
         } catch (IOException | RuntimeException | Error e) {
@@ -93,11 +97,17 @@ final class LocalLog implements ReplicatedLog {
         }
     }
 
+    private void fsync() throws IOException {
+        long start = System.nanoTime();
+        files.flush();
+        fsyncNanos.accept(System.nanoTime() - start);
+    }
+
     /// Flushes what was not flushed yet, with `sync: interval`.
     void flush() {
         try {
             if (!closed && files.isDirty()) {
-                files.flush();
+                fsync();
             }
         } catch (IOException | RuntimeException | Error e) {
             fail(e);

@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.replication.local;
 
 import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.metrics.NodeMeter;
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica;
 import dev.stationmaster.engine.replication.ReplicatedLog;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /// The logs of a node's groups of one, each in a directory of its own.
 public final class LocalLogs implements ReplicatedLogs {
@@ -23,8 +26,14 @@ public final class LocalLogs implements ReplicatedLogs {
     private final Map<GroupId, LocalLog> logs = new ConcurrentHashMap<>();
     private final AtomicLong flushesOfClosed = new AtomicLong();
     private final Worker flushing;
+    private final LongConsumer fsyncNanos;
 
     public LocalLogs(NodeConfig config) {
+        this(config, NodeMetrics.NONE);
+    }
+
+    public LocalLogs(NodeConfig config, NodeMetrics metrics) {
+        this.fsyncNanos = metrics.recorder(NodeMeter.FSYNC);
         this.config = config;
         this.directory = config.directory().resolve("log");
         Duration interval = Duration.ofMillis(Math.max(1, config.syncInterval().toMillis()));
@@ -63,7 +72,7 @@ public final class LocalLogs implements ReplicatedLogs {
                             ByteBuffer.wrap(record.header()),
                             record.payload(),
                             () -> {}));
-            LocalLog log = new LocalLog(group, config.node(), files, replica, flushesEach);
+            LocalLog log = new LocalLog(group, config.node(), files, replica, flushesEach, fsyncNanos);
             logs.put(group, log);
             return log;
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.replication.DamagedRaftLogException;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica;
@@ -33,6 +34,7 @@ import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -56,6 +58,7 @@ public final class RatisLogs implements ReplicatedLogs {
     private static final long OPEN_FREE_BYTES_MIN = 256 * 1024;
 
     private final NodeConfig config;
+    private final NodeMetrics metrics;
     private final int clusterPort;
     private final RaftNames names;
     private final RaftProperties properties;
@@ -72,14 +75,23 @@ public final class RatisLogs implements ReplicatedLogs {
     private volatile @Nullable RaftGroupId opening;
 
     public RatisLogs(NodeConfig config) {
-        this(config, SilentPeers.PATIENCE);
+        this(config, NodeMetrics.NONE);
+    }
+
+    public RatisLogs(NodeConfig config, NodeMetrics metrics) {
+        this(config, SilentPeers.PATIENCE, metrics);
     }
 
     /// @param patience how long a follower may answer nothing
     RatisLogs(NodeConfig config, Duration patience) {
+        this(config, patience, NodeMetrics.NONE);
+    }
+
+    private RatisLogs(NodeConfig config, Duration patience, NodeMetrics metrics) {
         // Ratis ends the JVM when its port is taken; here it throws instead.
         ExitUtils.disableSystemExit();
         this.config = config;
+        this.metrics = metrics;
         this.clusterPort = config.members().stream()
                 .filter(member -> member.node() == config.node())
                 .findFirst()
@@ -160,6 +172,7 @@ public final class RatisLogs implements ReplicatedLogs {
         RaftSettings.setElectionTimeouts(properties, members.size(), config.timeouts());
         GroupManagementRequest add = GroupManagementRequest.newAdd(
                 ClientId.emptyClientId(), server.getId(), calls.incrementAndGet(), raftGroup, false);
+        RatisMetrics.attach(RaftGroupMemberId.valueOf(server.getId(), raftGroup.getGroupId()), group, metrics);
         leaderCommits.track(raftGroup.getGroupId());
         opening = raftGroup.getGroupId();
         try {

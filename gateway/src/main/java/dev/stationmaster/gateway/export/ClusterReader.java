@@ -1,0 +1,37 @@
+package dev.stationmaster.gateway.export;
+
+import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.gateway.watch.Watch;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/// Reads the nodes and the database concurrently, so that their timeouts do not add up. Thread-safe.
+final class ClusterReader {
+    private static final Executor THREADS =
+            task -> Thread.ofVirtual().name("monitor scrape").start(task);
+
+    private final Watch watch;
+    private final DatabaseProbe database;
+    private final List<String> monitors;
+
+    /// @param monitors `host:port` of every node's monitoring port
+    ClusterReader(Watch watch, DatabaseProbe database, List<String> monitors) {
+        this.watch = watch;
+        this.database = database;
+        this.monitors = List.copyOf(monitors);
+    }
+
+    /// Blocks.
+    ClusterReading read() {
+        CompletableFuture<DatabaseProbe.Reading> state = database.read();
+        List<CompletableFuture<MonitorReading>> nodes = monitors.stream()
+                .map(monitor -> CompletableFuture.supplyAsync(() -> MonitorReading.read(monitor), THREADS))
+                .toList();
+        Picture picture = watch.look();
+        return new ClusterReading(
+                picture,
+                state.join(),
+                nodes.stream().map(CompletableFuture::join).toList());
+    }
+}

@@ -1,0 +1,22 @@
+package dev.stationmaster.gateway.export;
+
+import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.gateway.watch.StationFigures;
+import java.util.List;
+
+/// Everything that one scrape is made from.
+record ClusterReading(Picture picture, DatabaseProbe.Reading database, List<MonitorReading> monitors) {
+    static final String ACCOUNT = "$memphis";
+
+    /// Longer than for nodes and groups, because the stations of a large cluster are polled only every few seconds.
+    private static final long STATIONS_AGE_MILLIS_MAX = 10_000;
+
+    boolean hasCurrentStations() {
+        return picture.sample().stations().isPresent() && picture.ageMillis() < STATIONS_AGE_MILLIS_MAX;
+    }
+
+    /// Stations and plain streams; none if their figures are outdated.
+    List<StationFigures> currentStations() {
+        return hasCurrentStations() ? picture.all() : List.of();
+    }
+}

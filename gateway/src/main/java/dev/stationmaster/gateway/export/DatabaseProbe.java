@@ -1,0 +1,78 @@
+package dev.stationmaster.gateway.export;
+
+import dev.stationmaster.metadata.DeadLetter;
+import dev.stationmaster.metadata.DeadLetterChoice;
+import dev.stationmaster.metadata.MetadataStatus;
+import dev.stationmaster.metadata.MetadataStores;
+import io.micrometer.core.instrument.Timer;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Queries the database for a scrape. A database that hangs delays a scrape by the timeout only, and blocks at most
+/// one query of each kind. Thread-safe.
+final class DatabaseProbe {
+    private static final Executor THREADS =
+            task -> Thread.ofVirtual().name("database probe").start(task);
+
+    /// @param schemaViolations how many of all dead letters a schema rejected
+    record DeadLetterCounts(Map<String, Long> byStation, long schemaViolations) {
+        long others() {
+            long all = byStation.values().stream().mapToLong(Long::longValue).sum();
+            return Math.max(0, all - schemaViolations);
+        }
+    }
+
+    /// @param deadLetters empty if they could not be counted in time
+    record Reading(boolean isUp, Optional<DeadLetterCounts> deadLetters) {}
+
+    private final SharedQuery<MetadataStatus> status;
+    private final SharedQuery<DeadLetterCounts> deadLetters;
+
+    /// @param latency records the duration of the status query
+    DatabaseProbe(MetadataStores metadata, Timer latency, Clock clock, Duration timeout) {
+        this.status = new SharedQuery<>(latency.wrap((Supplier<MetadataStatus>) metadata::status), timeout);
+        DeadLetterChoice rejected = DeadLetterChoice.ALL.ofKind(DeadLetter.Kind.SCHEMA);
+        this.deadLetters = new SharedQuery<>(
+                () -> new DeadLetterCounts(
+                        metadata.deadLetters().countByStation(),
+                        metadata.deadLetters().count(rejected, clock.instant())),
+                timeout);
+    }
+
+    /// Never completes exceptionally.
+    CompletableFuture<Reading> read() {
+        return status.run()
+                .thenCombine(
+                        deadLetters.run(),
+                        (state, counts) -> new Reading(state.orElse(null) instanceof MetadataStatus.Ready, counts));
+    }
+
+    /// A query whose callers share the execution in flight.
+    private static final class SharedQuery<T> {
+        private final Supplier<T> query;
+        private final Duration timeout;
+        private @Nullable CompletableFuture<T> inFlight;
+
+        SharedQuery(Supplier<T> query, Duration timeout) {
+            this.query = query;
+            this.timeout = timeout;
+        }
+
+        /// Empty if the query fails or times out.
+        synchronized CompletableFuture<Optional<T>> run() {
+            if (inFlight == null || inFlight.isDone()) {
+                inFlight = CompletableFuture.supplyAsync(query, THREADS);
+            }
+            return inFlight.thenApply(Optional::of)
+                    .exceptionally(_ -> Optional.empty())
+                    .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+}

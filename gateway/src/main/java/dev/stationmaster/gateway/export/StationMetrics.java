@@ -1,0 +1,109 @@
+package dev.stationmaster.gateway.export;
+
+import dev.stationmaster.gateway.watch.GroupFigures;
+import dev.stationmaster.gateway.watch.GroupStats;
+import dev.stationmaster.gateway.watch.StationFigures;
+import io.micrometer.core.instrument.Tags;
+import java.util.Map;
+
+/// Stations and consumer groups as metrics. The values are those of the partitions' leaders, so that sums are right.
+final class StationMetrics {
+    private static final Tags ACCOUNT = Tags.of("account", ClusterReading.ACCOUNT);
+
+    private final ClusterReading reading;
+    private final boolean perPartition;
+    private final SampledMeters out;
+
+    /// @param perPartition false to sum over the partitions of a station
+    StationMetrics(ClusterReading reading, boolean perPartition, SampledMeters out) {
+        this.reading = reading;
+        this.perPartition = perPartition;
+        this.out = out;
+    }
+
+    void collect() {
+        reading.database().deadLetters().ifPresent(counts -> deadLetters(counts.byStation()));
+        for (StationFigures station : reading.currentStations()) {
+            // A sum without one of its partitions would look like a decrease.
+            if (perPartition || station.isComplete()) {
+                station(station);
+            }
+        }
+    }
+
+    /// From the database, so they are known while the nodes are down.
+    private void deadLetters(Map<String, Long> counts) {
+        for (StationFigures station : reading.picture().all()) {
+            out.gauge(
+                    "memphis_dls_messages",
+                    "Dead letters stored",
+                    ACCOUNT.and("station", station.name()),
+                    counts.getOrDefault(station.name(), 0L));
+        }
+    }
+
+    private void station(StationFigures station) {
+        Tags stationLabels = ACCOUNT.and("station", station.name());
+        for (StationFigures.OnPartition on : station.partitions()) {
+            GroupStats.Stream stream = on.stream();
+            if (stream != null) {
+                Tags partition = withPartition(stationLabels, on.partition().partition());
+                stream(perPartition ? partition : stationLabels, partition, stream);
+            }
+        }
+        for (GroupFigures group : station.groups()) {
+            Tags groupLabels = stationLabels.and("consumer_group", group.name());
+            for (GroupFigures.OnPartition on : group.partitions()) {
+                Tags partition = withPartition(groupLabels, on.partition());
+                Tags labels = perPartition ? partition : groupLabels;
+                lag(labels, on.consumer());
+                deliveries(labels, partition, on.consumer());
+            }
+        }
+    }
+
+    private static Tags withPartition(Tags labels, int partition) {
+        return labels.and("partition", Integer.toString(partition));
+    }
+
+    private void stream(Tags labels, Tags partition, GroupStats.Stream stream) {
+        out.gauge("memphis_station_messages", "Messages currently stored", labels, stream.messages());
+        out.gauge("memphis_station_bytes", "Bytes currently stored", labels, stream.bytes());
+        out.counter(
+                "memphis_station_produced_messages",
+                "Messages produced to the partition",
+                labels,
+                partition,
+                stream.lastSeq());
+    }
+
+    private void lag(Tags labels, GroupStats.Consumer consumer) {
+        out.gauge("memphis_cg_lag_messages", "Lag: undelivered plus unacknowledged messages", labels, consumer.lag());
+        out.gauge("memphis_cg_pending_messages", "Messages not yet delivered", labels, consumer.undelivered());
+        out.gauge(
+                "memphis_cg_ack_pending_messages",
+                "Messages delivered but unacknowledged",
+                labels,
+                consumer.ackPending());
+        Long oldest = consumer.oldestUnsettledMillis();
+        out.maxGauge(
+                "memphis_cg_lag_seconds",
+                "Age of the oldest unacknowledged message",
+                labels,
+                oldest == null ? 0 : Math.max(0, (reading.picture().sample().atMillis() - oldest) / 1000.0));
+    }
+
+    private void deliveries(Tags labels, Tags partition, GroupStats.Consumer consumer) {
+        out.counter(
+                "memphis_station_delivered_messages",
+                "Messages delivered, including redeliveries",
+                labels,
+                partition,
+                consumer.delivered());
+        out.counter("memphis_cg_acked", "Messages acknowledged", labels, partition, consumer.acked());
+        Long redeliveries = consumer.redeliveries();
+        if (redeliveries != null) {
+            out.counter("memphis_cg_redelivered", "Redeliveries", labels, partition, redeliveries);
+        }
+    }
+}
