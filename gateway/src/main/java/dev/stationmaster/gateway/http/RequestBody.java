@@ -63,10 +63,10 @@ final class RequestBody extends InputStream {
         notifyAll();
     }
 
-    /// Twice of what has come at most, and no more than will come.
+    /// Doubles the buffer, up to the announced length or, for a chunked body, the limit.
     private void makeRoom(int more) throws BodyException {
         int needed = to - from + more;
-        long size = Math.max(needed, Math.min(2L * (to - from), Math.max(announced, needed)));
+        long size = Math.max(needed, Math.min(2L * (to - from), announced > 0 ? announced : bytesMax));
         hold(size - waiting.length);
         byte[] larger = new byte[(int) size];
         System.arraycopy(waiting, from, larger, 0, to - from);
