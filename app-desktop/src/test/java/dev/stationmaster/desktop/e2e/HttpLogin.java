@@ -55,6 +55,13 @@ record HttpLogin(String user, String password, String token, String refresh) {
         return whole(open(method, url, body));
     }
 
+    /// Sends the content as the multipart field `file`.
+    Answer upload(String url, String filename, String content) {
+        String body = "--part\r\nContent-Disposition: form-data; name=\"file\"; filename=\"" + filename + "\"\r\n\r\n"
+                + content + "\r\n--part--\r\n";
+        return whole(open("PUT", url, "multipart/form-data; boundary=part", body));
+    }
+
     /// Opens an answer without an end; completes when it has one after all.
     CompletableFuture<Void> follow(String url, Consumer<String> lines) {
         HttpResponse<Stream<String>> response = open("GET", url, "");
@@ -63,9 +70,13 @@ record HttpLogin(String user, String password, String token, String refresh) {
     }
 
     private HttpResponse<Stream<String>> open(String method, String url, String body) {
+        return open(method, url, "application/json", body);
+    }
+
+    private HttpResponse<Stream<String>> open(String method, String url, String contentType, String body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .timeout(PATIENCE)
-                .headers("Authorization", "Bearer " + token, "Cookie", refresh, "Content-Type", "application/json")
+                .headers("Authorization", "Bearer " + token, "Cookie", refresh, "Content-Type", contentType)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
         return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofLines()).join();

@@ -153,6 +153,27 @@ class InputLimitsTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> memphisManagementApi() {
+        HttpLogin root = HttpLogin.ofApi(cluster, "root", "memphis");
+        String api = cluster.ready().get("api").asString() + "/api/";
+        String copies = Product.JSON.writeValueAsString(
+                Map.of("station_name", STATION, "message_payload", "m", "amount", 1_003));
+        return Stream.of(
+                refused(
+                        "copies",
+                        1_000,
+                        1_003,
+                        () -> root.call("POST", api + "stations/produce", copies)
+                                .body()),
+                refused(
+                        "logo",
+                        262_144,
+                        262_147,
+                        () -> root.upload(api + "usermgmt/editCompanyLogo", "logo.png", x(262_147))
+                                .body()));
+    }
+
+    @TestFactory
     Stream<DynamicTest> schemaTypesAndReferences() throws IOException {
         String types = write("types.proto", "syntax = \"proto3\";" + list(1_003, "", i -> "message M" + i + " {}"));
         for (int i = 0; i < 103; i++) {
