@@ -107,7 +107,22 @@ class OneClickTest {
             Node map = robot.lookup("#railway-map").query();
             assertThat(map.getAccessibleText()).contains("group readers has a lag of 1");
         });
+        anOrderCheckPasses(robot);
         aClientIsAwaited(robot);
+    }
+
+    private void anOrderCheckPasses(FxRobot robot) {
+        robot.clickOn("#tab-ordering");
+        seen(robot, "#act-order-check", 60);
+        robot.interact(() -> robot.lookup("#act-order-check").queryButton().fire());
+        seen(robot, "#check-messages", 60);
+        robot.interact(() -> {
+            robot.lookup("#check-messages").queryTextInputControl().setText("20");
+            robot.lookup("#dialog-act").queryButton().fire();
+        });
+        seen(robot, "#check-report", 120);
+        assertThat(texts(robot)).contains("Order check passed");
+        robot.interact(() -> robot.lookup("#dialog-cancel").queryButton().fire());
     }
 
     /// `CommandsTest` runs the other snippets.
