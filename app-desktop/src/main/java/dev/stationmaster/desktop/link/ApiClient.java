@@ -19,6 +19,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -76,6 +77,14 @@ public final class ApiClient implements AutoCloseable {
         this.http = client.build();
     }
 
+    /// Encodes a path segment or a query value.
+    ///
+    /// @deprecated [ApiCall] encodes its values
+    @Deprecated
+    public static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
     public Credentials credentials() {
         return credentials;
     }
@@ -95,6 +104,20 @@ public final class ApiClient implements AutoCloseable {
 
     public String address() {
         return credentials.api().getAuthority();
+    }
+
+    /// @param path below `/api/console/`
+    /// @deprecated use [#json(ApiCall)]
+    @Deprecated
+    public JsonNode call(String method, String path, @Nullable Object body) {
+        return tree(exchange(method, "/api/console/" + path, body));
+    }
+
+    /// @param path below `/api/console/`
+    /// @deprecated use [#send(ApiCall)]
+    @Deprecated
+    public <T> T get(String path, Class<T> type) {
+        return read(exchange("GET", "/api/console/" + path, null), type);
     }
 
     public <R> R send(ApiCall<?, R> call) {
@@ -181,7 +204,11 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private String exchange(ApiCall<?, ?> call) {
-        HttpResponse<String> response = authorized(request(call), TEXT);
+        return exchange(call.endpoint().method(), call.target(), call.body());
+    }
+
+    private String exchange(String method, String target, @Nullable Object body) {
+        HttpResponse<String> response = authorized(request(method, target, body), TEXT);
         if (response.statusCode() / 100 != 2) {
             throw refused(response.statusCode(), response.body());
         }
@@ -203,7 +230,7 @@ public final class ApiClient implements AutoCloseable {
             throw notAccepted(401);
         }
         ApiCall<?, ?> call = SessionEndpoints.LOG_IN.call().body(new RequestForms.Login(credentials.user(), password));
-        HttpResponse<String> response = send(request(call), TEXT);
+        HttpResponse<String> response = send(request(call.endpoint().method(), call.target(), call.body()), TEXT);
         if (response.statusCode() / 100 != 2) {
             if (response.statusCode() == 401) {
                 refusedNanos = System.nanoTime();
@@ -224,10 +251,8 @@ public final class ApiClient implements AutoCloseable {
                 "%s rejected the login of user %s (HTTP %d)".formatted(credentials.api(), credentials.user(), status));
     }
 
-    private HttpRequest.Builder request(ApiCall<?, ?> call) {
-        String method = call.endpoint().method();
-        Object body = call.body();
-        HttpRequest.Builder request = request(call.target())
+    private HttpRequest.Builder request(String method, String path, @Nullable Object body) {
+        HttpRequest.Builder request = request(path)
                 .timeout(method.equals("GET") ? readTimeout : Patience.CHANGE)
                 .header("Accept", "application/json")
                 .method(
