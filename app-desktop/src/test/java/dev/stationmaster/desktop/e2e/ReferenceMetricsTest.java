@@ -124,7 +124,7 @@ class ReferenceMetricsTest {
             List<Series> replicas = scrape.named("memphis_stream_total_messages").stream()
                     .filter(series -> series.has("stream_name", STATION + "$1"))
                     .toList();
-            assertThat(replicas).hasSize(3);
+            assertThat(replicas).hasSize(1);
             assertThat(replicas)
                     .filteredOn(series -> series.has("is_stream_leader", "true"))
                     .extracting(Series::value)

@@ -5,15 +5,13 @@ import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.GroupStats;
 import dev.stationmaster.gateway.watch.StationFigures;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 
 /// The `server_*`, `stream_*` and `consumer_*` metrics that the Memphis.dev exporter derives from `/jsz`.
 ///
-/// A stream has a series for its leader and for each follower that is in sync, all with the leader's values. A consumer
-/// has one for its leader only, because followers do not know what is pending.
+/// Streams and consumers have a series for their leader only, so that a plain `sum()` counts each message once.
 final class JetStreamMetrics {
     private static final String STREAM_MESSAGES = "stream_total_messages";
     private static final String MESSAGES_HELP = "Messages stored";
@@ -43,16 +41,8 @@ final class JetStreamMetrics {
         reading.database().deadLetters().ifPresent(this::deadLetterStreams);
     }
 
-    /// Followers come last, so that they are the first to be dropped at the series limit.
     void collectStreams() {
-        List<StationFigures.OnPartition> partitions = reading.currentStations().stream()
-                .flatMap(station -> station.partitions().stream())
-                .toList();
-        partitions.forEach(this::leader);
-        Map<String, List<ClusterReply.Member>> members = new HashMap<>();
-        cluster.groupList().forEach(group -> members.put(group.id(), group.memberList()));
-        partitions.forEach(
-                on -> followers(on, members.getOrDefault(on.partition().group(), List.of())));
+        reading.currentStations().forEach(station -> station.partitions().forEach(this::leader));
     }
 
     private void limits(Labels server, JsonNode jetStream) {
@@ -84,11 +74,11 @@ final class JetStreamMetrics {
     private void deadLetterStreams(DatabaseProbe.DeadLetterCounts counts) {
         int node = cluster.metaLeader();
         if (node != 0) {
-            out.gauge(STREAM_MESSAGES, MESSAGES_HELP, stream("$memphis_dls_unacked", node, node), counts.others());
+            out.gauge(STREAM_MESSAGES, MESSAGES_HELP, stream("$memphis_dls_unacked", node), counts.others());
             out.gauge(
                     STREAM_MESSAGES,
                     MESSAGES_HELP,
-                    stream("$memphis_dls_schemaverse", node, node),
+                    stream("$memphis_dls_schemaverse", node),
                     counts.schemaViolations());
         }
     }
@@ -98,7 +88,7 @@ final class JetStreamMetrics {
         if (stream == null) {
             return;
         }
-        Labels labels = stream(stream.stream(), on.leader(), on.leader());
+        Labels labels = stream(stream.stream(), on.leader());
         streamState(labels, stream);
         for (GroupStats.Consumer consumer : stream.consumerList()) {
             consumerState(
@@ -112,15 +102,6 @@ final class JetStreamMetrics {
                             "consumer_desc",
                             ""),
                     consumer);
-        }
-    }
-
-    private void followers(StationFigures.OnPartition on, List<ClusterReply.Member> members) {
-        GroupStats.Stream stream = on.stream();
-        for (ClusterReply.Member member : members) {
-            if (stream != null && member.node() != on.leader() && member.isInSync()) {
-                streamState(stream(stream.stream(), member.node(), on.leader()), stream);
-            }
         }
     }
 
@@ -158,8 +139,8 @@ final class JetStreamMetrics {
         }
     }
 
-    private Labels stream(String name, int node, int leader) {
-        return server(node)
+    private Labels stream(String name, int leader) {
+        return server(leader)
                 .and(
                         "account",
                         ClusterReading.ACCOUNT,
@@ -170,7 +151,7 @@ final class JetStreamMetrics {
                         "stream_leader",
                         leaderName(leader),
                         "is_stream_leader",
-                        Boolean.toString(node == leader));
+                        "true");
     }
 
     private Labels server(int node) {

@@ -85,7 +85,7 @@ class MetricsCollectorTest {
     }
 
     @Test
-    void aStreamHasOneSeriesForEachReplicaThatIsInSync() {
+    void aReplicatedStreamHasOnlyItsLeadersSeries() {
         List<String> lines = page.scrape(reading(station("orders", 10)));
         String stream = "stream_name=\"orders$1\"";
         assertThat(values(
@@ -95,8 +95,7 @@ class MetricsCollectorTest {
                         "is_stream_leader=\"true\"",
                         "server_id=\"memphis-0\""))
                 .containsExactly(10.0);
-        assertThat(values(lines, "memphis_stream_total_messages", stream, "is_stream_leader=\"false\""))
-                .containsExactly(10.0);
+        assertThat(values(lines, "memphis_stream_total_messages", stream)).containsExactly(10.0);
         assertThat(values(lines, "memphis_consumer_ack_floor_consumer_seq")).containsExactly(9.0);
     }
 
