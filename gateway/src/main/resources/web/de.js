@@ -190,9 +190,11 @@ export const de = {
       case 'NO_MEMBER': return since === '' ? 'keine Mitglieder' : `keine Mitglieder seit ${since}`;
       case 'NO_PULL': return since === '' ? 'Mitglieder rufen nichts ab' : `kein Abruf seit ${since}`;
       case 'ALL_IN_HAND': return `Limit von ${number} unbestätigten Nachrichten erreicht${by ? `, die meisten bei ${by}` : ''}`;
-      case 'SLOW_ACKS': return `langsame Acks: ${by ? `${by} braucht ` : ''}${span(found.millis)}, ${number} unbestätigt`;
+      case 'SLOW_ACKS': return `langsame Acks: ${span(found.millis)}${by ? ` (${by})` : ''}`;
       case 'HOT_PARTITION': return `${number} davon in Partition ${found.partition}`;
       case 'FALLING_BEHIND': return 'Lag wächst';
+      case 'BEHIND': return found.millis === null ? 'im Rückstand' : `${span(found.millis)} im Rückstand`;
+      case 'UNKNOWN': return 'Partition antwortet nicht';
       case 'CATCHING_UP': return `holt auf${found.millis === null ? '' : `, noch etwa ${span(found.millis)}`}`;
       case 'REDELIVERING': return `${number} erneut zugestellt`;
       case 'IDLE': return since === '' ? 'nichts zu lesen' : `nichts zu lesen seit ${since}`;

@@ -182,9 +182,11 @@ export const en = {
       case 'NO_MEMBER': return since === '' ? 'no members' : `no members for ${since}`;
       case 'NO_PULL': return since === '' ? 'members are not pulling' : `no pulls for ${since}`;
       case 'ALL_IN_HAND': return `limit of ${number} unacknowledged messages reached${by ? `, most held by ${by}` : ''}`;
-      case 'SLOW_ACKS': return `slow acks: ${by ? `${by} takes ` : ''}${span(found.millis)}, ${number} unacknowledged`;
+      case 'SLOW_ACKS': return `slow acks: ${span(found.millis)}${by ? ` (${by})` : ''}`;
       case 'HOT_PARTITION': return `hot partition: partition ${found.partition} has a lag of ${number}`;
       case 'FALLING_BEHIND': return 'falling behind';
+      case 'BEHIND': return found.millis === null ? 'behind' : `behind by ${span(found.millis)}`;
+      case 'UNKNOWN': return 'partition not responding';
       case 'CATCHING_UP': return `catching up${found.millis === null ? '' : `, about ${span(found.millis)} left`}`;
       case 'REDELIVERING': return `${number} being redelivered`;
       case 'IDLE': return since === '' ? 'idle' : `idle for ${since}`;

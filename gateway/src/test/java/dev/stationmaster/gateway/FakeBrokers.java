@@ -83,6 +83,9 @@ public final class FakeBrokers implements Brokers {
     /// IDs of the dead letters that were resent.
     final List<Long> resent = new CopyOnWriteArrayList<>();
 
+    /// A stream whose leader responds to neither statistics nor consumer requests; `""` for none.
+    volatile String silentStream = "";
+
     volatile boolean diskFull;
     /// Schema of each station that has one, by internal name.
     final Map<String, String> schemas = new ConcurrentHashMap<>();
@@ -331,6 +334,9 @@ public final class FakeBrokers implements Brokers {
             String named =
                     isStandard ? words[words.length - 1] : body.path("consumer").asString("");
             Stream stream = streams.get(words[words.length - (isStandard ? 2 : 1)]);
+            if (words[words.length - 1].equals(silentStream)) {
+                throw new BrokerException(Kind.NO_RESPONDERS, "nats: no responders available for request");
+            }
             Durable durable = stream == null ? null : stream.durables.get(named);
             if (stream == null || durable == null) {
                 return isStandard
@@ -675,7 +681,8 @@ public final class FakeBrokers implements Brokers {
             List<Object> parts = new ArrayList<>();
             for (int p = 1; p <= partitions; p++) {
                 String stream = isStream ? name.substring(StationsReply.STREAM.length()) : name + "$" + p;
-                parts.add(Map.of("partition", p, "stream", stream, "streamId", "1", "group", "r1-1"));
+                String group = stream.equals(silentStream) ? "r1-2" : "r1-1";
+                parts.add(Map.of("partition", p, "stream", stream, "streamId", "1", "group", group));
             }
             Map<String, Object> station = new HashMap<>();
             station.put("name", name.replace('#', '.'));
@@ -738,7 +745,9 @@ public final class FakeBrokers implements Brokers {
             form.put("firstSeq", stream.messages.isEmpty() ? stream.last + 1 : stream.messages.getFirst().sequence);
             form.put("lastSeq", stream.last);
             form.put("consumers", consumers);
-            list.add(form);
+            if (!name.equals(silentStream)) {
+                list.add(form);
+            }
         });
         return Map.of("group", "r1-1", "leader", 1, "streams", list);
     }

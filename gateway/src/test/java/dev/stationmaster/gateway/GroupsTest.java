@@ -104,19 +104,31 @@ class GroupsTest {
     }
 
     @Test
-    void whoLeftLastIsNamed() {
+    void aDisconnectedMemberIsListedButNotNamedInTheDiagnosis() {
         Instant now = Instant.now();
         Client gone =
                 new Client("orders", "b-2", ClientType.APPLICATION, "c1", "c1", "go", 4, 1, false, List.of(), now, now);
         gateway.metadata.consumers().add(new ConsumerMember(0, gone, "billing", 1000, 3, 0, -1));
-        Awaitility.await()
-                .untilAsserted(() -> assertThat(read("GET", "groups/orders/billing", "", GroupView.class)
-                                .summary()
-                                .diagnosis())
-                        .satisfies(diagnosis -> {
-                            assertThat(diagnosis.kind()).isEqualTo(Diagnosis.Kind.NO_MEMBER);
-                            assertThat(diagnosis.member()).isEqualTo("b-2");
-                        }));
+        GroupView view = read("GET", "groups/orders/billing", "", GroupView.class);
+        assertThat(view.members()).extracting(GroupView.Member::names).containsExactly("b-2");
+        assertThat(view.summary().diagnosis().kind()).isEqualTo(Diagnosis.Kind.NO_MEMBER);
+        assertThat(view.summary().diagnosis().member()).isNull();
+    }
+
+    @Test
+    void aSilentPartitionLeavesTheFiguresOfTheOthers() {
+        gateway.brokers.silentStream = "orders$1";
+        assertThat(read("GET", "groups/orders/billing", "", GroupView.class).missing())
+                .containsExactly(1);
+        Awaitility.await().untilAsserted(() -> {
+            GroupView view = read("GET", "groups/orders/billing", "", GroupView.class);
+            assertThat(view.partitions())
+                    .extracting(GroupView.Partition::partition)
+                    .containsExactly(2);
+            assertThat(view.missing()).containsExactly(1);
+            assertThat(view.summary().lag()).isEqualTo(10);
+            assertThat(view.summary().partial()).isTrue();
+        });
     }
 
     @Test

@@ -1,12 +1,13 @@
 package dev.stationmaster.desktop.action;
 
+import dev.stationmaster.desktop.i18n.GroupAdvice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Builds a `stationmaster` command for a POSIX shell in which no value is read as shell syntax or as an option.
-final class CommandText {
+public final class CommandText {
     private static final String END_OF_OPTIONS = "--";
     /// zsh expands a leading `=`.
     private static final Pattern SAFE = Pattern.compile("(?!=)[A-Za-z0-9_./:@%+=,-]+");
@@ -14,6 +15,20 @@ final class CommandText {
     private final List<String> subcommand = new ArrayList<>(List.of("stationmaster"));
     private final List<String> operands = new ArrayList<>();
     private final List<String> options = new ArrayList<>();
+
+    CommandText() {}
+
+    /// @param clusterOptions pairs of name and value that select the cluster
+    public static String of(GroupAdvice.Command suggested, List<String> clusterOptions) {
+        CommandText command = new CommandText();
+        suggested.subcommand().forEach(command::addSubcommand);
+        suggested.operands().forEach(command::addOperand);
+        suggested.options().forEach(command::addOption);
+        for (int i = 0; i < clusterOptions.size(); i += 2) {
+            command.addOption(clusterOptions.get(i), clusterOptions.get(i + 1));
+        }
+        return command.toString();
+    }
 
     void addSubcommand(String name) {
         subcommand.add(name);

@@ -1,8 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
-import dev.stationmaster.desktop.i18n.Figures;
-import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.GroupEndpoints;
 import dev.stationmaster.gateway.contract.GroupChange;
@@ -104,7 +102,8 @@ final class GroupCommand extends CommandGroup {
             if (remote.json()) {
                 Output.stdout().printJson(groups);
             } else {
-                print(CommandLineMain.JSON.treeToValue(groups, GroupsView.class), Output.stdout());
+                GroupOutput.list(CommandLineMain.JSON.treeToValue(groups, GroupsView.class), System.currentTimeMillis())
+                        .forEach(Output.stdout()::println);
             }
         }
         return 0;
@@ -120,7 +119,11 @@ final class GroupCommand extends CommandGroup {
             if (remote.json()) {
                 Output.stdout().printJson(group);
             } else {
-                print(CommandLineMain.JSON.treeToValue(group, GroupView.class), Output.stdout());
+                GroupOutput.info(
+                                CommandLineMain.JSON.treeToValue(group, GroupView.class),
+                                remote,
+                                System.currentTimeMillis())
+                        .forEach(Output.stdout()::println);
             }
         }
         return 0;
@@ -241,75 +244,5 @@ final class GroupCommand extends CommandGroup {
             remote.report(reply, (dryRun ? "Would delete " : "Deleted ") + which.describe() + ".");
         }
         return 0;
-    }
-
-    private static void print(GroupsView view, Output out) {
-        if (view.groups().isEmpty()) {
-            out.println("No consumer groups.");
-            return;
-        }
-        long now = System.currentTimeMillis();
-        String form = "%-24s %-24s %7s %12s %8s %-26s %s%n";
-        out.printf(form, "GROUP", "STATION", "MEMBERS", "LAG", "OLDEST", "TREND", "STATUS");
-        for (GroupsView.Row row : view.groups()) {
-            out.printf(
-                    form,
-                    row.group(),
-                    row.station(),
-                    row.members(),
-                    row.lag(),
-                    row.oldestMillis() == null ? "-" : Figures.span(now - row.oldestMillis()),
-                    GroupWords.trend(row),
-                    GroupWords.diagnosis(row.diagnosis(), now));
-        }
-        if (view.total() > view.groups().size()) {
-            out.println("Showing " + view.groups().size() + " of " + view.total() + " groups.");
-        }
-    }
-
-    private static void print(GroupView view, Output out) {
-        long now = System.currentTimeMillis();
-        GroupsView.Row row = view.summary();
-        GroupView.Settings settings = view.settings();
-        String form = "%-16s%s%n";
-        out.printf(form, "Group:", row.group());
-        out.printf(form, "Station:", row.station());
-        out.printf(form, "Status:", GroupWords.diagnosis(row.diagnosis(), now));
-        out.printf(form, "Lag:", row.lag() + ", " + GroupWords.trend(row));
-        out.printf(form, "Ack wait:", TypedValues.formatDuration(settings.ackWaitMillis()));
-        out.printf(
-                form,
-                "Max deliveries:",
-                settings.maxDeliver() < 0 ? "unlimited" : String.valueOf(settings.maxDeliver()));
-        out.printf(form, "Strict order:", settings.isStrict());
-        out.printf(
-                "%n%-9s %12s %14s %14s %10s %12s%n",
-                "PARTITION", "ACK FLOOR", "LAST DELIVERED", "LAST SEQUENCE", "UNACKED", "UNDELIVERED");
-        for (GroupView.Partition partition : view.partitions()) {
-            out.printf(
-                    "%-9d %12d %14d %14d %10d %12d%n",
-                    partition.partition(),
-                    partition.settledTo(),
-                    partition.deliveredTo(),
-                    partition.lastSequence(),
-                    partition.inHand(),
-                    partition.undelivered());
-        }
-        out.printf(
-                "%n%-28s %-12s %9s %9s %8s %8s%n", "MEMBER", "CLIENT", "LAST PULL", "LAST ACK", "UNACKED", "ACK TIME");
-        for (GroupView.Member member : view.members()) {
-            out.printf(
-                    "%-28s %-12s %9s %9s %8d %8s%n",
-                    member.names() + (member.active() ? "" : " (disconnected)"),
-                    member.client(),
-                    ago(member.lastPullMillis(), now),
-                    ago(member.lastAckMillis(), now),
-                    member.inHand(),
-                    member.ackMillis() == null ? "-" : Figures.span(Math.round(member.ackMillis())));
-        }
-    }
-
-    private static String ago(@Nullable Long millis, long now) {
-        return millis == null ? "-" : Figures.span(now - millis);
     }
 }

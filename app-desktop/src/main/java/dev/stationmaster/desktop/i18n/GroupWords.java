@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.i18n;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
@@ -12,9 +13,6 @@ import java.util.stream.Collectors;
 
 /// How a consumer group stands, in words: the same in the console and on the command line.
 public final class GroupWords {
-    /// Changes of the lag below this, in messages a second, are steady.
-    private static final double STEADY = 0.2;
-
     /// Nobody waits for the end of a pause that is this far away.
     private static final long FOREVER_MILLIS = 365L * 24 * 3_600_000;
 
@@ -36,40 +34,80 @@ public final class GroupWords {
                     yield t(key);
                 }
                 String span = Figures.span(nowMillis - found.millis());
-                yield found.member() == null ? t(key + ".since", span) : t(key + ".by", span, found.member());
+                yield found.kind() != Diagnosis.Kind.NO_PULL || found.member() == null
+                        ? t(key + ".since", span)
+                        : t(key + ".by", span, found.member());
             }
             case ALL_IN_HAND -> found.member() == null ? t(key, count) : t(key + ".by", count, found.member());
             case SLOW_ACKS ->
                 found.member() == null
-                        ? t(key, Figures.span(found.millis()), count)
-                        : t(key + ".by", found.member(), Figures.span(found.millis()), count);
+                        ? t(key, Figures.span(found.millis()))
+                        : t(key + ".by", Figures.span(found.millis()), found.member());
             case HOT_PARTITION -> t(key, String.valueOf(found.partition()), count);
-            case CATCHING_UP -> t(key, Figures.span(found.millis()));
-            case FALLING_BEHIND, REDELIVERING, KEEPS_UP -> t(key, count);
+            case BEHIND -> t(key, Figures.span(found.millis()));
+            case CATCHING_UP, FALLING_BEHIND, REDELIVERING, KEEPS_UP, UNKNOWN -> t(key, count);
         };
     }
 
-    /// Where the lag is going and when it is gone.
+    /// The lag, marked as a lower bound if a partition did not respond.
+    public static String lag(GroupsView.Row row) {
+        return (row.hasLowerBounds() ? "≥ " : "") + Figures.count(row.lag());
+    }
+
+    /// The trend, followed by the time to catch up if there is a backlog.
+    public static String outlook(GroupsView.Row row) {
+        if (row.trendPerSecond() == null) {
+            return t("group.outlook.unknown");
+        }
+        if (row.caughtUpInMillis() != null) {
+            return t("group.outlook.estimate", trend(row), catchUp(row));
+        }
+        return CatchUp.NOT_AT_THIS_RATE.equals(row.catchUp()) ? t("group.outlook.never", trend(row)) : trend(row);
+    }
+
+    /// `≈ 40 s (33–50 s)`, `not at this rate`, or a dash if there is no backlog or no estimate.
+    public static String catchUp(GroupsView.Row row) {
+        CatchUp range = row.catchUp();
+        if (row.caughtUpInMillis() == null) {
+            return CatchUp.NOT_AT_THIS_RATE.equals(range) ? t("group.catch-up.never") : Figures.UNKNOWN;
+        }
+        String estimate = wholeSpan(row.caughtUpInMillis());
+        if (range == null || range.lowMillis() == null || range.highMillis() == null) {
+            return t("group.catch-up.about", estimate);
+        }
+        String low = wholeSpan(range.lowMillis());
+        String high = wholeSpan(range.highMillis());
+        if (low.equals(high)) {
+            return t("group.catch-up.about", estimate);
+        }
+        String unit = high.substring(high.indexOf(' '));
+        return t("group.catch-up.range", estimate, low.endsWith(unit) ? low.replace(unit, "") : low, high);
+    }
+
+    /// An estimate has no fractions of a second.
+    private static String wholeSpan(long millis) {
+        return Figures.span(1000 * Math.max(1, Math.round(millis / 1000.0)));
+    }
+
+    /// Where the lag is going.
     public static String trend(GroupsView.Row row) {
         Double trend = row.trendPerSecond();
         if (trend == null) {
             return Figures.UNKNOWN;
         }
         if (direction(row) == 0) {
-            return t(row.lag() == 0 ? "group.trend.none" : "group.trend.steady");
+            return t(row.lag() == 0 && !row.hasLowerBounds() ? "group.trend.none" : "group.trend.steady");
         }
         if (trend > 0) {
             return t("group.trend.rising", Figures.rate(trend));
         }
-        return row.caughtUpInMillis() == null
-                ? t("group.trend.falling", Figures.rate(-trend))
-                : t("group.trend.caught", Figures.rate(-trend), Figures.span(row.caughtUpInMillis()));
+        return t("group.trend.falling", Figures.rate(-trend));
     }
 
     /// 1 for a lag that grows, -1 for one that shrinks, 0 for neither or when it is not known.
     public static int direction(GroupsView.Row row) {
         Double trend = row.trendPerSecond();
-        return trend == null || Math.abs(trend) < STEADY ? 0 : trend > 0 ? 1 : -1;
+        return trend == null ? 0 : (int) Math.signum(trend);
     }
 
     /// What damaged messages mean for the group; empty if there are none.

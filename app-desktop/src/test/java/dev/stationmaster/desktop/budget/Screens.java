@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.budget;
 
+import dev.stationmaster.desktop.control.ChartData;
+import dev.stationmaster.desktop.control.Crosshair;
 import dev.stationmaster.desktop.control.LineChart;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
@@ -117,7 +119,7 @@ final class Screens {
             Theme theme = new Theme(Tone.DARK);
             VBox root = new VBox();
             for (int i = 0; i < 4; i++) {
-                charts.add(new LineChart(new Lifetime(), theme));
+                charts.add(new LineChart(new Lifetime(), theme, new Crosshair(), true));
             }
             root.getChildren().addAll(charts);
             root.getChildren().add(table);
@@ -131,11 +133,12 @@ final class Screens {
                 samples.removeFirst();
             }
             charts.get((int) (number % charts.size()))
-                    .show(
-                            List.of(new LineChart.Series("in", "accent", samples, true)),
+                    .show(new ChartData(
+                            "Rates",
+                            ChartData.Unit.PER_SECOND,
+                            List.of(new ChartData.Series("in", "accent", samples, ChartData.Style.AREA)),
                             List.of(),
-                            "/s",
-                            new LineChart.Times(number, 1));
+                            new ChartData.Times(number, 1, SAMPLES)));
             if (rows.size() == ROWS) {
                 rows.removeLast();
             }

@@ -179,7 +179,7 @@ public final class HardCases {
         Process member = client("member.cjs", "payments", "receipts", "writer-1", "900");
         long begun = System.currentTimeMillis();
         visitor.go(new Place.Group("payments", "receipts"), "writer-1");
-        tell("a slow member, after its first message", visitor.read("takes 0\\.9 s") - begun);
+        tell("a slow member, after its first message", visitor.read("0\\.9 s") - begun);
         visitor.shootBothTones("cases/member-slow");
         long killed = System.currentTimeMillis();
         member.destroyForcibly();

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.preview;
 import static dev.stationmaster.desktop.preview.PreviewLink.NOW;
 import static dev.stationmaster.desktop.preview.PreviewLink.wave;
 
+import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
@@ -56,7 +57,7 @@ final class PreviewGroups {
     }
 
     private static Diagnosis slowAcks() {
-        return Diagnosis.of(Diagnosis.Kind.SLOW_ACKS).messages(128).time(400);
+        return Diagnosis.of(Diagnosis.Kind.SLOW_ACKS).messages(128).time(400).by("b-2");
     }
 
     private static GroupsView.Row groupRow(
@@ -83,7 +84,11 @@ final class PreviewGroups {
                 620.0,
                 dead,
                 diagnosis,
-                wave(60, lag, lag / 8.0, lag + 1));
+                wave(60, lag, lag / 8.0, lag + 1),
+                caughtUp != null
+                        ? CatchUp.between(caughtUp * 5 / 6, caughtUp * 5 / 4)
+                        : trend > 0 ? CatchUp.NOT_AT_THIS_RATE : CatchUp.NONE,
+                false);
     }
 
     static GroupView group(String group) {

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.Stats;
 import dev.stationmaster.engine.stream.StreamConfig.Storage;
+import java.util.Comparator;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,6 +19,8 @@ final class GroupStats {
 
     /// Clients ask again at least this often.
     private static final long PULL_SILENCE_NANOS = 35_000_000_000L;
+
+    private static final int READER_ACKS_MAX = 16;
 
     private GroupStats() {}
 
@@ -79,7 +82,11 @@ final class GroupStats {
                 .put("stored", stream.storedCount());
         ArrayNode consumers = json.putArray("consumers");
         for (ConsumerDelivery consumer : stream.consumers()) {
-            consumers.add(consumer(consumer));
+            ObjectNode figures = consumer(consumer);
+            if (consumer.undelivered() > 0 || consumer.state().ackPending() > 0) {
+                addReaderAcks(figures.putArray("readerAcks"), consumer);
+            }
+            consumers.add(figures);
         }
         return json;
     }
@@ -137,6 +144,20 @@ final class GroupStats {
                 .mapToDouble(Reader::ackNanos)
                 .max()
                 .orElse(0);
+    }
+
+    /// The ack times of the slowest connections that acknowledged recently.
+    private static void addReaderAcks(ArrayNode json, ConsumerDelivery consumer) {
+        long now = consumer.context.ticker();
+        consumer.readers().stream()
+                .filter(reader -> reader.ackedCount() > 0 && now - reader.lastAck() < LATELY_NANOS)
+                .sorted(Comparator.comparingDouble(Reader::ackNanos).reversed())
+                .limit(READER_ACKS_MAX)
+                .forEach(reader -> json.addObject()
+                        .put("connection", reader.client().connectionId())
+                        .put("name", reader.client().name())
+                        .put("ackMs", reader.ackNanos() / MILLI)
+                        .put("lastAckAgoMs", (now - reader.lastAck()) / MILLI));
     }
 
     private static long oldestUnsettled(ConsumerDelivery desk) {

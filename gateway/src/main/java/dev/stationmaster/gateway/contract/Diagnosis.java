@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// @param millis a duration, or for [Kind#NO_MEMBER], [Kind#NO_PULL], [Kind#IDLE] and [Kind#PAUSED] a time since
 /// 1970
 /// @param partition for [Kind#HOT_PARTITION]
-/// @param member who is slow, holds most of the messages, does not ask or left last; told of a single group, where it
-/// is known
+/// @param member the connected member that is slow, is not pulling or holds most unacknowledged messages, if known
 public record Diagnosis(
         Kind kind,
         @Nullable Long count,
@@ -17,7 +16,7 @@ public record Diagnosis(
         @Nullable Integer partition,
         @Nullable String member) {
 
-    /// The first that holds is told.
+    /// A group that is being consumed gets a warning only if its lag grows or is old.
     public enum Kind {
         /// Nothing is delivered on purpose, until `millis`.
         PAUSED(true),
@@ -27,7 +26,7 @@ public record Diagnosis(
         NO_PULL(true),
         /// As many messages are out as the group may have: nothing comes before one of the `count` is settled.
         ALL_IN_HAND(true),
-        /// An acknowledgement takes `millis`; `count` messages are out.
+        /// The slowest connected member needs `millis` for an ack; the group has `count` unacknowledged messages.
         SLOW_ACKS(true),
         /// One partition has `count` of the waiting messages, most of them.
         HOT_PARTITION(true),
@@ -39,7 +38,11 @@ public record Diagnosis(
         REDELIVERING(false),
         /// There has been nothing to read since `millis`.
         IDLE(false),
-        KEEPS_UP(false);
+        KEEPS_UP(false),
+        /// The lag of `count` is not falling, and its oldest message has waited for `millis`.
+        BEHIND(true),
+        /// A partition did not respond.
+        UNKNOWN(true);
 
         private final boolean needsSomebody;
 

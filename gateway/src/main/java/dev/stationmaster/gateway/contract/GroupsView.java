@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.contract;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/groups?station=…&limit=…`: consumer groups, the worst first.
@@ -15,10 +16,11 @@ public record GroupsView(
     /// @param members that are connected
     /// @param lag undelivered + ack pending
     /// @param oldestMillis stored time of the first unsettled message; null when all is settled
-    /// @param trendPerSecond slope of the lag over the last minute; null before there are enough samples
-    /// @param caughtUpInMillis at the rates of now, by the slowest partition; null when never, or already
+    /// @param trendPerSecond smoothed change of the lag, 0 if steady; null without enough complete readings
+    /// @param caughtUpInMillis at that rate; null unless `catchUp` has an estimate
     /// @param deadLetters null while the database is away
     /// @param recent the highest lag in each step of the last quarter of an hour, old to new; null is a gap
+    /// @param partial true if a partition did not respond, so that counts and rates are lower bounds
     public record Row(
             String station,
             String group,
@@ -33,7 +35,71 @@ public record GroupsView(
             @Nullable Double settledPerSecond,
             @Nullable Long deadLetters,
             Diagnosis diagnosis,
-            List<@Nullable Double> recent) {}
+            List<@Nullable Double> recent,
+            @Nullable CatchUp catchUp,
+            @Nullable Boolean partial) {
+
+        /// Without `catchUp` and `partial`, as from a gateway of an earlier release.
+        public Row(
+                String station,
+                String group,
+                int members,
+                long lag,
+                long undelivered,
+                long ackPending,
+                @Nullable Long oldestMillis,
+                @Nullable Double trendPerSecond,
+                @Nullable Long caughtUpInMillis,
+                @Nullable Double outPerSecond,
+                @Nullable Double settledPerSecond,
+                @Nullable Long deadLetters,
+                Diagnosis diagnosis,
+                List<@Nullable Double> recent) {
+            this(
+                    station,
+                    group,
+                    members,
+                    lag,
+                    undelivered,
+                    ackPending,
+                    oldestMillis,
+                    trendPerSecond,
+                    caughtUpInMillis,
+                    outPerSecond,
+                    settledPerSecond,
+                    deadLetters,
+                    diagnosis,
+                    recent,
+                    null,
+                    null);
+        }
+
+        /// Whether a partition is missing from the counts and rates.
+        public boolean hasLowerBounds() {
+            return Objects.requireNonNullElse(partial, false);
+        }
+
+        /// A copy with another diagnosis.
+        public Row with(Diagnosis other) {
+            return new Row(
+                    station,
+                    group,
+                    members,
+                    lag,
+                    undelivered,
+                    ackPending,
+                    oldestMillis,
+                    trendPerSecond,
+                    caughtUpInMillis,
+                    outPerSecond,
+                    settledPerSecond,
+                    deadLetters,
+                    other,
+                    recent,
+                    catchUp,
+                    partial);
+        }
+    }
 
     public GroupsView {
         groups = List.copyOf(groups);

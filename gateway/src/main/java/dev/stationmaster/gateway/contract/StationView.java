@@ -141,8 +141,8 @@ public record StationView(
     /// @param members that are connected; null when that is not known
     /// @param lag undelivered + ack pending
     /// @param oldestUnsettledMillis stored time of the first unsettled message; null when all is settled
-    /// @param trendPerSecond slope of the lag over the last minute; null before there are enough samples
-    /// @param caughtUpInMillis at the present rates; null when never, or already
+    /// @param trendPerSecond smoothed change of the lag, 0 if steady; null without enough complete readings
+    /// @param caughtUpInMillis at that rate; null when never, or already
     /// @param guarantee `FIRST DELIVERY`, or `UNKNOWN` while nobody reads; [OrderView] tells what was observed
     public record Group(
             String name,

@@ -43,6 +43,41 @@ record GroupCalls(BrokerLink link, StationsReply.Station station, String group, 
             Class<T> type,
             Function<T, ConsumerResult> result)
             throws InterruptedException {
+        Map<Integer, T> replies = new TreeMap<>();
+        for (Map.Entry<Integer, Future<T>> one :
+                send(partitions, subjects, request, type, result).entrySet()) {
+            replies.put(one.getKey(), get(one.getKey(), one.getValue()));
+        }
+        return replies;
+    }
+
+    /// Like [#ask], but leaves out the partitions that fail or do not respond.
+    <T> Map<Integer, T> askAvailable(
+            List<StationsReply.Partition> partitions,
+            String subjects,
+            Function<StationsReply.Partition, Object> request,
+            Class<T> type,
+            Function<T, ConsumerResult> result)
+            throws InterruptedException {
+        Map<Integer, T> replies = new TreeMap<>();
+        for (Map.Entry<Integer, Future<T>> one :
+                send(partitions, subjects, request, type, result).entrySet()) {
+            try {
+                replies.put(one.getKey(), get(one.getKey(), one.getValue()));
+            } catch (Refusal | BrokerException _) {
+                // The caller reports the partition as missing.
+            }
+        }
+        return replies;
+    }
+
+    /// Returns when all requests have completed.
+    private <T> Map<Integer, Future<T>> send(
+            List<StationsReply.Partition> partitions,
+            String subjects,
+            Function<StationsReply.Partition, Object> request,
+            Class<T> type,
+            Function<T, ConsumerResult> result) {
         Map<Integer, Future<T>> asked = new TreeMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             partitions.forEach(partition -> asked.put(partition.partition(), threads.submit(() -> {
@@ -52,11 +87,7 @@ record GroupCalls(BrokerLink link, StationsReply.Station station, String group, 
                 return reply;
             })));
         }
-        Map<Integer, T> replies = new TreeMap<>();
-        for (Map.Entry<Integer, Future<T>> one : asked.entrySet()) {
-            replies.put(one.getKey(), get(one.getKey(), one.getValue()));
-        }
-        return replies;
+        return asked;
     }
 
     private <T> T get(int partition, Future<T> reply) throws InterruptedException {

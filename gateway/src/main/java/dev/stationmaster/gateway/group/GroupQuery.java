@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.ConsumerDetails;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.watch.GroupFigures;
@@ -46,11 +47,11 @@ public final class GroupQuery {
         StationFigures figures = picture.station(station).orElseThrow(() -> Refusal.unknownStation(station));
         GroupFigures found =
                 find(picture, station, group).orElseThrow(() -> GroupCalls.unknownGroup(figures.name(), group));
-        Members members = members(figures, found);
+        Members members = members(figures, found, picture.sample().atMillis());
         GroupsView.Row row = groups.row(picture, figures, found);
         long paused = found.pausedMillis();
         return new GroupView(
-                named(row, members.all()),
+                withHolder(row, members.all()),
                 new GroupView.Settings(
                         found.ackWaitMillis(),
                         found.maxDeliver(),
@@ -72,27 +73,17 @@ public final class GroupQuery {
                         .findFirst());
     }
 
-    /// Whom the diagnosis speaks of has a name here.
-    private static GroupsView.Row named(GroupsView.Row row, List<GroupView.Member> members) {
-        Optional<String> whom = Whom.of(row.diagnosis().kind(), members);
-        if (whom.isEmpty()) {
+    /// At the limit of unacknowledged messages, names the connected member that holds more than half of them.
+    static GroupsView.Row withHolder(GroupsView.Row row, List<GroupView.Member> members) {
+        if (row.diagnosis().kind() != Diagnosis.Kind.ALL_IN_HAND) {
             return row;
         }
-        return new GroupsView.Row(
-                row.station(),
-                row.group(),
-                row.members(),
-                row.lag(),
-                row.undelivered(),
-                row.ackPending(),
-                row.oldestMillis(),
-                row.trendPerSecond(),
-                row.caughtUpInMillis(),
-                row.outPerSecond(),
-                row.settledPerSecond(),
-                row.deadLetters(),
-                row.diagnosis().by(whom.get()),
-                row.recent());
+        long total = members.stream().mapToLong(GroupView.Member::inHand).sum();
+        return members.stream()
+                .filter(member -> member.active() && !member.names().isEmpty() && member.inHand() * 2 > total)
+                .findFirst()
+                .map(member -> row.with(row.diagnosis().by(member.names())))
+                .orElse(row);
     }
 
     private static GroupView.Partition partition(StationFigures station, GroupFigures.OnPartition on) {
@@ -121,47 +112,41 @@ public final class GroupQuery {
             List<Integer> missing,
             List<GroupView.Damage> damage) {}
 
-    private Members members(StationFigures station, GroupFigures group) throws InterruptedException {
-        List<ConsumerMember> rows = rows(station.name(), group.name());
+    private Members members(StationFigures station, GroupFigures group, long nowMillis) throws InterruptedException {
         GroupCalls calls = new GroupCalls(link, station.facts(), group.name(), LOOK_TIMEOUT);
-        Readers readers = new Readers(rows);
+        // A partition that missed the last poll has no figures to show, and would only delay the response.
+        List<StationsReply.Partition> polled = station.partitions().stream()
+                .filter(on -> on.stream() != null)
+                .map(StationFigures.OnPartition::partition)
+                .toList();
+        Map<Integer, ConsumerDetails.Reply> replies = calls.askAvailable(
+                polled,
+                ConsumerDetails.SUBJECTS,
+                _ -> new ConsumerDetails(calls.consumer()),
+                ConsumerDetails.Reply.class,
+                ConsumerDetails.Reply::result);
+        Readers readers = new Readers(rows(station.name(), group.name()));
         List<GroupView.InHand> inHand = new ArrayList<>();
         List<GroupView.Damage> damage = new ArrayList<>();
-        List<Integer> missing = new ArrayList<>();
-        for (StationsReply.Partition partition : station.facts().partitionList()) {
-            try {
-                Map<Integer, ConsumerDetails.Reply> reply = calls.ask(
-                        List.of(partition),
-                        ConsumerDetails.SUBJECTS,
-                        _ -> new ConsumerDetails(calls.consumer()),
-                        ConsumerDetails.Reply.class,
-                        ConsumerDetails.Reply::result);
-                reply.values().forEach(details -> {
-                    if (details.skippedCount() > 0 || details.awaitingRepair() > 0) {
-                        damage.add(new GroupView.Damage(
-                                partition.partition(),
-                                details.skippedCount(),
-                                details.skipped(),
-                                details.awaitingRepair()));
-                    }
-                    details.readers().forEach(readers::add);
-                    details.inHand()
-                            .forEach(one -> inHand.add(new GroupView.InHand(
-                                    partition.partition(),
-                                    one.sequence(),
-                                    one.reader() < 0
-                                            ? ""
-                                            : readers.nameOf(details.readers().get(one.reader())),
-                                    one.deliveries(),
-                                    one.sinceMillis(),
-                                    one.waits())));
-                });
-            } catch (Refusal away) {
-                missing.add(partition.partition());
+        replies.forEach((partition, details) -> {
+            if (details.skippedCount() > 0 || details.awaitingRepair() > 0) {
+                damage.add(new GroupView.Damage(
+                        partition, details.skippedCount(), details.skipped(), details.awaitingRepair()));
             }
-        }
+            details.readers().forEach(readers::add);
+            for (ConsumerDetails.InHand one : details.inHand()) {
+                String member =
+                        one.reader() < 0 ? "" : readers.nameOf(details.readers().get(one.reader()));
+                inHand.add(new GroupView.InHand(
+                        partition, one.sequence(), member, one.deliveries(), one.sinceMillis(), one.waits()));
+            }
+        });
+        List<Integer> missing = station.facts().partitionList().stream()
+                .map(StationsReply.Partition::partition)
+                .filter(partition -> !replies.containsKey(partition))
+                .toList();
         return new Members(
-                readers.members(),
+                readers.members(nowMillis),
                 inHand.stream()
                         .sorted(Comparator.comparingLong(GroupView.InHand::sinceMillis))
                         .limit(IN_HAND_MAX)

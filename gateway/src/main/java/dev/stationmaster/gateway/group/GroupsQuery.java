@@ -8,12 +8,13 @@ import dev.stationmaster.gateway.history.Figure;
 import dev.stationmaster.gateway.history.History;
 import dev.stationmaster.gateway.history.Lines;
 import dev.stationmaster.gateway.history.Series;
-import dev.stationmaster.gateway.watch.Diagnoses;
+import dev.stationmaster.gateway.watch.ConnectedMembers;
 import dev.stationmaster.gateway.watch.GroupFigures;
+import dev.stationmaster.gateway.watch.GroupStatus;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.gateway.watch.Watch;
-import dev.stationmaster.metadata.Client;
+import dev.stationmaster.metadata.ConsumerMember;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/groups`. Thread-safe.
@@ -56,7 +58,7 @@ public final class GroupsQuery {
     /// What the database says of groups; `deadLetters` is null while it is away.
     private record Rows(
             long atNanos,
-            Map<Key, Integer> members,
+            Map<Key, List<ConsumerMember>> members,
             @Nullable Map<String, Map<String, Long>> deadLetters) {
         static Rows none(long atNanos) {
             return new Rows(atNanos, Map.of(), null);
@@ -110,24 +112,26 @@ public final class GroupsQuery {
     GroupsView.Row row(Picture picture, StationFigures station, GroupFigures group) {
         Key key = new Key(station.name(), group.name());
         Rows known = rows();
-        // Who speaks NATS has no row in the database.
-        int members = known.members.getOrDefault(key, group.readers());
-        Double trend = watch.trends().ofLag(key.station, key.group).orElse(null);
+        ConnectedMembers members = ConnectedMembers.of(known.members.getOrDefault(key, List.of()));
+        GroupStatus status = watch.trends()
+                .status(key.station, group, members, picture.sample().atMillis());
         return new GroupsView.Row(
                 key.station,
                 key.group,
-                members,
+                members.count(group),
                 group.lag(),
                 group.undelivered(),
                 group.ackPending(),
                 group.oldestUnsettledMillis(),
-                trend,
-                group.caughtUpInMillis(),
+                status.trendPerSecond(),
+                status.caughtUpInMillis(),
                 group.outPerSecond(),
                 group.settledPerSecond(),
                 known.deadLetters(key),
-                Diagnoses.of(group, members, trend, picture.sample().atMillis()),
-                recent(picture).getOrDefault(key, List.of()));
+                status.diagnosis(),
+                recent(picture).getOrDefault(key, List.of()),
+                status.catchUp(),
+                group.isPartial());
     }
 
     private Rows rows() {
@@ -136,11 +140,9 @@ public final class GroupsQuery {
             return known;
         }
         try {
-            Map<Key, Integer> members = new HashMap<>();
-            metadata.consumers().active(CLIENTS_MAX).forEach(member -> {
-                Client client = member.client();
-                members.merge(new Key(client.station(), member.group()), 1, Integer::sum);
-            });
+            Map<Key, List<ConsumerMember>> members = metadata.consumers().active(CLIENTS_MAX).stream()
+                    .collect(Collectors.groupingBy(
+                            member -> new Key(member.client().station(), member.group())));
             known = new Rows(System.nanoTime(), members, metadata.deadLetters().countByGroup());
         } catch (MetadataException _) {
             known = new Rows(System.nanoTime(), known.members, null);

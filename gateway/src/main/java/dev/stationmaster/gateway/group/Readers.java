@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /// Puts together who reads a group: what the database knows of its members, and what the leaders of the
 /// partitions see of their connections. Used by one thread.
 final class Readers {
+    /// A pull client without a row in the database counts as disconnected after this much silence. A push client is
+    /// silent whenever there are no messages.
+    private static final long SILENCE_MILLIS = 35_000;
+
     private final Map<String, List<Client>> rows = new LinkedHashMap<>();
 
     /// By connection: id of the SDK, or node and number.
@@ -67,12 +71,12 @@ final class Readers {
     }
 
     /// Connected ones first, in the order of their names.
-    List<GroupView.Member> members() {
+    List<GroupView.Member> members(long nowMillis) {
         List<GroupView.Member> members = new ArrayList<>();
         rows.forEach((connection, clients) -> members.add(member(clients, readers.get(connection))));
         readers.forEach((key, reader) -> {
             if (!rows.containsKey(key)) {
-                members.add(member(reader));
+                members.add(member(reader, nowMillis));
             }
         });
         members.sort((one, other) ->
@@ -96,7 +100,7 @@ final class Readers {
     }
 
     /// A client that is no member by name, such as one that speaks NATS.
-    private static GroupView.Member member(ConsumerDetails.Reader reader) {
+    private static GroupView.Member member(ConsumerDetails.Reader reader, long nowMillis) {
         long seen = Math.max(
                 Objects.requireNonNullElse(reader.lastPullMillis(), 0L),
                 Objects.requireNonNullElse(reader.lastAckMillis(), 0L));
@@ -104,7 +108,7 @@ final class Readers {
                 reader.name(),
                 reader.lang(),
                 reader.node(),
-                true,
+                reader.lastPullMillis() == null || nowMillis - seen < SILENCE_MILLIS,
                 reader.lastPullMillis(),
                 reader.lastAckMillis(),
                 reader.inHand(),

@@ -3,13 +3,13 @@ package dev.stationmaster.gateway.station;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
-import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.history.History;
 import dev.stationmaster.gateway.watch.ClusterReply;
-import dev.stationmaster.gateway.watch.Diagnoses;
+import dev.stationmaster.gateway.watch.ConnectedMembers;
 import dev.stationmaster.gateway.watch.GroupFigures;
+import dev.stationmaster.gateway.watch.GroupStatus;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.gateway.watch.Watch;
@@ -205,16 +205,13 @@ public final class StationQuery {
             Optional<List<ConsumerMember>> members,
             Map<String, Long> deadByGroup,
             long nowMillis) {
-        Map<String, List<String>> active = members.orElse(List.of()).stream()
-                .filter(member -> member.client().active())
-                .collect(Collectors.groupingBy(
-                        ConsumerMember::group,
-                        Collectors.mapping(member -> member.client().name(), Collectors.toList())));
+        Map<String, List<ConsumerMember>> byGroup =
+                members.orElse(List.of()).stream().collect(Collectors.groupingBy(ConsumerMember::group));
         return station.groups().stream()
                 .map(group -> group(
                         station,
                         group,
-                        active.getOrDefault(group.name(), List.of()),
+                        ConnectedMembers.of(byGroup.getOrDefault(group.name(), List.of())),
                         members.isPresent(),
                         deadByGroup.getOrDefault(group.name(), 0L),
                         nowMillis))
@@ -225,14 +222,13 @@ public final class StationQuery {
     private StationView.Group group(
             StationFigures station,
             GroupFigures group,
-            List<String> members,
+            ConnectedMembers connected,
             boolean areMembersKnown,
             long dead,
             long nowMillis) {
-        Double trend = watch.trends().ofLag(station.name(), group.name()).orElse(null);
-        Diagnosis diagnosis = Diagnoses.of(group, members.size(), trend, nowMillis);
-        // Who speaks NATS has no row in the database.
-        int count = members.isEmpty() ? group.readers() : members.size();
+        GroupStatus status = watch.trends().status(station.name(), group, connected, nowMillis);
+        List<String> members = connected.names();
+        int count = connected.count(group);
         return new StationView.Group(
                 group.name(),
                 count > 0 || areMembersKnown ? (Integer) count : null,
@@ -244,12 +240,12 @@ public final class StationQuery {
                 group.outPerSecond(),
                 group.settledPerSecond(),
                 group.oldestUnsettledMillis(),
-                trend,
-                group.caughtUpInMillis(),
+                status.trendPerSecond(),
+                status.caughtUpInMillis(),
                 group.maxDeliver(),
                 group.ackWaitMillis(),
                 dead,
-                diagnosis,
+                status.diagnosis(),
                 // Settings alone never tell that an order is strict; the group's own order does.
                 members.isEmpty() ? "UNKNOWN" : "FIRST DELIVERY");
     }

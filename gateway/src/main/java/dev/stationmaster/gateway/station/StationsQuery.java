@@ -20,9 +20,6 @@ import java.util.Optional;
 
 /// `GET /api/console/stations`.
 public final class StationsQuery {
-    /// Below this many messages a second a lag counts as steady.
-    private static final double STEADY = 0.2;
-
     public static final int LIMIT_MAX = 1000;
 
     /// Streams that are no stations come last.
@@ -99,6 +96,6 @@ public final class StationsQuery {
     }
 
     private static int direction(double slope) {
-        return slope > STEADY ? 1 : slope < -STEADY ? -1 : 0;
+        return (int) Math.signum(slope);
     }
 }

@@ -79,10 +79,10 @@ final class Derivation {
                 }
             }
         }
-        List<GroupFigures> groupList = groups.entrySet().stream()
-                .map(entry -> new GroupFigures(entry.getKey(), entry.getValue()))
-                .toList();
         boolean complete = partitions.stream().allMatch(partition -> partition.stream() != null);
+        List<GroupFigures> groupList = groups.entrySet().stream()
+                .map(entry -> new GroupFigures(entry.getKey(), entry.getValue(), !complete))
+                .toList();
         return new StationFigures(
                 facts,
                 partitions,
@@ -92,11 +92,13 @@ final class Derivation {
                 sumOrNull(partitions.stream()
                         .map(StationFigures.OnPartition::inPerSecond)
                         .toList()),
-                groupList.isEmpty() && complete
-                        ? (Double) 0.0
-                        : sumOrNull(groupList.stream()
-                                .map(GroupFigures::outPerSecond)
-                                .toList()));
+                complete ? outPerSecond(groupList) : null);
+    }
+
+    private static @Nullable Double outPerSecond(List<GroupFigures> groups) {
+        return groups.isEmpty()
+                ? (Double) 0.0
+                : sumOrNull(groups.stream().map(GroupFigures::outPerSecond).toList());
     }
 
     private static long sum(List<StationFigures.OnPartition> partitions, Function<GroupStats.Stream, Long> figure) {

@@ -10,16 +10,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name external form
 /// @param partitions the consumer of each partition, by its number; at least one
-public record GroupFigures(String name, List<OnPartition> partitions) {
-    /// Who is less than this behind has caught up: so much is always on its way.
-    private static final double SECONDS_BEHIND_MIN = 1;
-
-    /// Who has nothing in hand and is not known as a member is gone by then.
-    static final long GONE_MILLIS = 5_000;
-
-    /// A rate below this is none.
-    private static final double RATE_MIN = 0.01;
-
+/// @param isPartial whether a partition did not respond, so that sums are lower bounds
+public record GroupFigures(String name, List<OnPartition> partitions, boolean isPartial) {
     /// @param inPerSecond messages stored; null where a rate is not known
     public record OnPartition(
             int partition,
@@ -30,6 +22,11 @@ public record GroupFigures(String name, List<OnPartition> partitions) {
 
     public GroupFigures {
         partitions = List.copyOf(partitions);
+    }
+
+    /// A complete reading.
+    public GroupFigures(String name, List<OnPartition> partitions) {
+        this(name, partitions, false);
     }
 
     /// Messages that are not delivered yet.
@@ -108,36 +105,6 @@ public record GroupFigures(String name, List<OnPartition> partitions) {
     /// When something was delivered or acknowledged last, as far as the leaders of now know; 0 for never.
     public long lastActiveMillis() {
         return max(GroupStats.Consumer::lastActiveTs);
-    }
-
-    /// How long the slowest member takes for an acknowledgement, 0 when nobody acknowledged lately.
-    public double slowestAckMillis() {
-        return partitions.stream()
-                .mapToDouble(on -> on.consumer().slowestAckMs())
-                .max()
-                .orElse(0);
-    }
-
-    /// Until the slowest partition has caught up at the rates of now; null when it never will, or has, or when
-    /// that is not known.
-    public @Nullable Long caughtUpInMillis() {
-        double longest = 0;
-        for (OnPartition on : partitions) {
-            Double settled = on.settledPerSecond();
-            Double arriving = on.inPerSecond();
-            long lag = on.consumer().lag();
-            if (settled == null || arriving == null) {
-                return null;
-            }
-            if (lag <= Math.max(arriving, settled) * SECONDS_BEHIND_MIN) {
-                continue;
-            }
-            if (settled - arriving < RATE_MIN) {
-                return null;
-            }
-            longest = Math.max(longest, lag / (settled - arriving));
-        }
-        return longest == 0 ? null : (Long) Math.round(longest * 1000);
     }
 
     private long sum(ToLongFunction<GroupStats.Consumer> figure) {

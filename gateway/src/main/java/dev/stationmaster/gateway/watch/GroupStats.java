@@ -39,7 +39,7 @@ public record GroupStats(
     /// @param pausedMs how long it is still paused
     /// @param readers connections that asked for messages lately
     /// @param lastPullTs when somebody last asked this leader, since 1970; 0 for never
-    /// @param slowestAckMs mean of the slowest reader; 0 when nobody acknowledged lately
+    /// @param readerAcks of the slowest connections; null without lag, and from an older broker
     /// @param redeliveries counter since the leader took over; null from an older broker, as are the two consumer
     /// sequences
     public record Consumer(
@@ -60,7 +60,7 @@ public record GroupStats(
             long pausedMs,
             int readers,
             long lastPullTs,
-            double slowestAckMs,
+            @Nullable List<ReaderAcks> readerAcks,
             @Nullable Long redeliveries,
             @Nullable Long deliveredConsumerSeq,
             @Nullable Long ackFloorConsumerSeq) {
@@ -69,11 +69,21 @@ public record GroupStats(
             return undelivered + ackPending;
         }
 
+        List<ReaderAcks> readerAckList() {
+            return readerAcks == null ? List.of() : readerAcks;
+        }
+
         /// Epoch millis, null when all is settled.
         public @Nullable Long oldestUnsettledMillis() {
             return millis(oldestUnsettledTs);
         }
     }
+
+    /// The mean ack time of one connection, which may have closed since.
+    ///
+    /// @param connection the ID that a Memphis SDK gives it; `""` for a NATS client
+    /// @param name from the client's CONNECT
+    public record ReaderAcks(String connection, String name, double ackMs, long lastAckAgoMs) {}
 
     public List<Stream> streamList() {
         return streams == null ? List.of() : streams;

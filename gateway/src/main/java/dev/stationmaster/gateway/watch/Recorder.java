@@ -7,10 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Puts each picture into the history. Confined to the watch thread.
+/// Puts each picture into the history. A sum with a missing part is left out, so that it is a gap and not a dip.
+/// Confined to the watch thread.
 final class Recorder {
     private final History history;
     private final Supplier<OptionalLong> deadLetters;
@@ -22,22 +24,15 @@ final class Recorder {
 
     void take(Picture picture) {
         Map<Series, Double> figures = new HashMap<>();
-        put(figures, Series.of(Figure.CLUSTER_IN), picture.sum(StationFigures::inPerSecond));
-        put(figures, Series.of(Figure.CLUSTER_OUT), picture.sum(StationFigures::outPerSecond));
-        put(figures, Series.of(Figure.CLUSTER_LAG), picture.lag());
         deadLetters.get().ifPresent(count -> put(figures, Series.of(Figure.CLUSTER_DEAD_LETTERS), count));
-        for (StationFigures station : picture.all()) {
-            put(figures, Series.of(Figure.STATION_IN, station.name()), station.inPerSecond());
-            put(figures, Series.of(Figure.STATION_OUT, station.name()), station.outPerSecond());
-            for (GroupFigures group : station.groups()) {
-                put(figures, of(Figure.GROUP_UNDELIVERED, station, group), group.undelivered());
-                put(figures, of(Figure.GROUP_ACK_PENDING, station, group), group.ackPending());
-                Long oldest = group.oldestUnsettledMillis();
-                put(
-                        figures,
-                        of(Figure.GROUP_OLDEST_MILLIS, station, group),
-                        oldest == null ? 0 : Math.max(0, picture.sample().atMillis() - oldest));
-            }
+        // Without the list of stations, the picture repeats the figures of an earlier round.
+        if (picture.sample().stations().isPresent()) {
+            put(figures, Series.of(Figure.CLUSTER_IN), total(picture, StationFigures::inPerSecond));
+            put(figures, Series.of(Figure.CLUSTER_OUT), total(picture, StationFigures::outPerSecond));
+            put(figures, Series.of(Figure.CLUSTER_LAG), picture.lag());
+            picture.all()
+                    .forEach(station ->
+                            putStation(figures, station, picture.sample().atMillis()));
         }
         picture.sample()
                 .cluster()
@@ -49,6 +44,29 @@ final class Recorder {
                     put(figures, Series.of(Figure.NODE_MEMORY_BYTES, node.id()), node.memoryBytes());
                 }));
         history.record(picture.sample().atMillis() / 1000, figures);
+    }
+
+    /// Null if the rate of a station is unknown. A new station has no rate yet, but adds nothing while it is empty.
+    private static @Nullable Double total(Picture picture, Function<StationFigures, @Nullable Double> rate) {
+        boolean isComplete = picture.stations().stream()
+                .allMatch(station ->
+                        rate.apply(station) != null || Long.valueOf(0).equals(station.messages()));
+        return isComplete ? picture.sum(rate) : null;
+    }
+
+    private static void putStation(Map<Series, Double> figures, StationFigures station, long nowMillis) {
+        if (!station.isComplete()) {
+            return;
+        }
+        put(figures, Series.of(Figure.STATION_IN, station.name()), station.inPerSecond());
+        put(figures, Series.of(Figure.STATION_OUT, station.name()), station.outPerSecond());
+        for (GroupFigures group : station.groups()) {
+            Long oldest = group.oldestUnsettledMillis();
+            long ageMillis = oldest == null ? 0 : Math.max(0, nowMillis - oldest);
+            put(figures, of(Figure.GROUP_UNDELIVERED, station, group), group.undelivered());
+            put(figures, of(Figure.GROUP_ACK_PENDING, station, group), group.ackPending());
+            put(figures, of(Figure.GROUP_OLDEST_MILLIS, station, group), ageMillis);
+        }
     }
 
     private static Series of(Figure figure, StationFigures station, GroupFigures group) {

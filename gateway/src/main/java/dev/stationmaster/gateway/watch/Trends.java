@@ -6,30 +6,47 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Where the lag of each consumer group is going. Written by the watch thread, read by any.
+/// The lag trend of each consumer group. Written by the watch thread, read by any.
 public final class Trends {
     private record Key(String station, String group) {}
 
-    private final Map<Key, LastMinute> lags = new ConcurrentHashMap<>();
+    private final Map<Key, LagWindow> windows = new ConcurrentHashMap<>();
+    private volatile double nowSeconds;
 
+    /// Skips partial readings, which would look like a drop in lag.
     void take(Picture picture) {
-        long second = picture.sample().atMillis() / 1000;
-        Set<Key> alive = new HashSet<>();
+        Sample sample = picture.sample();
+        double seconds = sample.atNanos() / 1e9;
+        nowSeconds = seconds;
+        if (sample.stations().isEmpty()) {
+            return;
+        }
+        Set<Key> existing = new HashSet<>();
         for (StationFigures station : picture.all()) {
             for (GroupFigures group : station.groups()) {
                 Key key = new Key(station.name(), group.name());
-                alive.add(key);
-                lags.computeIfAbsent(key, _ -> new LastMinute()).put(second, (double) group.lag());
+                existing.add(key);
+                if (!group.isPartial()) {
+                    windows.computeIfAbsent(key, _ -> new LagWindow()).add(seconds, group.lag());
+                }
             }
         }
-        if (picture.sample().stations().isPresent()
-                && picture.sample().missing().isEmpty()) {
-            lags.keySet().retainAll(alive);
+        if (sample.missing().isEmpty()) {
+            windows.keySet().retainAll(existing);
         }
     }
 
-    /// Slope over the last minute, in messages per second; empty before there are enough looks.
+    /// The change of the lag in messages per second; empty if it is not known.
     public Optional<Double> ofLag(String station, String group) {
-        return Optional.ofNullable(lags.get(new Key(station, group))).map(LastMinute::slope);
+        return trend(station, group).map(LagTrend::perSecond);
+    }
+
+    /// The trend, time to catch up and diagnosis of a group.
+    public GroupStatus status(String station, GroupFigures group, ConnectedMembers members, long nowMillis) {
+        return GroupStatus.of(group, members, trend(station, group.name()).orElse(null), nowMillis);
+    }
+
+    private Optional<LagTrend> trend(String station, String group) {
+        return Optional.ofNullable(windows.get(new Key(station, group))).flatMap(window -> window.trend(nowSeconds));
     }
 }

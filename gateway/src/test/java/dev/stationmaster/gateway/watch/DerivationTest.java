@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// Rates and sums from two samples.
 class DerivationTest {
@@ -59,7 +57,7 @@ class DerivationTest {
                         0,
                         0,
                         0,
-                        0,
+                        null,
                         null,
                         null,
                         null)));
@@ -109,36 +107,6 @@ class DerivationTest {
         assertThat(station(elsewhere, before).outPerSecond()).isNull();
     }
 
-    /// Caught up in lag over what is settled beyond what arrives, by the slowest
-    /// partition.
-    @ParameterizedTest(name = "{0}")
-    @CsvSource({
-        // Lag, arriving a second and settled a second of two partitions; seconds until caught up.
-        "falling,        1000, 10, 60,  100, 10, 60,   20",
-        "one is slower,   100, 10, 60,  900, 10, 40,   30",
-        "rising,         1000, 60, 10,  100, 10, 60,   -1",
-        "flat,           1000, 50, 50,    0, 10, 10,   -1",
-        "keeps up,         20, 50, 50,    8, 10, 10,   -1",
-        "one keeps up,   1000, 10, 60,    8, 10, 10,   20",
-        "nothing left,      0,  0,  0,    0,  0,  0,   -1",
-    })
-    void tellsWhenTheSlowestPartitionHasCaughtUp(
-            String name, long lag1, double in1, double settled1, long lag2, double in2, double settled2, long seconds) {
-        GroupFigures group =
-                new GroupFigures("g", List.of(partition(1, lag1, in1, settled1), partition(2, lag2, in2, settled2)));
-        assertThat(group.caughtUpInMillis()).isEqualTo(seconds < 0 ? null : (Long) (seconds * 1000));
-    }
-
-    private static GroupFigures.OnPartition partition(int number, long lag, double in, double settled) {
-        return new GroupFigures.OnPartition(
-                number,
-                new GroupStats.Consumer(
-                        "g", lag, 0, 0, 0, 0, 0, 0, 0, null, 3, -1, 30_000, 0, 0, 0, 0, 0, null, null, null),
-                in,
-                settled,
-                settled);
-    }
-
     @Test
     void saysUnknownRatherThanWrong() {
         Map<String, GroupStats.Stream> one = Map.of("a#b$1", stream("a#b$1", 100, 50));
@@ -146,6 +114,7 @@ class DerivationTest {
         assertThat(partial.isComplete()).isFalse();
         assertThat(partial.messages()).isNull();
         assertThat(partial.inPerSecond()).isNull();
+        assertThat(partial.outPerSecond()).isNull();
         Map<String, GroupStats.Stream> both =
                 Map.of("a#b$1", stream("a#b$1", 100, 50), "a#b$2", stream("a#b$2", 10, 10));
         StationFigures first = station(sample(12, both, Map.of()), null);

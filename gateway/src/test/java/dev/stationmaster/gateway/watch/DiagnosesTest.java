@@ -2,171 +2,202 @@ package dev.stationmaster.gateway.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.Diagnosis.Kind;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Random;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 
 class DiagnosesTest {
-    private static final long NOW = 1_800_000_000_000L;
+    private final SimulatedStation station = new SimulatedStation();
+    private final SimulatedStation.Group group = station.group("billing");
 
-    private final List<GroupFigures.OnPartition> partitions = new ArrayList<>();
-    private long undelivered;
-    private long ackPending;
-    private long redelivered;
-    private long waiting = 1;
-    private long maxAckPending = -1;
-    private long lastActive = NOW;
-    private long pausedMs;
-    private long lastPull = NOW;
-    private double slowestAck;
-    private double in = 10;
-    private double settled = 10;
+    @Test
+    void fourGroupsSideBySideEachGetTheirOwnDiagnosis() {
+        SimulatedStation.Group slow = station.group("slow").member("slow-1", 20).member("slow-2", 900);
+        SimulatedStation.Group hot = station.group("hot").member("hot-1", 300).member("hot-2", 320);
+        SimulatedStation.Group stopped = station.group("stopped");
+        SimulatedStation.Group healthy = station.group("healthy").member("healthy-1", 600);
+        slow.unacknowledged = 5;
+        healthy.unacknowledged = 2;
+        Random random = new Random(1);
+        for (int second = 1; second <= 600; second++) {
+            slow.backlog(8L * second + random.nextInt(10), 400L * second);
+            hot.backlog(random.nextInt(10), 500L * second).undelivered[1] = 12L * second;
+            stopped.backlog(30L * second, 1000L * second).silenceMillis = 1000L * second;
+            healthy.backlog(random.nextInt(40), random.nextInt(6000));
+            station.poll();
 
-    private DiagnosesTest partition() {
-        partitions.add(new GroupFigures.OnPartition(
-                partitions.size() + 1,
-                new GroupStats.Consumer(
-                        "g",
-                        undelivered,
-                        ackPending,
-                        redelivered,
-                        waiting,
-                        0,
-                        0,
-                        0,
-                        0,
-                        null,
-                        3,
-                        maxAckPending,
-                        30_000,
-                        lastActive,
-                        pausedMs,
-                        1,
-                        lastPull,
-                        slowestAck,
-                        null,
-                        null,
-                        null),
-                in,
-                settled,
-                settled));
-        return this;
-    }
-
-    private Diagnosis of(int members, double trend) {
-        return Diagnoses.of(new GroupFigures("g", partitions), members, trend, NOW);
+            assertThat(station.status("healthy").diagnosis().kind().needsSomebody())
+                    .as("warning for the healthy group at %d s", second)
+                    .isFalse();
+            if (second >= 15) {
+                assertThat(station.status("healthy").catchUp()).isNotEqualTo(CatchUp.NOT_AT_THIS_RATE);
+                assertThat(station.status("slow").diagnosis())
+                        .isEqualTo(Diagnosis.of(Kind.SLOW_ACKS)
+                                .messages(15)
+                                .time(900)
+                                .by("slow-2"));
+                assertThat(station.status("hot").diagnosis())
+                        .isEqualTo(Diagnosis.of(Kind.HOT_PARTITION)
+                                .messages(12L * second)
+                                .at(2));
+                assertThat(station.status("stopped").diagnosis().kind()).isEqualTo(Kind.NO_MEMBER);
+                assertThat(station.status("stopped").catchUp()).isEqualTo(CatchUp.NOT_AT_THIS_RATE);
+            }
+        }
     }
 
     @Test
-    void nobodyReads() {
-        undelivered = 37_200;
-        waiting = 0;
-        lastPull = NOW - 6 * 3_600_000;
-        lastActive = lastPull;
-        Diagnosis diagnosis = partition().of(0, 2);
-        assertThat(diagnosis)
-                .isEqualTo(Diagnosis.of(Kind.NO_MEMBER).messages(37_200).time(lastPull));
-    }
+    void slowAcksNameAConnectedMemberWithItsOwnAckTime() {
+        group.member("fraud-1", 900).member("fraud-2", 500).connected.remove("fraud-1");
 
-    /// Its members left a moment ago and held nothing back.
-    @Test
-    void aGroupThatWasJustLeftIsNotRead() {
-        undelivered = 80;
-        waiting = 0;
-        lastPull = NOW - 6_000;
-        lastActive = lastPull;
-        assertThat(partition().of(0, 0).kind()).isEqualTo(Kind.NO_MEMBER);
-        ackPending = 1;
-        partitions.clear();
-        assertThat(partition().of(0, 0).kind()).isEqualTo(Kind.KEEPS_UP);
+        assertThat(growing())
+                .isEqualTo(Diagnosis.of(Kind.SLOW_ACKS).messages(0).time(500).by("fraud-2"));
     }
 
     @Test
-    void whoIsPushedToAsksForNothing() {
-        undelivered = 5;
-        waiting = 0;
-        lastPull = 0;
-        assertThat(partition().of(0, 0).kind()).isEqualTo(Kind.KEEPS_UP);
+    void aNatsClientIsNamedOnlyWhileItAcknowledges() {
+        group.acks.add(new GroupStats.ReaderAcks("", "gone", 900, 20_000));
+        group.acks.add(new GroupStats.ReaderAcks("", "worker", 400, 300));
+
+        assertThat(growing())
+                .isEqualTo(Diagnosis.of(Kind.SLOW_ACKS).messages(0).time(400).by("worker"));
     }
 
     @Test
-    void aClientThatIsNoMemberByNameReadsToo() {
-        undelivered = 5;
-        assertThat(partition().of(0, 0).kind()).isEqualTo(Kind.KEEPS_UP);
+    void aSlowMemberOnOnePartitionIsNotAHotPartition() {
+        group.member("b-1", 10).member("b-2", 900);
+
+        Diagnosis diagnosis = after(second -> group.backlog(0, 1000L * second).undelivered[0] = 50L * second);
+
+        assertThat(diagnosis.member()).isEqualTo("b-2");
     }
 
     @Test
-    void membersThatAskForNothing() {
-        undelivered = 10;
-        waiting = 0;
-        lastPull = NOW - 60_000;
-        lastActive = lastPull;
-        assertThat(partition().of(2, 0))
-                .isEqualTo(Diagnosis.of(Kind.NO_PULL).messages(10).time(lastPull));
+    void growingLagWithFastAcksIsFallingBehind() {
+        group.member("b-1", 10);
+
+        assertThat(growing().kind()).isEqualTo(Kind.FALLING_BEHIND);
+        assertThat(station.status("billing").catchUp()).isEqualTo(CatchUp.NOT_AT_THIS_RATE);
     }
 
     @Test
-    void aPauseIsToldFirst() {
-        undelivered = 10;
-        waiting = 0;
-        lastPull = 0;
-        pausedMs = 5_000;
-        assertThat(partition().of(0, 0).kind()).isEqualTo(Kind.PAUSED);
+    void steadyLagIsAWarningOnceItIsOld() {
+        group.member("b-1", 10);
+
+        assertThat(after(_ -> group.backlog(500, 20_000)).kind()).isEqualTo(Kind.KEEPS_UP);
+        assertThat(after(_ -> group.backlog(500, 90_000)))
+                .isEqualTo(Diagnosis.of(Kind.BEHIND).messages(500).time(90_000));
     }
 
     @Test
-    void allThatMayBeOutIsOut() {
-        undelivered = 10;
-        ackPending = 100;
-        maxAckPending = 100;
-        slowestAck = 900;
-        assertThat(partition().of(1, 0))
-                .isEqualTo(Diagnosis.of(Kind.ALL_IN_HAND).messages(100));
-    }
+    void oldLagThatFallsIsCatchingUpEvenWithSlowAcks() {
+        group.member("b-1", 900);
 
-    @Test
-    void strictOrderIsNotFull() {
-        undelivered = 10;
-        ackPending = 1;
-        maxAckPending = 1;
-        assertThat(partition().of(1, 0).kind()).isEqualTo(Kind.KEEPS_UP);
-    }
-
-    @Test
-    void acknowledgementsTakeLong() {
-        undelivered = 200;
-        ackPending = 128;
-        slowestAck = 900.4;
-        assertThat(partition().of(1, 5))
-                .isEqualTo(Diagnosis.of(Kind.SLOW_ACKS).messages(128).time(900));
-    }
-
-    @Test
-    void onePartitionHasMostOfIt() {
-        undelivered = 2;
-        partition().partition();
-        undelivered = 500;
-        assertThat(partition().of(1, 3))
-                .isEqualTo(Diagnosis.of(Kind.HOT_PARTITION).messages(500).at(3));
-    }
-
-    @Test
-    void moreArrivesThanIsSettledAndTheOtherWayRound() {
-        undelivered = 500;
-        assertThat(partition().of(1, 3).kind()).isEqualTo(Kind.FALLING_BEHIND);
-        partitions.clear();
-        settled = 60;
-        assertThat(partition().of(1, -50))
+        assertThat(after(second -> group.backlog(1500 - 50L * second, 90_000)))
                 .isEqualTo(Diagnosis.of(Kind.CATCHING_UP).messages(500).time(10_000));
     }
 
     @Test
-    void nothingToRead() {
-        in = 0;
-        settled = 0;
-        lastActive = NOW - 1_000_000;
-        assertThat(partition().of(1, 0)).isEqualTo(Diagnosis.of(Kind.IDLE).time(lastActive));
+    void oneFailingMessageIsRedelivering() {
+        group.member("b-1", 10).backlog(0, 120_000);
+        group.unacknowledged = 1;
+        group.redelivered = 1;
+
+        assertThat(after(_ -> {}).kind()).isEqualTo(Kind.REDELIVERING);
+        assertThat(after(_ -> group.backlog(60, 120_000)).kind())
+                .as("with two seconds of traffic in flight")
+                .isEqualTo(Kind.REDELIVERING);
+    }
+
+    @Test
+    void aMemberIsNotBlamedForAnAgeThatItsAckTimeDoesNotExplain() {
+        group.member("b-1", 400);
+
+        assertThat(after(_ -> group.backlog(10, 70_000)).kind()).isEqualTo(Kind.BEHIND);
+        assertThat(after(_ -> group.backlog(170, 70_000)).kind()).isEqualTo(Kind.SLOW_ACKS);
+    }
+
+    @Test
+    void aGroupWithoutMembersIsReportedAfterFiveSecondsUnlessMessagesAreInFlight() {
+        group.backlog(80, 6_000).silenceMillis = 6_000;
+        assertThat(after(_ -> {}))
+                .isEqualTo(Diagnosis.of(Kind.NO_MEMBER).messages(80).time(station.nowMillis() - 6_000));
+
+        group.backlog(77, 6_000).unacknowledged = 1;
+        assertThat(after(_ -> {}).kind()).isEqualTo(Kind.KEEPS_UP);
+    }
+
+    @Test
+    void aMemberThatDoesNotPullIsNamedOnlyIfItIsTheOnlyOne() {
+        group.member("b-1", 10).backlog(10, 40_000).silenceMillis = 40_000;
+        assertThat(after(_ -> {}))
+                .isEqualTo(Diagnosis.of(Kind.NO_PULL)
+                        .messages(10)
+                        .time(station.nowMillis() - 40_000)
+                        .by("b-1"));
+
+        group.member("b-2", 10);
+        assertThat(after(_ -> {}).member()).isNull();
+    }
+
+    @Test
+    void aPauseComesFirst() {
+        group.backlog(10, 90_000).silenceMillis = 90_000;
+        group.pausedMillis = 5_000;
+
+        assertThat(after(_ -> {}).kind()).isEqualTo(Kind.PAUSED);
+    }
+
+    @Test
+    void theLimitOfUnacknowledgedMessagesIsAWarningWhenItStopsDelivery() {
+        group.member("b-1", 900).backlog(12, 1_000);
+        group.unacknowledged = 100;
+        group.maxAckPending = 100;
+        assertThat(after(_ -> {}).kind()).isEqualTo(Kind.KEEPS_UP);
+
+        group.isAcking = false;
+        assertThat(after(_ -> {})).isEqualTo(Diagnosis.of(Kind.ALL_IN_HAND).messages(300));
+
+        group.unacknowledged = 1;
+        group.maxAckPending = 1;
+        assertThat(after(_ -> {}).kind()).as("strict order").isEqualTo(Kind.KEEPS_UP);
+    }
+
+    @Test
+    void aGroupWithNothingToReadIsIdle() {
+        group.member("b-1", 10).isAcking = false;
+
+        assertThat(after(_ -> {})).isEqualTo(Diagnosis.of(Kind.IDLE).time(station.nowMillis()));
+        assertThat(station.status("billing").catchUp()).isEqualTo(CatchUp.NONE);
+    }
+
+    @Test
+    void aSilentPartitionIsNeitherHealthyNorADrain() {
+        group.member("b-1", 10);
+        after(_ -> group.backlog(900, 20_000));
+        station.silent.add(2);
+        for (int second = 0; second < 8; second++) {
+            station.poll();
+            assertThat(station.status("billing").trendPerSecond()).isZero();
+        }
+
+        assertThat(after(_ -> {}).kind()).isEqualTo(Kind.UNKNOWN);
+        assertThat(station.status("billing").catchUp()).isEqualTo(CatchUp.UNKNOWN);
+    }
+
+    private Diagnosis growing() {
+        return after(second -> group.backlog(50L * second, 1000L * second));
+    }
+
+    /// The diagnosis after 20 polls, each preceded by `change`.
+    private Diagnosis after(IntConsumer change) {
+        for (int second = 1; second <= 20; second++) {
+            change.accept(second);
+            station.poll();
+        }
+        return station.status("billing").diagnosis();
     }
 }

@@ -12,7 +12,6 @@ import dev.stationmaster.engine.input.Instants;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
-import dev.stationmaster.gateway.contract.StationHistoryView;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -21,22 +20,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import org.jspecify.annotations.Nullable;
 
-/// One consumer group, live, with its lag over time, and where the user would put it.
-public final class GroupModel extends LiveModel<GroupModel.Seen> {
-    /// Seconds that the chart can show.
-    static final List<Integer> SPANS = List.of(300, 3_600, 86_400, 604_800);
-
-    /// @param history null where the group is so young that it has none
-    public record Seen(GroupView group, @Nullable StationHistoryView history) {}
-
+/// One consumer group, live, and where the user would put it.
+public final class GroupModel extends LiveModel<GroupView> {
     /// Where to put the group.
     public enum Target {
         START,
@@ -66,7 +56,6 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
     private final String station;
     private final String group;
     private final Supplier<ConsoleLink> link;
-    private final IntegerProperty span = new SimpleIntegerProperty(this, "span", SPANS.getFirst());
     private final ObjectProperty<Optional<Wish>> wish = new SimpleObjectProperty<>(this, "wish", Optional.empty());
     private final ReadOnlyObjectWrapper<Preview> preview =
             new ReadOnlyObjectWrapper<>(this, "preview", new Preview.None());
@@ -77,11 +66,6 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
         this.group = group;
         this.link = link;
         wish.subscribe(now -> look());
-        span.subscribe(now -> {
-            if (state().best().isPresent()) {
-                refresh();
-            }
-        });
     }
 
     public String station() {
@@ -90,11 +74,6 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
 
     public String group() {
         return group;
-    }
-
-    /// How many seconds the chart shows.
-    public IntegerProperty spanProperty() {
-        return span;
     }
 
     /// Where the user would put the group; empty while he thinks of nothing like that.
@@ -193,15 +172,14 @@ public final class GroupModel extends LiveModel<GroupModel.Seen> {
     }
 
     @Override
-    protected BackgroundTask.Work<Seen> request() {
+    protected BackgroundTask.Work<GroupView> request() {
         ConsoleLink cluster = link.get();
-        int seconds = span.get();
-        return progress -> new Seen(cluster.group(station, group), cluster.history(station, seconds));
+        return progress -> cluster.group(station, group);
     }
 
     @Override
-    protected List<String> missing(Seen seen) {
-        return seen.group().missing().stream()
+    protected List<String> missing(GroupView view) {
+        return view.missing().stream()
                 .map(partition -> "partition " + partition)
                 .toList();
     }

@@ -7,7 +7,6 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
-import dev.stationmaster.desktop.control.LineChart;
 import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.PositionBar;
 import dev.stationmaster.desktop.control.StatePane;
@@ -21,50 +20,47 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
-import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
-import dev.stationmaster.gateway.contract.StationHistoryView;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
+import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
-import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.controlsfx.control.SegmentedButton;
 import org.jspecify.annotations.Nullable;
 
 /// One consumer group: its lag in messages and in time, its place in each partition, its members, the messages
 /// that are out, and the way to put it elsewhere.
 public final class GroupScreen implements Screen {
-    private static final int TICKS_MAX = 4;
-    private static final int BAR_MESSAGES = 60;
-    private static final double OLDEST = 86;
-
     private final Desk desk;
     private final GroupModel model;
     private final Clock clock;
     private final GroupDeeds doing;
     private final PageHead head;
-    private final LineChart lag;
-    private final LineChart oldest;
-    private final Label lagTitle;
-    private final TableView<GroupView.Partition> partitions = Tables.table("group-partitions");
+    private final LagCharts charts;
+    private final AdvicePane advice;
+    private final BooleanProperty hasAdvice = new SimpleBooleanProperty();
+    private final TableView<PartitionRow> partitions = Tables.table("group-partitions");
     private final TableView<GroupView.Member> members = Tables.table("group-members");
     private final TableView<GroupView.InHand> inHand = Tables.table("group-in-hand");
     private final Label damage = Labels.paragraph("", "strip", "strip-bad");
@@ -105,15 +101,13 @@ public final class GroupScreen implements Screen {
                                 Action.GROUP_RESET,
                                 Labels.button("act-reset-open", t("group.reset.open"), this::openReset, "main"),
                                 model.station()));
-        lag = new LineChart(life, desk.theme());
-        oldest = new LineChart(life, desk.theme());
-        // Turned over together: they are one picture of two scales.
-        oldest.tabularProperty().bindBidirectional(lag.tabularProperty());
-        life.follow(lag.tabularProperty(), isTable -> oldest.setMaxHeight(isTable ? Double.MAX_VALUE : OLDEST));
-        VBox.setVgrow(oldest, Priority.ALWAYS);
-        Card chart = Card.titled("", spans(), lag.tableToggle("act-as-table")).with(new VBox(4, lag, oldest));
-        VBox.setVgrow(lag, Priority.ALWAYS);
-        lagTitle = (Label) chart.head().getChildren().getFirst();
+        charts = new LagCharts(desk, life, model.station(), model.group(), clock);
+        Card chart = charts.card();
+        advice = new AdvicePane(desk, true);
+        advice.getStyleClass().addAll("strip", "strip-warn");
+        // The reset pane and the banner for a silent partition need its space.
+        advice.visibleProperty().bind(hasAdvice.and(model.wishProperty().isEqualTo(Optional.empty())));
+        advice.managedProperty().bind(advice.visibleProperty());
         tables();
         StackPane body = new StackPane();
         TabStrip tabs = new TabStrip(body);
@@ -126,21 +120,21 @@ public final class GroupScreen implements Screen {
         Card places = new Card().with(partitions);
         VBox left = new VBox(12, chart, places, readers);
         VBox.setVgrow(chart, Priority.ALWAYS);
-        chart.setMinHeight(210);
-        places.setMinHeight(90);
+        chart.setMinHeight(200);
+        places.setMinHeight(66);
         places.setPrefHeight(130);
-        readers.setMinHeight(120);
+        readers.setMinHeight(106);
         readers.setPrefHeight(180);
         HBox.setHgrow(left, Priority.ALWAYS);
         reset = new ResetPane(desk, life, model, doing);
         columns = new HBox(12, left);
-        StatePane<GroupModel.Seen> states = new StatePane<>(life, columns, model, Map.of());
+        StatePane<GroupView> states = new StatePane<>(life, columns, model, Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);
         damage.setId("group-damage");
         damage.setMaxWidth(Double.MAX_VALUE);
         damage.visibleProperty().bind(damage.textProperty().isNotEmpty());
         damage.managedProperty().bind(damage.visibleProperty());
-        root = new VBox(12, head, damage, states);
+        root = new VBox(12, head, damage, advice, states);
         root.setId("screen-group");
         life.follow(model.wishProperty(), this::showReset);
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
@@ -170,25 +164,8 @@ public final class GroupScreen implements Screen {
         return isOpen;
     }
 
-    private SegmentedButton spans() {
-        SegmentedButton segments = new SegmentedButton();
-        for (int seconds : GroupModel.SPANS) {
-            ToggleButton button = new ToggleButton(t("group.span." + seconds));
-            button.setId("span-" + seconds);
-            button.setSelected(seconds == model.spanProperty().get());
-            button.setOnAction(event -> {
-                button.setSelected(true);
-                model.spanProperty().set(seconds);
-            });
-            segments.getButtons().add(button);
-        }
-        return segments;
-    }
-
     private void openReset() {
-        model.state()
-                .best()
-                .ifPresent(seen -> reset.open(seen.group().partitions().size()));
+        model.state().best().ifPresent(view -> reset.open(PartitionRow.of(view).size()));
     }
 
     private void showReset(Optional<GroupModel.Wish> wish) {
@@ -201,10 +178,9 @@ public final class GroupScreen implements Screen {
     }
 
     private void tables() {
-        var bar = Tables.<GroupView.Partition>column(t("group.bar", BAR_MESSAGES), 170, GroupScreen::bar);
-        var redelivered = Tables.<GroupView.Partition>text(
-                t("group.redelivered"), 80, row -> Figures.count(row.redelivered()), "figure");
-        var in = Tables.<GroupView.Partition>text(t("group.in"), 60, row -> Figures.rate(row.inPerSecond()), "figure");
+        var bar = Tables.<PartitionRow>column(t("group.bar", PartitionRow.RECENT), 170, GroupScreen::bar);
+        var redelivered = count(t("group.redelivered"), 80, GroupView.Partition::redelivered);
+        var in = figure(t("group.in"), 60, partition -> Figures.rate(partition.inPerSecond()));
         var client = Tables.<GroupView.Member>text(t("group.client"), 120, GroupView.Member::client, "muted");
         var pulled = Tables.<GroupView.Member>text(t("group.pulled"), 84, row -> ago(row.lastPullMillis()), "figure");
         var delivered = Tables.<GroupView.Member>text(
@@ -215,12 +191,12 @@ public final class GroupScreen implements Screen {
         partitions
                 .getColumns()
                 .setAll(List.of(
-                        Tables.text(t("group.partition"), 64, row -> String.valueOf(row.partition())),
-                        Tables.text(t("group.settled"), 84, row -> Figures.count(row.settledTo()), "figure"),
+                        Tables.text(t("group.partition"), 64, row -> String.valueOf(row.number())),
+                        count(t("group.settled"), 84, GroupView.Partition::settledTo),
                         bar,
-                        Tables.text(t("group.last"), 84, row -> Figures.count(row.lastSequence()), "figure"),
-                        Tables.text(t("group.hand"), 64, row -> Figures.count(row.inHand()), "figure"),
-                        Tables.text(t("group.new"), 84, row -> Figures.count(row.undelivered()), "figure"),
+                        count(t("group.last"), 84, GroupView.Partition::lastSequence),
+                        count(t("group.hand"), 64, GroupView.Partition::inHand),
+                        count(t("group.new"), 84, GroupView.Partition::undelivered),
                         redelivered,
                         in));
         members.getColumns()
@@ -249,10 +225,33 @@ public final class GroupScreen implements Screen {
         inHand.setPlaceholder(Labels.text(t("group.none.in.hand"), "faint"));
     }
 
-    private static void bar(TableCell<GroupView.Partition, GroupView.Partition> cell, GroupView.Partition row) {
-        PositionBar bar = new PositionBar(row.settledTo(), row.deliveredTo(), row.lastSequence(), BAR_MESSAGES);
-        bar.setPrefSize(cell.getTableColumn().getWidth() - 20, Tables.ROW - 6);
+    private static TableColumn<PartitionRow, PartitionRow> count(
+            String title, double width, ToLongFunction<GroupView.Partition> value) {
+        return figure(title, width, partition -> Figures.count(value.applyAsLong(partition)));
+    }
+
+    private static TableColumn<PartitionRow, PartitionRow> figure(
+            String title, double width, Function<GroupView.Partition, String> text) {
+        return Tables.text(
+                title, width, row -> row.figures() == null ? Figures.UNKNOWN : text.apply(row.figures()), "figure");
+    }
+
+    private static void bar(TableCell<PartitionRow, PartitionRow> cell, PartitionRow row) {
+        if (row.figures() == null) {
+            cell.setGraphic(Labels.text(t("group.partition.silent"), "tone-text-warn"));
+            cell.setAccessibleText(t("group.partition.silent"));
+            cell.setTooltip(null);
+            return;
+        }
+        PositionBar bar = new PositionBar(row.acknowledged(), row.unacknowledged(), row.undelivered());
+        bar.prefWidthProperty().bind(cell.widthProperty().subtract(20));
+        bar.setPrefHeight(Tables.ROW - 6);
         cell.setGraphic(bar);
+        cell.setAccessibleText(t("group.bar.counts", row.acknowledged(), row.unacknowledged(), row.undelivered()));
+        if (cell.getTooltip() == null) {
+            cell.setTooltip(new Tooltip());
+        }
+        cell.getTooltip().setText(cell.getAccessibleText());
     }
 
     private static void member(TableCell<GroupView.Member, GroupView.Member> cell, GroupView.Member row) {
@@ -276,16 +275,17 @@ public final class GroupScreen implements Screen {
         return millis == null || millis == 0 ? Figures.UNKNOWN : Figures.span(clock.millis() - millis);
     }
 
-    private void show(GroupModel.Seen seen) {
-        GroupView view = seen.group();
+    private void show(GroupView view) {
         GroupsView.Row row = view.summary();
         boolean isTrouble = row.diagnosis().kind().needsSomebody();
+        Label diagnosis = Labels.pill(
+                isTrouble ? Glyph.TRIANGLE : Glyph.DOT,
+                GroupWords.diagnosis(row.diagnosis(), clock.millis()),
+                isTrouble ? "warn" : "ok");
+        Label station = Labels.pill(t("group.reads", StationName.of(row.station())), "accent");
         head.beside(
-                Labels.pill(
-                        isTrouble ? Glyph.TRIANGLE : Glyph.DOT,
-                        GroupWords.diagnosis(row.diagnosis(), clock.millis()),
-                        isTrouble ? "warn" : "ok"),
-                Labels.pill(t("group.reads", StationName.of(row.station())), "accent"),
+                diagnosis,
+                station,
                 Labels.text(
                         t(
                                 "group.settings",
@@ -299,61 +299,11 @@ public final class GroupScreen implements Screen {
         ordering.set(doing.order(row, view.settings().isStrict()));
         strict.setText(ordering.get().action().text(".button"));
         removing.set(doing.remove(row, () -> desk.navigator().go(new Place.Groups())));
-        Tables.update(partitions, view.partitions(), GroupView.Partition::partition);
+        Tables.update(partitions, PartitionRow.of(view), PartitionRow::number);
         Tables.update(members, view.members(), GroupView.Member::names);
         Tables.update(inHand, view.inHand(), message -> message.partition() + "/" + message.sequence());
-        lagTitle.setText(t("group.lag", Figures.count(row.lag()), GroupWords.trend(row)));
-        StationHistoryView history = seen.history();
-        if (history != null) {
-            charts(row, history);
-        }
-    }
-
-    private void charts(GroupsView.Row row, StationHistoryView history) {
-        StationHistoryView.Lag known = history.groups().get(row.group());
-        if (known == null) {
-            return;
-        }
-        List<String> names = history.groups().keySet().stream().sorted().toList();
-        String colour = Palette.groupToken(names.indexOf(row.group()));
-        List<LineChart.Event> ticks = history.events().reversed().stream()
-                .filter(event ->
-                        event.about().group() == null || event.about().group().equals(row.group()))
-                .limit(TICKS_MAX)
-                .map(event -> new LineChart.Event(
-                        (history.endMillis() - event.atMillis()) / (double) history.stepMillis(), event.text()))
-                .toList();
-        LineChart.Times times = new LineChart.Times(history.endMillis(), history.stepMillis());
-        lag.show(
-                List.of(
-                        new LineChart.Series(t("group.hand"), colour, known.ackPending(), true),
-                        new LineChart.Series(
-                                t("groups.lag"), colour, sum(known.undelivered(), known.ackPending()), true)),
-                ticks,
-                "",
-                times);
-        oldest.show(
-                List.of(new LineChart.Series(t("groups.oldest"), colour, seconds(known.oldestMillis()), false)),
-                List.of(),
-                " s",
-                times);
-    }
-
-    private static List<@Nullable Double> sum(List<@Nullable Double> one, List<@Nullable Double> other) {
-        List<@Nullable Double> sum = new ArrayList<>();
-        for (int i = 0; i < one.size(); i++) {
-            Double left = one.get(i);
-            Double right = i < other.size() ? other.get(i) : null;
-            sum.add(left == null || right == null ? null : (Double) (left + right));
-        }
-        return sum;
-    }
-
-    private static List<@Nullable Double> seconds(List<@Nullable Double> millis) {
-        List<@Nullable Double> seconds = new ArrayList<>();
-        for (Double value : millis) {
-            seconds.add(value == null ? null : (Double) (value / 1000));
-        }
-        return seconds;
+        hasAdvice.set(isTrouble && view.missing().isEmpty());
+        advice.show(row, clock.millis());
+        charts.refresh(row);
     }
 }

@@ -62,7 +62,8 @@ public final class GroupsModel extends LiveModel<GroupsView> {
     @Override
     protected ViewState.@Nullable Reason emptiness(GroupsView view) {
         if (view.groups().isEmpty()) {
-            return ViewState.Reason.NONE_EXIST;
+            // A partition that did not respond may have groups.
+            return view.missing().isEmpty() ? ViewState.Reason.NONE_EXIST : null;
         }
         return rows(view).isEmpty() ? ViewState.Reason.NONE_MATCH : null;
     }

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.LagLine;
 import dev.stationmaster.desktop.control.PageHead;
+import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.Sparkline;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
@@ -53,8 +54,8 @@ import javafx.scene.layout.VBox;
 /// All consumer groups, the worst first, each as a line that ends now; below them the chosen one in a sentence,
 /// and what moved lag.
 public final class GroupsScreen implements Screen {
-    private static final List<Long> SCALE = List.of(604_800_000L, 3_600_000L, 60_000L, 1_000L, 0L);
-    private static final int EVENTS_SHOWN = 7;
+    private static final List<Long> SCALE = List.of(86_400_000L, 60_000L, 0L);
+    private static final int EVENTS_SHOWN = 20;
     private static final double CELL_PADDING = 16;
 
     private final Desk desk;
@@ -65,9 +66,8 @@ public final class GroupsScreen implements Screen {
     private final PageHead head;
     private final TableView<Row> table = Tables.table("groups-table");
     private final TextField filter = new TextField();
-    private final Label sum = Labels.text("", "key-value");
-    private final Label sentence = Labels.paragraph("");
-    private final Label command = Labels.text("", "mono", "tone-text-accent");
+    private final Label sum = Labels.paragraph("", "key-value");
+    private final AdvicePane advice;
     private final ObjectProperty<Deed> pausing = new SimpleObjectProperty<>();
     private final ObjectProperty<Deed> removing = new SimpleObjectProperty<>();
     private final Button pause;
@@ -98,7 +98,8 @@ public final class GroupsScreen implements Screen {
                 Labels.button("act-open-group", t("groups.open"), this::open, "main"),
                 pause,
                 desk.actions().button(life, Action.GROUP_REMOVE, removing, "danger"));
-        chosen.getChildren().setAll(sentence, buttons, command);
+        advice = new AdvicePane(desk, false);
+        chosen.getChildren().setAll(advice, buttons);
         columns();
         desk.actions().menu(table, this::deeds);
         HBox foot = new HBox(sum);
@@ -163,8 +164,8 @@ public final class GroupsScreen implements Screen {
     }
 
     private void columns() {
-        TableColumn<Row, Row> line = Tables.column("", 180, this::line, "lag-line");
-        line.setGraphic(LagLine.scale(SCALE, List.of("7 d", "1 h", "1 min", "1 s", t("groups.now"))));
+        TableColumn<Row, Row> line = Tables.column("", 130, this::line, "lag-line");
+        line.setGraphic(LagLine.scale(SCALE, List.of("1 d", "1 min", t("groups.now"))));
         line.getGraphic().getStyleClass().add("scale");
         ((Region) line.getGraphic())
                 .prefWidthProperty()
@@ -172,17 +173,19 @@ public final class GroupsScreen implements Screen {
         TableColumn<Row, Row> members = Tables.column(t("groups.members"), 66, GroupsScreen::members, "figure");
         TableColumn<Row, Row> oldest = Tables.text(t("groups.oldest"), 66, this::oldest, "figure");
         TableColumn<Row, Row> recent = Tables.column(t("groups.recent"), 84, this::recent);
+        TableColumn<Row, Row> trend = Tables.column(t("groups.trend"), 120, GroupsScreen::trend);
         table.getColumns()
                 .setAll(List.of(
                         Tables.column(t("groups.group"), 170, this::name),
                         members,
-                        Tables.text(t("groups.lag"), 76, row -> Figures.count(row.lag()), "figure", "strong"),
+                        Tables.text(t("groups.lag"), 76, GroupWords::lag, "figure", "strong"),
                         oldest,
                         line,
                         recent,
-                        Tables.column(t("groups.trend"), 166, GroupsScreen::trend),
+                        trend,
+                        Tables.text(t("groups.catch-up"), 130, GroupWords::catchUp),
                         Tables.column(t("groups.diagnosis"), 230, this::diagnosis)));
-        Tables.makeRoom(table, List.of(recent, oldest, members));
+        Tables.makeRoom(table, List.of(line, recent, members, oldest));
         table.getStyleClass().add("tight");
         table.setOnMouseClicked(event -> {
             if (event.getButton() == MouseButton.PRIMARY && event.getClickCount() == 2) {
@@ -230,7 +233,8 @@ public final class GroupsScreen implements Screen {
     }
 
     private static void fill(TableCell<Row, Row> cell, Pane picture) {
-        picture.setPrefSize(cell.getTableColumn().getWidth() - CELL_PADDING, Tables.ROW - 4);
+        picture.prefWidthProperty().bind(cell.widthProperty().subtract(CELL_PADDING));
+        picture.setPrefHeight(Tables.ROW - 4);
         cell.setGraphic(picture);
     }
 
@@ -244,18 +248,20 @@ public final class GroupsScreen implements Screen {
 
     private void diagnosis(TableCell<Row, Row> cell, Row row) {
         Label words = Labels.text(GroupWords.diagnosis(row.diagnosis(), clock.millis()));
-        if (row.diagnosis().kind().needsSomebody()) {
+        boolean isWarning = row.diagnosis().kind().needsSomebody();
+        if (isWarning) {
             words.getStyleClass().addAll("tone-text-warn", "medium");
         }
         HBox box = Labels.row(0, words);
-        if (row.deadLetters() != null && row.deadLetters() > 0) {
+        // A warning needs the whole column.
+        if (!isWarning && row.deadLetters() != null && row.deadLetters() > 0) {
             box.getChildren().add(Labels.text(t("groups.dead", row.deadLetters()), "tone-text-bad"));
         }
         cell.setGraphic(box);
     }
 
     private Region lower() {
-        Card movedCard = Card.titled(t("groups.moved")).with(moved);
+        Card movedCard = Card.titled(t("groups.moved")).with(new PlainScroll(moved));
         HBox row = new HBox(12, chosenCard, movedCard);
         HBox.setHgrow(chosenCard, Priority.ALWAYS);
         chosenCard.setPrefWidth(590);
@@ -278,17 +284,16 @@ public final class GroupsScreen implements Screen {
                 .filter(row -> row.diagnosis().kind().needsSomebody())
                 .count();
         head.beside(
-                trouble == 0
-                        ? Labels.pill(Glyph.DOT, t("groups.fine", view.total()), "ok")
-                        : Labels.pill(Glyph.TRIANGLE, t("groups.trouble", trouble, view.total()), "warn"));
+                trouble > 0
+                        ? Labels.pill(Glyph.TRIANGLE, t("groups.trouble", trouble, view.total()), "warn")
+                        : view.missing().isEmpty()
+                                ? Labels.pill(Glyph.DOT, t("groups.fine", view.total()), "ok")
+                                : Labels.pill(Glyph.TRIANGLE, t("groups.incomplete"), "warn"));
+        String lag = (view.missing().isEmpty() ? "" : "≥ ") + Figures.count(view.lag());
         sum.setText(
                 view.notRead() == 0
-                        ? t("groups.sum", Figures.count(view.lag()))
-                        : t(
-                                "groups.sum.unread",
-                                Figures.count(view.lag()),
-                                Figures.count(view.unread()),
-                                view.notRead()));
+                        ? t("groups.sum", lag)
+                        : t("groups.sum.unread", lag, Figures.count(view.unread()), view.notRead()));
         showChosen();
     }
 
@@ -302,12 +307,13 @@ public final class GroupsScreen implements Screen {
             removing.set(null);
             return;
         }
-        title.setText(t("groups.reads", row.group(), StationName.of(row.station()), row.members()));
-        sentence.setText(GroupMarks.sentence(row, clock.millis()));
+        Long deadLetters = row.deadLetters();
+        title.setText(t("groups.reads", row.group(), StationName.of(row.station()), row.members())
+                + (deadLetters != null && deadLetters > 0 ? t("groups.dead", deadLetters) : ""));
+        advice.show(row, clock.millis());
         pausing.set(doing.pause(row));
         pause.setText(pausing.get().action().text(".button"));
         removing.set(doing.remove(row, () -> {}));
-        command.setText(desk.actions().command(pausing.get()).orElse(""));
     }
 
     private void showMoved() {
@@ -319,8 +325,8 @@ public final class GroupsScreen implements Screen {
                         .map(event -> {
                             Label time = Labels.text(Figures.time(event.atMillis()), "mono", "faint");
                             time.setMinWidth(Region.USE_PREF_SIZE);
-                            HBox row = Labels.row(14, time, Labels.text(event.text()));
-                            row.getStyleClass().add("cause-row");
+                            HBox row = Labels.row(14, time, Labels.paragraph(event.text()));
+                            row.getStyleClass().add("event-line");
                             return row;
                         })
                         .toList());

@@ -5,14 +5,12 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Labels;
-import dev.stationmaster.desktop.control.LineChart;
 import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.RailwayMap;
 import dev.stationmaster.desktop.i18n.CauseText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
-import dev.stationmaster.desktop.theme.Palette;
-import dev.stationmaster.desktop.theme.Theme;
+import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
 import java.util.List;
@@ -29,42 +27,27 @@ import javafx.scene.layout.VBox;
 
 /// The overview of a station: its railway map or the same as a table, rates, lag, and dead letters by cause.
 final class OverviewPane {
-    private static final double CHARTS = 140;
+    private static final double CHARTS = 164;
 
     private final StationModel model;
     private final Clock clock;
     private final RailwayMap map;
-    private final LineChart rates;
-    private final LineChart lag;
-    private final Label rateFigures = Labels.text("", "mono");
-    private final Label lagTitle;
-    private final Label lagFigures = Labels.text("", "mono");
+    private final StationCharts history;
     private final Label deadCount = Labels.text("", "mono", "tone-text-bad");
     private final VBox causes = new VBox();
-    private final Drawing chartsDrawing = new Drawing();
     private final Drawing causesDrawing = new Drawing();
     private final Runnable openDeadLetters;
     private final ScrollPane root;
 
-    OverviewPane(Lifetime life, StationModel model, Theme theme, Clock clock, Runnable openDeadLetters) {
+    OverviewPane(Lifetime life, StationModel model, Desk desk, Clock clock, Runnable openDeadLetters) {
         this.model = model;
         this.clock = clock;
         this.openDeadLetters = openDeadLetters;
-        map = new RailwayMap(life, theme);
+        map = new RailwayMap(life, desk.theme());
         map.onGroup(group -> model.chosenGroupProperty().set(group));
-        rates = new LineChart(life, theme);
-        lag = new LineChart(life, theme);
-        Card lagCard = Card.titled(t("overview.lag"), lagFigures, lag.tableToggle("act-lag-as-table"))
-                .with(lag)
-                .live();
-        lagTitle = (Label) lagCard.head().getChildren().getFirst();
-        HBox charts = new HBox(
-                12,
-                sized(Card.titled(t("overview.rates"), rateFigures, rates.tableToggle("act-rates-as-table"))
-                        .with(rates)
-                        .live()),
-                sized(lagCard),
-                sized(deadLetters()));
+        history = new StationCharts(desk, life, model.name(), clock);
+        HBox charts = new HBox(12, sized(history.card()), sized(deadLetters()));
+        history.card().setPrefWidth(760);
         charts.setMinHeight(CHARTS);
         charts.setPrefHeight(CHARTS);
         Node picture = mapCard();
@@ -87,9 +70,8 @@ final class OverviewPane {
                 view.groups().size() > 1 && model.chosenGroupProperty().get() > 0 ? chosen : -1,
                 StationMap.summary(view),
                 StationTable.facts(view, now));
-        figures(view, chosen);
         String group = view.groups().isEmpty() ? "" : view.groups().get(chosen).name();
-        chartsDrawing.of(List.of(view.history(), group, chosen), () -> charts(view.history(), group, chosen));
+        history.refresh(group, chosen);
         causesDrawing.of(List.of(view.deadLetterCauses(), String.valueOf(view.deadLetters())), () -> causes(view));
     }
 
@@ -115,36 +97,6 @@ final class OverviewPane {
         card.setMinWidth(200);
         card.setPrefWidth(340);
         return card;
-    }
-
-    private void figures(StationView view, int chosen) {
-        rateFigures.setText(t(
-                "overview.rate.figures",
-                Figures.rate(StationMap.inbound(view)),
-                Figures.rate(StationMap.outbound(view))));
-        if (view.groups().isEmpty()) {
-            lagTitle.setText(t("overview.lag"));
-            lagFigures.setText(Figures.UNKNOWN);
-            return;
-        }
-        StationView.Group group = view.groups().get(chosen);
-        lagTitle.setText(t("overview.lag.of", group.name()));
-        lagFigures.setText(Figures.count(group.lag()));
-    }
-
-    /// @param group the chosen one, `""` where there is none
-    private void charts(StationView.History history, String group, int chosen) {
-        LineChart.Times times = new LineChart.Times(history.endMillis(), history.stepMillis());
-        rates.show(
-                List.of(
-                        new LineChart.Series(t("overview.in"), "accent", history.in(), false),
-                        new LineChart.Series(t("overview.out"), "group-3", history.out(), false)),
-                List.of(),
-                "/s",
-                times);
-        LineChart.Series behind = new LineChart.Series(
-                group, Palette.groupToken(chosen), history.lag().getOrDefault(group, List.of()), true);
-        lag.show(group.isEmpty() ? List.of() : List.of(behind), List.of(), "", times);
     }
 
     private void causes(StationView view) {

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns a station into the plan of its railway map, and into the words that say the same.
 final class StationMap {
-    private static final double STEADY = 0.5;
-
     /// A rate covers only seconds. Without this, the warning about occasional rejections would flicker.
     private static final long REJECTION_SHOWN_MILLIS = 60_000;
 
@@ -98,7 +96,7 @@ final class StationMap {
         if (trend == null) {
             return Figures.UNKNOWN;
         }
-        if (Math.abs(trend) < STEADY) {
+        if (trend == 0) {
             return t("map.steady");
         }
         return trend > 0 ? t("map.rising", Figures.rate(trend)) : t("map.falling", Figures.rate(-trend));

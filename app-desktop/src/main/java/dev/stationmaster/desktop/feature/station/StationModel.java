@@ -18,15 +18,10 @@ import javafx.beans.property.SimpleIntegerProperty;
 
 /// One station, live, with the consumer group that the user looks at.
 public final class StationModel extends LiveModel<StationView> {
-    /// About the pixels of a chart. A history with more samples is asked for anew once its chart would move by one.
-    private static final int CHART_WIDTH = 300;
-
     private final String name;
     private final Supplier<ConsoleLink> link;
     private final IntegerProperty chosenGroup = new SimpleIntegerProperty(this, "chosenGroup", 0);
     private boolean sending;
-    /// Refreshes since the history was asked for.
-    private int sinceHistory;
 
     public StationModel(String name, Supplier<ConsoleLink> link, TaskRunner runner, Clock clock) {
         super(runner, clock);
@@ -76,12 +71,7 @@ public final class StationModel extends LiveModel<StationView> {
     @Override
     protected BackgroundTask.Work<StationView> request() {
         ConsoleLink cluster = link.get();
-        StationView.History kept = state().best().map(StationView::history).orElse(null);
-        if (kept != null && ++sinceHistory * CHART_WIDTH < kept.in().size()) {
-            return progress -> cluster.stationNow(name).with(kept);
-        }
-        sinceHistory = 0;
-        return progress -> cluster.station(name);
+        return progress -> cluster.stationNow(name);
     }
 
     @Override

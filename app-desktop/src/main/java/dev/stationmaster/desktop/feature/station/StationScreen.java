@@ -114,7 +114,7 @@ public final class StationScreen implements Screen {
             find = ordering::find;
             deeds = ordering::deeds;
         } else {
-            OverviewPane overview = new OverviewPane(life, model, desk.theme(), clock, this::openDeadLetters);
+            OverviewPane overview = new OverviewPane(life, model, desk, clock, this::openDeadLetters);
             content = new StatePane<>(life, overview.node(), model, Map.of());
             escape = () -> false;
             find = () -> {};

@@ -31,6 +31,8 @@ class GroupScreensTest extends WindowTest {
         go(robot, new Place.Groups());
         TableView<GroupsView.Row> table = filled(robot, "#groups-table");
         assertThat(table.getSelectionModel().getSelectedItem().group()).isEqualTo("audit");
+        assertThat(robot.lookup("#group-command").queryLabeled().getText())
+                .startsWith("stationmaster consume orders --group=audit");
         robot.interact(table::requestFocus);
         robot.type(KeyCode.ENTER);
         seen(robot, "#screen-group");

@@ -1,0 +1,119 @@
+package dev.stationmaster.desktop.cli;
+
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.GroupAdvice;
+import dev.stationmaster.desktop.i18n.GroupWords;
+import dev.stationmaster.gateway.contract.GroupView;
+import dev.stationmaster.gateway.contract.GroupsView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The lines that `group ls` and `group info` print.
+final class GroupOutput {
+    private static final String GROUP_ROW = "%-24s %-24s %7s %12s %8s %-18s %-22s %s";
+    private static final String PARTITION_ROW = "%-9s %12s %14s %14s %10s %12s";
+    private static final String MEMBER_ROW = "%-28s %-12s %9s %9s %8s %8s";
+
+    private GroupOutput() {}
+
+    static List<String> list(GroupsView view, long nowMillis) {
+        List<String> lines = new ArrayList<>();
+        if (!view.missing().isEmpty()) {
+            lines.add("Warning: no response from " + String.join(", ", view.missing())
+                    + ". Groups may be missing, and their lag may be higher.");
+        }
+        if (view.groups().isEmpty()) {
+            return lines.isEmpty() ? List.of("No consumer groups.") : lines;
+        }
+        lines.add(
+                GROUP_ROW.formatted("GROUP", "STATION", "MEMBERS", "LAG", "OLDEST", "TREND", "CAUGHT UP IN", "STATUS"));
+        for (GroupsView.Row row : view.groups()) {
+            lines.add(GROUP_ROW.formatted(
+                    row.group(),
+                    row.station(),
+                    row.members(),
+                    lag(row),
+                    ago(row.oldestMillis(), nowMillis),
+                    GroupWords.trend(row),
+                    GroupWords.catchUp(row),
+                    GroupWords.diagnosis(row.diagnosis(), nowMillis)));
+        }
+        if (view.total() > view.groups().size()) {
+            lines.add("Showing " + view.groups().size() + " of " + view.total() + " groups.");
+        }
+        return lines;
+    }
+
+    static List<String> info(GroupView view, Remote remote, long nowMillis) {
+        GroupsView.Row row = view.summary();
+        GroupView.Settings settings = view.settings();
+        List<String> lines = new ArrayList<>();
+        if (!view.missing().isEmpty()) {
+            List<String> numbers = view.missing().stream().map(String::valueOf).toList();
+            lines.add("Warning: no response from " + (numbers.size() == 1 ? "partition " : "partitions ")
+                    + String.join(", ", numbers) + ". Totals may be incomplete.");
+        }
+        lines.add(field("Group:", row.group()));
+        lines.add(field("Station:", row.station()));
+        lines.add(field("Status:", GroupWords.diagnosis(row.diagnosis(), nowMillis)));
+        lines.add(field("Lag:", lag(row) + ", " + GroupWords.outlook(row)));
+        lines.add(field("Ack wait:", TypedValues.formatDuration(settings.ackWaitMillis())));
+        lines.add(field("Max deliveries:", settings.maxDeliver() < 0 ? "unlimited" : settings.maxDeliver()));
+        lines.add(field("Strict order:", settings.isStrict()));
+        GroupAdvice.command(row).ifPresent(command -> {
+            lines.add(field("Hint:", GroupAdvice.text(row, nowMillis)));
+            if (!command.showsGroup()) {
+                lines.add(field("", remote.shellCommand(command.arguments().toArray(String[]::new))));
+            }
+        });
+        lines.add("");
+        lines.addAll(partitions(view));
+        lines.add("");
+        lines.add(MEMBER_ROW.formatted("MEMBER", "CLIENT", "LAST PULL", "LAST ACK", "UNACKED", "ACK TIME"));
+        for (GroupView.Member member : view.members()) {
+            lines.add(MEMBER_ROW.formatted(
+                    member.names() + (member.active() ? "" : " (disconnected)"),
+                    member.client(),
+                    ago(member.lastPullMillis(), nowMillis),
+                    ago(member.lastAckMillis(), nowMillis),
+                    member.inHand(),
+                    member.ackMillis() == null ? "-" : Figures.span(Math.round(member.ackMillis()))));
+        }
+        return lines;
+    }
+
+    private static List<String> partitions(GroupView view) {
+        Map<Integer, String> rows = new TreeMap<>();
+        view.missing().forEach(number -> rows.put(number, PARTITION_ROW.formatted(number, "-", "-", "-", "-", "-")));
+        for (GroupView.Partition partition : view.partitions()) {
+            rows.put(
+                    partition.partition(),
+                    PARTITION_ROW.formatted(
+                            partition.partition(),
+                            partition.settledTo(),
+                            partition.deliveredTo(),
+                            partition.lastSequence(),
+                            partition.inHand(),
+                            partition.undelivered()));
+        }
+        List<String> lines = new ArrayList<>(List.of(PARTITION_ROW.formatted(
+                "PARTITION", "ACK FLOOR", "LAST DELIVERED", "LAST SEQUENCE", "UNACKED", "UNDELIVERED")));
+        lines.addAll(rows.values());
+        return lines;
+    }
+
+    private static String lag(GroupsView.Row row) {
+        return (row.hasLowerBounds() ? ">=" : "") + row.lag();
+    }
+
+    private static String ago(@Nullable Long millis, long nowMillis) {
+        return millis == null ? "-" : Figures.span(nowMillis - millis);
+    }
+
+    private static String field(String name, Object value) {
+        return "%-16s%s".formatted(name, value);
+    }
+}

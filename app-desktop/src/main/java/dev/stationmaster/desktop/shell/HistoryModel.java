@@ -1,0 +1,86 @@
+package dev.stationmaster.desktop.shell;
+
+import dev.stationmaster.desktop.control.ChartData;
+import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.desktop.live.LiveModel;
+import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.gateway.contract.StationHistoryView;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The history of a station and its groups over the range that the user has chosen.
+public final class HistoryModel extends LiveModel<HistoryModel.Snapshot> {
+    static final List<Duration> RANGES =
+            List.of(Duration.ofMinutes(5), Duration.ofHours(1), Duration.ofDays(1), Duration.ofDays(7));
+
+    public record Snapshot(StationHistoryView view, Duration range) {
+        public ChartData.Times times() {
+            return new ChartData.Times(view.endMillis(), view.stepMillis(), range.toMillis());
+        }
+
+        /// The events of the station, without those of other groups.
+        public List<ChartData.Event> events(String group) {
+            return view.events().stream()
+                    .filter(event -> event.about().group() == null
+                            || group.equals(event.about().group()))
+                    .map(event -> new ChartData.Event(event.atMillis(), event.text()))
+                    .toList();
+        }
+
+        /// Empty series for a group without history.
+        public StationHistoryView.Lag parts(String group) {
+            return view.groups().getOrDefault(group, new StationHistoryView.Lag(List.of(), List.of(), List.of()));
+        }
+
+        /// Undelivered plus unacknowledged messages.
+        public List<@Nullable Double> lag(String group) {
+            StationHistoryView.Lag parts = parts(group);
+            List<@Nullable Double> lag = new ArrayList<>();
+            for (int i = 0; i < parts.undelivered().size(); i++) {
+                Double undelivered = parts.undelivered().get(i);
+                Double unacknowledged = parts.ackPending().get(i);
+                lag.add(undelivered == null || unacknowledged == null ? null : (Double) (undelivered + unacknowledged));
+            }
+            return lag;
+        }
+    }
+
+    private final String station;
+    private final Supplier<ConsoleLink> link;
+    private Duration range = RANGES.getFirst();
+    private Instant requestedAt = Instant.EPOCH;
+
+    HistoryModel(String station, Supplier<ConsoleLink> link, TaskRunner runner, Clock clock) {
+        super(runner, clock);
+        this.station = station;
+        this.link = link;
+    }
+
+    void selectRange(Duration next) {
+        range = next;
+        restart();
+    }
+
+    /// Refreshes unless the newest step is still incomplete: a week of history is large and changes once a minute.
+    void maybeRefresh() {
+        long stepMillis = state().best().map(known -> known.view().stepMillis()).orElse(0L);
+        if (stepMillis <= 1000
+                || Duration.between(requestedAt, clock().instant()).abs().toMillis() >= stepMillis) {
+            refresh();
+        }
+    }
+
+    @Override
+    protected BackgroundTask.Work<Snapshot> request() {
+        ConsoleLink cluster = link.get();
+        Duration requested = range;
+        requestedAt = clock().instant();
+        return _ -> new Snapshot(cluster.history(station, requested.toSeconds()), requested);
+    }
+}

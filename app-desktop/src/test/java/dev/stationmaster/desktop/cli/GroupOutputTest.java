@@ -1,0 +1,96 @@
+package dev.stationmaster.desktop.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.desktop.i18n.GroupAdvice;
+import dev.stationmaster.gateway.contract.CatchUp;
+import dev.stationmaster.gateway.contract.Diagnosis;
+import dev.stationmaster.gateway.contract.Diagnosis.Kind;
+import dev.stationmaster.gateway.contract.GroupView;
+import dev.stationmaster.gateway.contract.GroupsView;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class GroupOutputTest {
+    private static final long NOW = 1_800_000_000_000L;
+
+    @Test
+    void theListHasTheTimeToCatchUpWithItsRange() {
+        List<GroupsView.Row> rows = List.of(
+                row(Kind.CATCHING_UP, -7, 40_000L, CatchUp.between(33_300, 50_000), false),
+                row(Kind.CATCHING_UP, -7, 110_000L, CatchUp.between(92_000, 190_000), false),
+                row(Kind.FALLING_BEHIND, 3, null, CatchUp.NOT_AT_THIS_RATE, false));
+
+        List<String> lines = GroupOutput.list(new GroupsView(rows, 3, 0, 0, 0, 0, List.of()), NOW);
+
+        assertThat(lines.get(1)).contains("falling 7/s", "≈ 40 s (33–50 s)", "catching up");
+        assertThat(lines.get(2)).contains("≈ 110 s (92 s–3 min)");
+        assertThat(lines.get(3)).contains("rising 3/s", "not at this rate", "falling behind");
+    }
+
+    @Test
+    void anEmptyListWithASilentPartitionDoesNotClaimThatThereAreNoGroups() {
+        assertThat(GroupOutput.list(new GroupsView(List.of(), 0, 0, 0, 0, 0, List.of("hello")), NOW))
+                .containsExactly(
+                        "Warning: no response from hello. Groups may be missing, and their lag may be higher.");
+    }
+
+    @Test
+    void infoWarnsOfASilentPartitionAndShowsTheOthers() {
+        GroupView view = new GroupView(
+                row(Kind.UNKNOWN, 0, null, CatchUp.UNKNOWN, true),
+                new GroupView.Settings(30_000, 3, -1, false, null),
+                List.of(new GroupView.Partition(2, 1, 20, 20, 300, 0, 280, 0, null, null)),
+                List.of(),
+                List.of(),
+                0,
+                List.of(1));
+
+        assertThat(GroupOutput.info(view, new Remote(), NOW).stream().map(line -> line.replaceAll(" +", " ")))
+                .startsWith("Warning: no response from partition 1. Totals may be incomplete.")
+                .contains("Status: partition not responding", "Lag: >=280, steady", "1 - - - - -", "2 20 20 300 0 280");
+    }
+
+    @Test
+    void everyWarningSuggestsAValidCommandAndNoneAPause() {
+        for (Kind kind : Kind.values()) {
+            List<String> arguments = GroupAdvice.command(row(kind, 0, null, CatchUp.NONE, false))
+                    .map(GroupAdvice.Command::arguments)
+                    .orElse(List.of());
+            if (kind.needsSomebody()) {
+                assertThat(arguments).as(kind.name()).isNotEmpty().doesNotContain("pause");
+            }
+            if (!arguments.isEmpty()) {
+                Object command = switch (arguments.getFirst()) {
+                    case "group" -> new GroupCommand();
+                    case "consume" -> new ConsumeCommand();
+                    case "tail" -> new TailCommand();
+                    case "dls" -> new DeadLetterCommand();
+                    default -> new StationCommand();
+                };
+                new CommandLine(command).parseArgs(arguments.stream().skip(1).toArray(String[]::new));
+            }
+        }
+    }
+
+    private static GroupsView.Row row(Kind kind, double trend, Long caughtUpIn, CatchUp catchUp, boolean isPartial) {
+        return new GroupsView.Row(
+                "orders",
+                "billing",
+                1,
+                280,
+                280,
+                0,
+                NOW - 9000,
+                trend,
+                caughtUpIn,
+                null,
+                null,
+                0L,
+                Diagnosis.of(kind).at(2),
+                List.of(),
+                catchUp,
+                isPartial);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.stationmaster.gateway.watch;
+
+import dev.stationmaster.metadata.Client;
+import dev.stationmaster.metadata.ConsumerMember;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The connected members of one consumer group, according to the database. NATS clients have no rows there.
+public record ConnectedMembers(List<Client> clients) {
+    public static final ConnectedMembers NONE = new ConnectedMembers(List.of());
+
+    public ConnectedMembers {
+        clients = List.copyOf(clients);
+    }
+
+    /// @param rows of one group; those of disconnected members are ignored
+    public static ConnectedMembers of(List<ConsumerMember> rows) {
+        return new ConnectedMembers(
+                rows.stream().map(ConsumerMember::client).filter(Client::active).toList());
+    }
+
+    public List<String> names() {
+        return clients.stream().map(Client::name).toList();
+    }
+
+    /// The number of members, or of NATS clients if there are none.
+    public int count(GroupFigures group) {
+        return clients.isEmpty() ? group.readers() : clients.size();
+    }
+
+    /// The names of the members that share a connection; empty if none is connected through it.
+    Optional<String> namesOn(String connectionId) {
+        String names = clients.stream()
+                .filter(client -> client.connectionId().equals(connectionId))
+                .map(Client::name)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? Optional.empty() : Optional.of(names);
+    }
+}

@@ -1,0 +1,181 @@
+package dev.stationmaster.gateway.watch;
+
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.metadata.Client;
+import dev.stationmaster.metadata.ClientType;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/// A station of three partitions on a fake clock. Tests set the state of its groups, and each [#poll] passes that
+/// through the gateway's derivation and trends.
+final class SimulatedStation {
+    static final String NAME = "orders";
+
+    private static final int PARTITIONS = 3;
+    private static final StationsReply.Station FACTS = new StationsReply.Station(
+            NAME,
+            NAME,
+            "root",
+            "2026-01-01T00:00:00Z",
+            "messages",
+            5,
+            "file",
+            1,
+            0,
+            true,
+            true,
+            "",
+            "",
+            false,
+            IntStream.rangeClosed(1, PARTITIONS)
+                    .mapToObj(p -> new StationsReply.Partition(p, "orders$" + p, "1", "g" + p))
+                    .toList(),
+            List.of());
+
+    /// Partitions that do not respond.
+    final Set<Integer> silent = new HashSet<>();
+
+    private final Map<String, Group> groups = new TreeMap<>();
+    private final Trends trends = new Trends();
+    private Picture picture = Picture.NONE;
+    private long nowMillis = 1_800_000_000_000L;
+    private long polls;
+
+    /// The state of a group that the next poll reports.
+    static final class Group {
+        final long[] undelivered = new long[PARTITIONS];
+        final List<GroupStats.ReaderAcks> acks = new ArrayList<>();
+        final List<String> connected = new ArrayList<>();
+        /// On each partition, as is `redelivered`.
+        long unacknowledged;
+
+        long redelivered;
+        long maxAckPending = -1;
+        long ageMillis;
+        long silenceMillis;
+        long pausedMillis;
+        boolean isAcking = true;
+
+        /// Adds a connected member.
+        Group member(String name, double ackMillis) {
+            connected.add(name);
+            acks.add(new GroupStats.ReaderAcks("connection of " + name, "", ackMillis, 0));
+            return this;
+        }
+
+        /// Spreads the messages over the partitions.
+        Group backlog(long messages, long oldestMillis) {
+            for (int i = 0; i < PARTITIONS; i++) {
+                undelivered[i] = (messages + i) / PARTITIONS;
+            }
+            ageMillis = oldestMillis;
+            return this;
+        }
+    }
+
+    Group group(String name) {
+        return groups.computeIfAbsent(name, _ -> new Group());
+    }
+
+    long nowMillis() {
+        return nowMillis;
+    }
+
+    Picture poll() {
+        return poll(1000);
+    }
+
+    Picture poll(long afterMillis) {
+        nowMillis += afterMillis;
+        polls++;
+        Map<String, GroupStats.Stream> streams = new HashMap<>();
+        List<String> missing = new ArrayList<>();
+        for (StationsReply.Partition partition : FACTS.partitionList()) {
+            if (silent.contains(partition.partition())) {
+                missing.add(partition.group());
+            } else {
+                List<GroupStats.Consumer> consumers = new ArrayList<>();
+                groups.forEach((name, group) -> consumers.add(consumer(name, group, partition.partition())));
+                long last = 10 * polls;
+                streams.put(
+                        partition.stream(),
+                        new GroupStats.Stream(partition.stream(), last, last, 1, last, last, last, consumers));
+            }
+        }
+        Sample sample = new Sample(
+                nowMillis * 1_000_000,
+                nowMillis,
+                Optional.empty(),
+                Optional.of(List.of(FACTS)),
+                streams,
+                Map.of(),
+                missing);
+        picture = new Derivation(sample, polls == 1 ? null : picture.sample()).picture(picture);
+        trends.take(picture);
+        return picture;
+    }
+
+    GroupStatus status(String name) {
+        GroupFigures figures = picture.station(NAME).orElseThrow().groups().stream()
+                .filter(group -> group.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        List<Client> clients =
+                group(name).connected.stream().map(SimulatedStation::client).toList();
+        return trends.status(NAME, figures, new ConnectedMembers(clients), nowMillis);
+    }
+
+    private GroupStats.Consumer consumer(String name, Group group, int partition) {
+        long undelivered = group.undelivered[partition - 1];
+        long acked = group.isAcking ? 10 * polls : 0;
+        long oldest = undelivered + group.unacknowledged == 0 ? 0 : nowMillis - group.ageMillis;
+        long lastSeen = nowMillis - group.silenceMillis;
+        return new GroupStats.Consumer(
+                name,
+                undelivered,
+                group.unacknowledged,
+                group.redelivered,
+                0,
+                0,
+                0,
+                acked,
+                acked,
+                Json.mapper().getNodeFactory().numberNode(oldest),
+                3,
+                group.maxAckPending,
+                30_000,
+                lastSeen,
+                group.pausedMillis,
+                0,
+                lastSeen,
+                List.copyOf(group.acks),
+                null,
+                null,
+                null);
+    }
+
+    private static Client client(String name) {
+        return new Client(
+                NAME,
+                name,
+                ClientType.APPLICATION,
+                "connection of " + name,
+                name,
+                "go",
+                4,
+                1,
+                true,
+                List.of(),
+                Instant.EPOCH,
+                Instant.EPOCH);
+    }
+}
