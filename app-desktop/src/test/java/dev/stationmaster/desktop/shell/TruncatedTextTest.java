@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.TestRun;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -181,12 +182,16 @@ class TruncatedTextTest {
         console.act(console.desk().dialogs()::close);
     }
 
-    /// Starts with the current size, which saves a layout.
+    /// Starts with the current size, which saves a layout. Only the long run checks dialogs in the larger window too.
     private void audit(String where) throws Exception {
         ShellView shell = console.shell();
         DialogService dialog = console.desk().dialogs();
         boolean isSmall = Camera.onFx(shell::getWidth) == SIZES.getFirst().getWidth();
-        for (Dimension2D size : isSmall ? SIZES : SIZES.reversed()) {
+        List<Dimension2D> sizes = isSmall ? SIZES : SIZES.reversed();
+        if (Camera.onFx(dialog::open) && !TestRun.isLong()) {
+            sizes = List.of(SIZES.getFirst());
+        }
+        for (Dimension2D size : sizes) {
             if (Camera.onFx(shell::getWidth) != size.getWidth()) {
                 console.act(() -> shell.resize(size.getWidth(), size.getHeight()));
             }
