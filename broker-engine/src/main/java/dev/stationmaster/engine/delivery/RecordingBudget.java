@@ -50,7 +50,7 @@ public final class RecordingBudget {
 
     boolean tryGrow(int from, int to) {
         long limit = to <= share() ? eventsMax : eventsMax - eventsMax / 4;
-        long added = to - from;
+        long added = (long) to - from;
         return reserved.getAndUpdate(now -> now + added <= limit ? now + added : now) + added <= limit;
     }
 
