@@ -12,11 +12,11 @@ public record CatchUp(
     public static final CatchUp UNKNOWN = new CatchUp(State.UNKNOWN, null, null);
 
     public enum State {
-        /// There is no backlog.
+        /// The group is keeping up.
         NONE,
         /// The lag is falling.
         ESTIMATED,
-        /// The backlog is steady or growing.
+        /// The group has a warning, and its backlog is steady or growing.
         NOT_AT_THIS_RATE,
         /// There are too few complete readings.
         UNKNOWN

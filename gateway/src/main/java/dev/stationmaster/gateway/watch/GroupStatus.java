@@ -29,8 +29,7 @@ public record GroupStatus(
             default -> true;
         };
         if (!state.isDraining() || !isRead) {
-            boolean isBehind =
-                    state.isBacklog() && (!state.isSmall() || diagnosis.kind().needsSomebody());
+            boolean isBehind = state.isBacklog() && diagnosis.kind().needsSomebody();
             CatchUp catchUp = isBehind || (!isRead && group.lag() > 0)
                     ? CatchUp.NOT_AT_THIS_RATE
                     : group.isPartial() ? CatchUp.UNKNOWN : CatchUp.NONE;

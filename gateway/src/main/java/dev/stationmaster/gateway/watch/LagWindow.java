@@ -18,6 +18,9 @@ final class LagWindow {
     /// A change point must reduce the squared error to this fraction.
     private static final double CHANGE_ERROR_RATIO = 0.12;
 
+    /// Or the variance after it must be this fraction of the whole, however irregular the readings before it are.
+    private static final double CHANGE_VARIANCE_RATIO = 0.02;
+
     /// It must also change the slope by this fraction, or move the line by as many deviations as [#JUMP_DEVIATIONS].
     private static final double CHANGE_SLOPE_RATIO = 0.4;
 
@@ -78,7 +81,7 @@ final class LagWindow {
             errorBefore[i + 1] = whole.squaredError();
         }
         int best = from;
-        double bestError = CHANGE_ERROR_RATIO * whole.squaredError();
+        double bestError = whole.squaredError();
         LineFit after = new LineFit();
         for (int i = count - 1; i > from; i--) {
             after.add(seconds[i], lags[i]);
@@ -88,7 +91,18 @@ final class LagWindow {
                 bestError = error;
             }
         }
-        return best > from && isLargeChange(from, best, bestError) ? best : from;
+        if (best == from) {
+            return from;
+        }
+        boolean isClear = bestError < CHANGE_ERROR_RATIO * whole.squaredError()
+                || (count - best >= 2 * READINGS_MIN
+                        && fit(best, count).deviation() < Math.sqrt(CHANGE_VARIANCE_RATIO) * whole.deviation());
+        if (isClear && isLargeChange(from, best, bestError)) {
+            return best;
+        }
+        // With several changes, such as a burst and then a consumer that starts, the last one is in the second part.
+        int later = changePoint(best);
+        return later > best && count - later >= 2 * READINGS_MIN ? later : from;
     }
 
     private boolean isLargeChange(int from, int at, double squaredError) {

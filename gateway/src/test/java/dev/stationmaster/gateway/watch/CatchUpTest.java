@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.testing.TestRun;
@@ -86,6 +87,29 @@ class CatchUpTest {
             estimates += drain.station.status("billing").caughtUpInMillis() == null ? 0 : 1;
         }
         assertThat(estimates).isLessThan(100);
+    }
+
+    /// The minute has three phases: a poll during the burst, a backlog without a consumer, and the drain.
+    @Test
+    void aBurstBeforeTheDrainDoesNotHideTheEstimate() {
+        for (long firstLag = 0; firstLag < 1500; firstLag += 100) {
+            SimulatedStation station = new SimulatedStation();
+            SimulatedStation.Group group = station.group("billing").member("b-1", 10);
+            for (int second = -1; second < 15; second++) {
+                group.backlog(second < 0 ? firstLag : 1500 + 3L * second, 90_000);
+                station.poll();
+            }
+            for (int second = 0; second < 60; second++) {
+                long lag = 1545 - 25L * second;
+                group.backlog(lag + second % 3, 90_000);
+                station.poll();
+                if (second >= 15) {
+                    assertThat(station.status("billing").caughtUpInMillis())
+                            .as("at %d s, with a first lag of %d", second, firstLag)
+                            .isCloseTo(1000 * lag / 25, withinPercentage(25));
+                }
+            }
+        }
     }
 
     @Test

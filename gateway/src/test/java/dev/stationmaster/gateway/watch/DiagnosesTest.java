@@ -88,6 +88,7 @@ class DiagnosesTest {
         group.member("b-1", 10);
 
         assertThat(after(_ -> group.backlog(500, 20_000)).kind()).isEqualTo(Kind.KEEPS_UP);
+        assertThat(station.status("billing").catchUp()).isEqualTo(CatchUp.NONE);
         assertThat(after(_ -> group.backlog(500, 90_000)))
                 .isEqualTo(Diagnosis.of(Kind.BEHIND).messages(500).time(90_000));
     }
