@@ -14,16 +14,21 @@ const SECONDS = 900;
 const MESSAGES = 5;
 
 /** A partition without a leader must not hide the rest of the page. */
-const latestMessages = name => get(`stations/${part(name)}/messages?limit=${MESSAGES}`).catch(error => {
-  if (error instanceof Refused && error.status >= 500) {
-    return { messages: null };
+async function latestMessages(name) {
+  try {
+    const { messages, missing } = await get(`stations/${part(name)}/messages?limit=${MESSAGES}&unavailable=skip`);
+    return messages.length === 0 && missing?.length > 0 ? null : messages;
+  } catch (error) {
+    if (error instanceof Refused && error.status >= 500) {
+      return null;
+    }
+    throw error;
   }
-  throw error;
-});
+}
 
 export const station = {
   async read({ names: [name] }) {
-    const [view, history, { messages }] = await Promise.all([
+    const [view, history, messages] = await Promise.all([
       get(`stations/${part(name)}?history=1`),
       get(`history/stations/${part(name)}?seconds=${SECONDS}`),
       latestMessages(name),

@@ -32,7 +32,7 @@ final class StationMap {
                         .map(partition -> platform(partition, view.groups()))
                         .toList(),
                 view.groups().stream().map(group -> group(group, nowMillis)).toList(),
-                t("map.no.producers"),
+                t(isWhole ? "map.no.producers" : "map.unknown"),
                 t(isWhole ? "map.no.groups" : "map.unknown"));
     }
 

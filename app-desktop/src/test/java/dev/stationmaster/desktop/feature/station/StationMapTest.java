@@ -65,6 +65,7 @@ class StationMapTest {
                 java.util.List.of("r3-1"));
         RailwayPlan plan = StationMap.plan(unknown, PreviewLink.NOW);
         assertThat(plan.noGroups()).isEqualTo("unknown");
+        assertThat(plan.noProducers()).isEqualTo("unknown");
         assertThat(plan.platforms().getFirst().lastSequence()).isNull();
         assertThat(StationMap.inbound(unknown)).isNull();
         assertThat(StationMap.outbound(unknown)).isNull();
