@@ -10,7 +10,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -18,17 +17,9 @@ import org.junit.jupiter.api.Test;
 
 class DesktopArchitectureTest {
     private static final String ROOT = "dev.stationmaster.desktop";
-    private static final JavaClasses CLASSES = importClasses();
-
-    /// One rule needs the supertypes of the library classes that are called, which archunit.properties leaves out.
-    private static JavaClasses importClasses() {
-        return ArchConfiguration.withThreadLocalScope(configuration -> {
-            configuration.setProperty("import.dependencyResolutionProcess.maxIterationsForAccessesToTypes", "1");
-            return new ClassFileImporter()
-                    .withImportOption(new ImportOption.DoNotIncludeTests())
-                    .importPackages(ROOT);
-        });
-    }
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages(ROOT);
 
     @Test
     void supervisorAndCommandLineKnowNoJavaFx() {
