@@ -48,6 +48,8 @@ class LogPurgeTest {
             group.propose(newLeader, 2);
             group.log(newLeader).forgetUpTo(purgeItsLastEntry ? followerIndex + 1 : followerIndex);
             group.way(newLeader, follower).stall();
+            // On a slow machine, the old leader can win another election.
+            group.way(oldLeader, follower).stall();
 
             await().atMost(TIMEOUT)
                     .untilAsserted(
