@@ -130,6 +130,8 @@ final class SampleData {
 
     private void createSchemas() throws IOException, InterruptedException {
         createSchema("invoice", "json", invoiceSchema(1));
+        // Stays pinned to version 1 while later versions of invoice are activated.
+        createSchema("order", "json", "{\"properties\":{\"invoice\":{\"$ref\":\"invoice\"}}}");
         createSchema("parcel", "protobuf", "syntax = \"proto3\"; message Parcel { string id = 1; }");
         createSchema("payment", "avro", """
                 {"type":"record","name":"Payment","fields":[{"name":"cents","type":"long"}]}""");

@@ -34,14 +34,13 @@ class StoredDataTest {
     private static final Path LAUNCHER = Path.of(System.getProperty("stationmaster.command", "../stationmaster"))
             .toAbsolutePath();
 
-    /// The long run opens all four fixtures of each release.
-    private static final Set<String> FIXTURES_OF_EVERY_RUN = Set.of("one-node-stopped", "three-nodes-killed");
+    /// One for each set of format versions. The long run opens all fixtures.
+    private static final Set<Path> FIXTURES_OF_EVERY_RUN =
+            Set.of(FIXTURES.resolve("1bffbb1f/three-nodes-killed"), FIXTURES.resolve("ee16edcc/one-node-stopped"));
 
     static List<DataFixture> fixtures() throws IOException {
         return DataFixture.findAll(FIXTURES).stream()
-                .filter(fixture -> TestRun.isLong()
-                        || FIXTURES_OF_EVERY_RUN.contains(
-                                fixture.directory().getFileName().toString()))
+                .filter(fixture -> TestRun.isLong() || FIXTURES_OF_EVERY_RUN.contains(fixture.directory()))
                 .toList();
     }
 
