@@ -95,6 +95,9 @@ public final class ConsoleRooms {
             Clock clock) {
         this.local = local;
         this.clock = clock;
+        if (!session.connected() || session.local()) {
+            session.setDataDirectory(Optional.of(local.defaultData()));
+        }
         this.desk = new Desk(
                 session,
                 new Navigator(session.connected() ? new Place.Cluster() : new Place.FirstRun()),
@@ -154,6 +157,7 @@ public final class ConsoleRooms {
             Stream.of("--tls-ca", "--tls-cert", "--tls-key")
                     .filter(arguments::contains)
                     .forEach(name -> words.addAll(List.of(name, after(arguments, name, ""))));
+            desk.session().setDataDirectory(Optional.empty());
             desk.session().connect(new HttpConsoleLink(credentials), words);
             desk.navigator().go(new Place.Cluster());
             stations.refresh();
@@ -374,6 +378,7 @@ public final class ConsoleRooms {
 
     private void attach(LocalCluster.Running cluster) {
         running = cluster;
+        desk.session().setDataDirectory(Optional.of(cluster.data()));
         boolean isUsual = cluster.data().equals(local.defaultData());
         desk.session()
                 .connect(

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.shell;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.gateway.contract.Rights;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
@@ -26,6 +27,7 @@ public final class Session {
     private final BooleanProperty live = new SimpleBooleanProperty(true);
     private final ObjectProperty<Rights> rights = new SimpleObjectProperty<>(Rights.ROOT);
     private List<String> commandOptions = List.of();
+    private Optional<Path> dataDirectory = Optional.empty();
 
     public ReadOnlyObjectProperty<Optional<ConsoleLink>> linkProperty() {
         return link.getReadOnlyProperty();
@@ -52,6 +54,16 @@ public final class Session {
     /// The link of now; screens that need a cluster are opened only while there is one.
     public ConsoleLink link() {
         return link.get().orElseThrow(() -> new IllegalStateException("no cluster is connected"));
+    }
+
+    /// The data directory of the selected local cluster, also while it is stopped. Empty for a cluster that was opened
+    /// by address.
+    public Optional<Path> dataDirectory() {
+        return dataDirectory;
+    }
+
+    public void setDataDirectory(Optional<Path> directory) {
+        dataDirectory = directory;
     }
 
     /// Whether the cluster is on this computer.
