@@ -45,6 +45,7 @@ import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Navigator;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preferences.Preferences;
+import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.DeadLetterCalls;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.DialogService;
@@ -273,6 +274,7 @@ public final class ConsoleRooms {
     }
 
     private Screen cluster(Lifetime life) {
+        List<ClusterPageExtension> extensions = new ArrayList<>();
         return new ClusterScreen(
                 desk,
                 life,
@@ -282,7 +284,8 @@ public final class ConsoleRooms {
                 beginning,
                 clock,
                 this::stopCluster,
-                this::newStation);
+                this::newStation,
+                extensions);
     }
 
     private void sendFirst() {

@@ -24,6 +24,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Control;
 import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.Clipboard;
@@ -113,6 +114,14 @@ public final class Actions {
         // Without an item it would not open, and so never ask for them.
         menu.getItems().add(new MenuItem());
         owner.setContextMenu(menu);
+    }
+
+    /// A button that opens a menu of commands.
+    public MenuButton menuButton(String id, String text, Supplier<List<Deed>> deeds) {
+        MenuButton button = new MenuButton(text);
+        button.setId(id);
+        button.setOnShowing(_ -> button.getItems().setAll(items(deeds.get())));
+        return button;
     }
 
     /// Asks what the guard of the action asks, and does it.

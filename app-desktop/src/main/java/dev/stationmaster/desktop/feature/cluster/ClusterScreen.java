@@ -20,19 +20,19 @@ import dev.stationmaster.desktop.link.ConsoleLink.NodeAction;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.shell.ShellModel;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.EventView;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
@@ -66,10 +66,8 @@ public final class ClusterScreen implements Screen {
     private final PageHead head;
     private final VBox banner = new VBox();
     private final UpgradeModel upgrade;
-    private final Deed restart;
-    private final Deed stop;
-    private final Deed create;
-    private final Deed sample;
+    private final ClusterToolbar toolbar;
+    private final List<ClusterPageExtension> extensions;
     private final Beginning beginning;
     private final FirstSteps steps;
     private final NodeLine line;
@@ -91,7 +89,8 @@ public final class ClusterScreen implements Screen {
             Beginning beginning,
             Clock clock,
             Runnable stopCluster,
-            Runnable newStation) {
+            Runnable newStation,
+            List<ClusterPageExtension> extensions) {
         this.desk = desk;
         this.model = model;
         this.upgrade = upgrade;
@@ -99,23 +98,9 @@ public final class ClusterScreen implements Screen {
         this.clock = clock;
         line = new NodeLine(this::act, desk.actions().isOpen(Action.NODE_STOP));
         head = new PageHead(t("cluster.title"), List.of(new PageHead.Crumb(t("nav.cluster"), () -> {})));
-        stop = Deed.of(Action.CLUSTER_STOP, List.of(), stopCluster).saying(Action.CLUSTER_STOP.text(".text"));
-        restart = Deed.of(Action.CLUSTER_RESTART, List.of(), () -> upgrade.restartCluster(desk.notices()::failed))
-                .saying(Action.CLUSTER_RESTART.text(".text"));
-        create = Deed.of(Action.STATION_CREATE, List.of("new-station"), newStation);
-        Button stopping = desk.actions().button(stop);
-        stopping.setGraphic(new Icon(Glyph.STOP, 11));
-        boolean isLocal = desk.session().local();
-        sample = Deed.of(Action.SAMPLE_START, List.of(), beginning.sample()::start)
-                .unless(isLocal ? "" : t("sample.elsewhere"));
-        Button sampling = desk.actions().button(sample);
-        Button enough = Labels.button("act-sample-stop", t("sample.stop"), beginning.sample()::stop);
-        boolean samples = desk.actions().isOpen(Action.SAMPLE_START);
-        if (samples) {
-            only(sampling, beginning.sample().runningProperty().not());
-        }
-        only(enough, beginning.sample().runningProperty());
-        head.actions(sampling, enough, stopping, desk.actions().button(create, "main"));
+        this.extensions = extensions;
+        toolbar = new ClusterToolbar(desk, upgrade, beginning.sample(), stopCluster, newStation, extensions);
+        head.actions(toolbar.buttons());
         steps = new FirstSteps(
                 life,
                 beginning.steps(),
@@ -130,7 +115,7 @@ public final class ClusterScreen implements Screen {
                         this::killOne));
         grid = new PartitionGrid(station -> desk.navigator().go(new Place.Station(station)));
         VBox content = new VBox(12, banner, nodes(), lower());
-        if (isLocal && samples) {
+        if (desk.session().local() && desk.actions().isOpen(Action.SAMPLE_START)) {
             content.getChildren().add(1, steps.node());
         }
         VBox.setVgrow(content.getChildren().getLast(), Priority.ALWAYS);
@@ -138,7 +123,9 @@ public final class ClusterScreen implements Screen {
         page.setFitToHeight(true);
         StatePane<ClusterView> states = new StatePane<>(life, page, model.live(), Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);
-        root = new VBox(12, head, upgradeStrip(life), states);
+        root = new VBox(12, head, toolbar.upgradeStrip(life));
+        extensions.forEach(extension -> root.getChildren().addAll(extension.strips()));
+        root.getChildren().add(states);
         root.setId("screen-cluster");
         life.follow(nodesBody.widthProperty(), width -> placeServices());
         life.follow(model.live().stateProperty(), state -> state.best().ifPresent(this::show));
@@ -155,39 +142,21 @@ public final class ClusterScreen implements Screen {
         Stream<Deed> ofNodes = model.live().state().best().stream()
                 .flatMap(view -> view.nodes().stream())
                 .flatMap(node -> NodeCard.actions(node).stream().map(action -> deed(node.id(), action)));
-        Stream<Deed> ofAll = upgrade.waiting().isEmpty()
-                ? Stream.of(create, stop, sample)
-                : Stream.of(create, stop, restart, sample);
-        return Stream.concat(ofAll, ofNodes).toList();
+        return Stream.concat(toolbar.commands().stream(), ofNodes).toList();
     }
 
     /// The picture of the cluster comes without asking.
     @Override
     public List<LiveModel<?>> live() {
-        if (beats++ % ASKING_BEATS != 0) {
-            return List.of();
+        List<LiveModel<?>> models = new ArrayList<>();
+        extensions.forEach(extension -> models.addAll(extension.live()));
+        if (beats++ % ASKING_BEATS == 0) {
+            models.add(upgrade);
+            if (beginning.steps().hasToAsk()) {
+                models.add(beginning.steps());
+            }
         }
-        return beginning.steps().hasToAsk() ? List.of(upgrade, beginning.steps()) : List.of(upgrade);
-    }
-
-    private Region upgradeStrip(Lifetime life) {
-        Label sentence = Labels.text("");
-        Button button = desk.actions().button(restart);
-        HBox strip = Labels.row(12, sentence, Labels.spring(), button);
-        strip.setId("upgrade-strip");
-        life.follow(upgrade.restartingProperty(), strip::setDisable);
-        strip.getStyleClass().addAll("strip", "strip-accent");
-        strip.managedProperty().bind(strip.visibleProperty());
-        life.follow(upgrade.stateProperty(), _ -> {
-            sentence.setText(t("cluster.upgrade", upgrade.waiting()));
-            strip.setVisible(!upgrade.waiting().isEmpty());
-        });
-        return strip;
-    }
-
-    private static void only(Button button, ObservableValue<Boolean> when) {
-        button.visibleProperty().bind(when);
-        button.managedProperty().bind(when);
+        return models;
     }
 
     /// One that serves.
