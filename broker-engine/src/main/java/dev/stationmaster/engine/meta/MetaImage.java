@@ -12,12 +12,13 @@ import java.nio.charset.StandardCharsets;
 /// ```
 /// version 1   version:u8 |                                                index:i64 | length:u32 | JSON
 /// version 2   version:u8 | level:u32 | usersRevision:i64 | partial commands | index:i64 | length:u32 | JSON
+/// version 3   as version 2; the JSON also has the fields of feature level 3
 /// ```
-/// Version 1 is written at the base feature level, so that the earlier release can still be started. From then on its
-/// version check keeps that release away from all data of the node.
+/// The version equals the feature level. An earlier release can therefore be started until the level rises; from then
+/// on its version check keeps it away from all data of the node.
 final class MetaImage {
     private static final int BASE_VERSION = 1;
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
 
     private MetaImage() {}
 
@@ -26,7 +27,7 @@ final class MetaImage {
         if (state.featureLevel() == FeatureLevel.BASE) {
             out.writeByte(BASE_VERSION);
         } else {
-            out.writeByte(VERSION);
+            out.writeByte(Math.min(state.featureLevel(), VERSION));
             out.writeInt(state.featureLevel());
             out.writeLong(state.users().revision());
             state.parts().write(out);
