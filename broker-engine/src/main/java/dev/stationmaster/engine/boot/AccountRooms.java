@@ -24,15 +24,22 @@ import dev.stationmaster.engine.jsapi.RestoreCalls;
 import dev.stationmaster.engine.jsapi.StreamRestorer;
 import dev.stationmaster.engine.leader.ClusterFacts;
 import dev.stationmaster.engine.leader.GroupLeader;
+import dev.stationmaster.engine.leader.StreamLocator;
 import dev.stationmaster.engine.link.AppliedWatch;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.FeatureSurvey;
+import dev.stationmaster.engine.meta.GroupLoads;
 import dev.stationmaster.engine.meta.LeaderDuty;
 import dev.stationmaster.engine.meta.MetaDirectory;
 import dev.stationmaster.engine.meta.MetaMachine;
+import dev.stationmaster.engine.meta.MoveHost;
+import dev.stationmaster.engine.meta.MoveList;
+import dev.stationmaster.engine.meta.MoveRequests;
 import dev.stationmaster.engine.meta.NameChanges;
 import dev.stationmaster.engine.meta.NameRepair;
 import dev.stationmaster.engine.meta.Placement;
+import dev.stationmaster.engine.meta.StreamMover;
+import dev.stationmaster.engine.meta.StreamMoves;
 import dev.stationmaster.engine.nodeapi.AccountStreams;
 import dev.stationmaster.engine.nodeapi.FollowerReports;
 import dev.stationmaster.engine.nodeapi.GroupReport;
@@ -47,6 +54,7 @@ import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.worker.Worker;
 import dev.stationmaster.metadata.DeadLetterStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +85,9 @@ final class AccountRooms implements AutoCloseable {
     private final FeatureSurvey survey;
     private final FeatureLevelWait levelWait;
     private final NameChanges names;
+    private final StreamMover mover;
+    private final MoveList moveList;
+    private final StreamMoves moves;
     private final Ingest ingest;
     private final Publishers publishers = new Publishers(Ticker.system());
     private final Inquiries inquiries;
@@ -139,12 +150,28 @@ final class AccountRooms implements AutoCloseable {
                 parts.metrics());
         this.survey = new FeatureSurvey(groups, config.node());
         this.levelWait = new FeatureLevelWait(groups.features(), survey, this::isNew);
+        MoveHost moveHost = MoveHost.of(groups);
+        GroupLoads loads = new GroupLoads(moveHost, groups.features());
+        this.mover = new StreamMover(
+                directory, moveHost, config.sync() == NodeConfig.Sync.ALWAYS ? Duration.ZERO : config.syncInterval());
+        this.moveList = new MoveList(directory, groups, loads, mover, config.node());
+        this.moves = new MoveRequests(
+                directory,
+                () -> new Placement(config.members().size(), groups.groups()),
+                groups,
+                loads,
+                moveList,
+                neighbours.applied(),
+                node -> node == config.node()
+                        ? config.serverName()
+                        : neighbours.names().apply(node));
         this.names = new NameChanges(
                 new Placement(config.members().size(), groups.groups()),
                 this::proposeMeta,
                 groups.features(),
                 groups,
-                neighbours.applied());
+                neighbours.applied(),
+                loads::lightest);
         this.ingest = new Ingest(
                 directory,
                 groups,
@@ -176,6 +203,7 @@ final class AccountRooms implements AutoCloseable {
                 index -> {
                     neighbours.onApplied().accept(index);
                     parts.leafs().refresh();
+                    mover.wake();
                 },
                 leading(),
                 survey::ask);
@@ -189,11 +217,13 @@ final class AccountRooms implements AutoCloseable {
             @Override
             public void start() {
                 duties.forEach(LeaderDuty::start);
+                mover.start();
             }
 
             @Override
             public void stop() {
                 duties.forEach(LeaderDuty::stop);
+                mover.stop();
             }
 
             @Override
@@ -214,7 +244,8 @@ final class AccountRooms implements AutoCloseable {
                 config.serverName(),
                 terms.domain(),
                 usage,
-                facts);
+                facts,
+                StreamLocator.of(directory::stream, (to, request) -> groups.request(to, request)));
     }
 
     /// One more thing that only the meta group's leader does; before [#start].
@@ -225,12 +256,14 @@ final class AccountRooms implements AutoCloseable {
     /// Takes what is published on the streams' subjects, and the subjects of the API.
     void serve(ClientChanges changes) {
         survey.serve();
+        moveList.serve();
         parts.board().join(home.space().prefix(), new AccountSink(home.space(), ingest));
         Events events = new Events(router, config.node(), () -> System.currentTimeMillis() * 1_000_000, terms.domain());
         ApiFront api = new ApiFront(
                 router,
                 directory,
                 names,
+                moves,
                 groups,
                 inquiries,
                 new RestoreCalls(
@@ -288,6 +321,10 @@ final class AccountRooms implements AutoCloseable {
 
     NameChanges names() {
         return names;
+    }
+
+    StreamMoves moves() {
+        return moves;
     }
 
     Inquiries inquiries() {

@@ -45,4 +45,9 @@ record NodeFacts(
     public List<String> alternates(String stream) {
         return directory.alternates(stream);
     }
+
+    @Override
+    public int plannedReplicas(long streamId, int current) {
+        return directory.plannedReplicas(streamId, current);
+    }
 }

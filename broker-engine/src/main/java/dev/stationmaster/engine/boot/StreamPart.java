@@ -30,6 +30,7 @@ import dev.stationmaster.engine.nodeapi.FollowerReports;
 import dev.stationmaster.engine.nodeapi.GroupReport;
 import dev.stationmaster.engine.nodeapi.HealthMonitor;
 import dev.stationmaster.engine.nodeapi.LeaderFront;
+import dev.stationmaster.engine.nodeapi.MovesApi;
 import dev.stationmaster.engine.nodeapi.NodeApi;
 import dev.stationmaster.engine.nodeapi.RaftPage;
 import dev.stationmaster.engine.replication.GroupId;
@@ -230,6 +231,7 @@ final class StreamPart {
             new FeedApi(parts.board(), config.serverName()).start(parts.timer());
         }
         new LeaderFront(first.router(), directory, groups()).start();
+        new MovesApi(first.router(), first.moves()).start();
     }
 
     private ClientChanges changes(MetadataStores open) {

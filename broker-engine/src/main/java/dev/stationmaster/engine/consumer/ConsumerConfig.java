@@ -93,4 +93,40 @@ public record ConsumerConfig(
     public boolean isPush() {
         return !deliverSubject.isEmpty();
     }
+
+    public ConsumerConfig withReplicas(int count) {
+        return new ConsumerConfig(
+                name,
+                durable,
+                named,
+                description,
+                deliverPolicy,
+                startSequence,
+                startTimeNanos,
+                ackPolicy,
+                ackWaitNanos,
+                maxDeliver,
+                backoffNanos,
+                filters,
+                singleFilter,
+                replayOriginal,
+                rateLimitBitsPerSecond,
+                sampleFrequency,
+                maxWaiting,
+                maxAckPending,
+                idleHeartbeatNanos,
+                flowControl,
+                headersOnly,
+                maxBatch,
+                maxExpiresNanos,
+                maxBytes,
+                deliverSubject,
+                deliverGroup,
+                inactiveThresholdNanos,
+                count,
+                memoryStorage,
+                direct,
+                metadata,
+                ephemeral);
+    }
 }

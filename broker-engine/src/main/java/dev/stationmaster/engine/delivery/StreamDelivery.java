@@ -253,6 +253,12 @@ public final class StreamDelivery {
         }
     }
 
+    /// Stops delivering and copying, and records all progress at once. [#closeAll] follows.
+    public void retire() {
+        copies.close();
+        List.copyOf(consumers.values()).forEach(consumer -> consumer.retire(() -> {}));
+    }
+
     public void closeAll(CloseReason reason) {
         closed = true;
         deliveryRecorder.close();

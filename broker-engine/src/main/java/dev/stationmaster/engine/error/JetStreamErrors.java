@@ -10,6 +10,10 @@ public final class JetStreamErrors {
     public static final JetStreamError CLUSTER_ERROR = new JetStreamError(400, 10005, "{err}");
     public static final JetStreamError JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE =
             new JetStreamError(503, 10008, "JetStream system temporarily unavailable");
+    public static final JetStreamError STREAM_IS_MOVING =
+            new JetStreamError(503, 10008, "stream is moving to another Raft group; retry shortly");
+    public static final JetStreamError PEER_NOT_A_MEMBER = new JetStreamError(400, 10040, "peer not a member");
+    public static final JetStreamError PEER_REMAP_FAILED = new JetStreamError(503, 10075, "peer remap failed");
     public static final JetStreamError JETSTREAM_CLUSTERING_SUPPORT_REQUIRED =
             new JetStreamError(503, 10010, "JetStream clustering support required");
     public static final JetStreamError CONSUMER_CREATE_FAILED = new JetStreamError(500, 10012, "{err}");

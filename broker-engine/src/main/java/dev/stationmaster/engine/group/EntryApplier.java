@@ -68,6 +68,7 @@ final class EntryApplier {
         int payloadBytes = in.getInt();
         int commandsEnd = in.position() + commandBytes;
         int payloadsEnd = payloads.position() + payloadBytes;
+        machine.onBatch(origin);
         Result result;
         if (origin == 0) {
             result = new Result(0, session, number, BatchReply.Kind.APPLIED, 0, run(index, in, payloads, count));

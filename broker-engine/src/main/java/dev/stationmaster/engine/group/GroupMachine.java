@@ -45,6 +45,9 @@ public interface GroupMachine {
     /// A node's origin session ended (a new one began): what it had unfinished goes. Part of apply.
     default void onOriginSessionEnded(int origin) {}
 
+    /// The commands that follow are from this node's origin; 0 for the leader's own. Part of apply.
+    default void onBatch(int origin) {}
+
     /// After the last command of an entry, part of apply: write what was buffered.
     default void endOfEntry() {}
 

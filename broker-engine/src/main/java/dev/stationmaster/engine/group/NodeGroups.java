@@ -285,6 +285,11 @@ public final class NodeGroups implements GroupHost {
         return waitingBytes.get() > CONGESTED_BYTES || slow;
     }
 
+    /// Counts bytes that wait outside the origins as if they were in them; negative when they leave.
+    public void addWaitingBytes(long bytes) {
+        waitingBytes.addAndGet(bytes);
+    }
+
     /// Runs `then` once: at once while nothing is congested, else when it is well over.
     public void whenNotCongested(Runnable then) {
         if (!isCongested()) {

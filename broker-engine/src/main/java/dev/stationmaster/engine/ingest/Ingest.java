@@ -29,6 +29,7 @@ public final class Ingest implements StreamSink {
 
     private final Directory directory;
     private final NodeGroups groups;
+    private final PublishRoutes routes;
     private final Router router;
     private final String domain;
     private final AccountUsage usage;
@@ -52,6 +53,7 @@ public final class Ingest implements StreamSink {
             SchemaCheck schemas) {
         this.directory = directory;
         this.groups = groups;
+        this.routes = new PublishRoutes(directory, PublishRoutes.Origins.of(groups));
         this.router = router;
         this.domain = domain;
         this.usage = usage;
@@ -114,12 +116,12 @@ public final class Ingest implements StreamSink {
                 refuse(stream.name(), message, JetStreamErrors.RESOURCE_LIMITS_EXCEEDED_FOR_ACCOUNT);
                 return true;
             }
-            groups.propose(stream.group(), append, !inMemory, outcome -> {
+            routes.publish(stream, append, !inMemory, outcome -> {
                 usage.done(inMemory, size);
                 handler.onOutcome(outcome);
             });
         } else {
-            groups.propose(stream.group(), append, !inMemory, handler);
+            routes.publish(stream, append, !inMemory, handler);
         }
         return true;
     }

@@ -11,6 +11,7 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.MetaClient;
 import dev.stationmaster.engine.meta.PartitionNames;
+import dev.stationmaster.engine.meta.StreamMoves;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.Router;
@@ -54,6 +55,7 @@ public final class ApiFront implements Router.ApiHandler {
             Router router,
             Directory directory,
             MetaClient meta,
+            StreamMoves moves,
             GroupClient groups,
             Inquiries inquiries,
             RestoreCalls restores,
@@ -73,7 +75,7 @@ public final class ApiFront implements Router.ApiHandler {
         this.answers = new Answers(router);
         this.gathers = new GatherCalls(directory, inquiries, answers, domain, limits);
         this.quota = new Quota(limits, room, directory, gathers::used);
-        this.names = new NameCalls(directory, meta, inquiries, answers, quota);
+        this.names = new NameCalls(directory, meta, moves, inquiries, answers, quota);
     }
 
     /// Takes the subjects of the API. Called once, before clients connect.
@@ -171,8 +173,7 @@ public final class ApiFront implements Router.ApiHandler {
             }
             case STREAM_PEER_REMOVE -> {
                 requireCluster();
-                throw new ApiRefusal(
-                        JetStreamErrors.STREAM_GENERAL_ERROR.with("err", "moving peers is not supported yet"));
+                names.removePeer(subject, request);
             }
             case STREAM_LEADER_STEPDOWN, CONSUMER_LEADER_STEPDOWN -> {
                 requireCluster();

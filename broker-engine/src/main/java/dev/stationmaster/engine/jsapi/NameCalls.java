@@ -1,11 +1,14 @@
 package dev.stationmaster.engine.jsapi;
 
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.MetaClient;
 import dev.stationmaster.engine.meta.MetaClient.Result;
+import dev.stationmaster.engine.meta.StreamMoves;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.subject.SubjectPattern;
@@ -14,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
@@ -26,12 +30,20 @@ final class NameCalls {
 
     private final Directory directory;
     private final MetaClient meta;
+    private final StreamMoves moves;
     private final Inquiries inquiries;
     private final Answers answers;
     private final OriginRules origins;
     private final Quota quota;
 
-    NameCalls(Directory directory, MetaClient meta, Inquiries inquiries, Answers answers, Quota quota) {
+    NameCalls(
+            Directory directory,
+            MetaClient meta,
+            StreamMoves moves,
+            Inquiries inquiries,
+            Answers answers,
+            Quota quota) {
+        this.moves = moves;
         this.quota = quota;
         this.directory = directory;
         this.meta = meta;
@@ -126,10 +138,50 @@ final class NameCalls {
                 "stream_update",
                 request,
                 checked -> answered(
-                        quota.change(checked, before, () -> meta.updateStream(checked)),
+                        quota.change(checked, before, () -> update(before, checked)),
                         LeaderSubjects.UPDATED,
                         "stream_update",
                         request));
+    }
+
+    /// As nats-server does, it responds while the new replicas are still being filled. A count that is not possible
+    /// changes no other setting either.
+    private CompletableFuture<Result<StreamRef>> update(StreamConfig before, StreamConfig config) {
+        if (before.replicas() == config.replicas()) {
+            return meta.updateStream(config);
+        }
+        String name = StationsReply.STREAM + config.name();
+        return ifDone(
+                moves.changeReplicas(name, config.replicas(), true),
+                _ -> ifDone(
+                        meta.updateStream(config),
+                        stream -> ifDone(
+                                moves.changeReplicas(name, config.replicas(), false),
+                                _ -> CompletableFuture.completedFuture(new Result.Done<>(stream)))));
+    }
+
+    private static <T> CompletableFuture<Result<StreamRef>> ifDone(
+            CompletableFuture<Result<T>> step, Function<T, CompletableFuture<Result<StreamRef>>> next) {
+        return step.thenCompose(result -> switch (result) {
+            case Result.Done<T>(T value) -> next.apply(value);
+            case Result.Failed<T>(JetStreamError error) ->
+                CompletableFuture.completedFuture(new Result.Failed<StreamRef>(error));
+        });
+    }
+
+    void removePeer(ApiSubject subject, Message request) {
+        String peer = RequestBody.parse(request.payload()).string("peer");
+        if (peer.isEmpty()) {
+            throw new ApiRefusal(JetStreamErrors.BAD_REQUEST);
+        }
+        String kind = subject.call().response();
+        var _ = moves.removePeer(subject.stream(), peer).thenAccept(result -> {
+            if (result instanceof Result.Failed<?>(JetStreamError error)) {
+                answers.refuse(request.reply(), kind, error);
+            } else {
+                answers.send(request.reply(), Answers.answer(kind).put("success", true));
+            }
+        });
     }
 
     /// @throws ApiRefusal when the name is not the client's to use, or the configuration is wrong

@@ -149,9 +149,6 @@ final class StreamRules {
             throw new ApiRefusal(JetStreamErrors.STREAM_MIRROR_CONFIGURATION_CAN_NOT_BE_UPDATED);
         }
         refuseIf(before.denyPurge() && !after.denyPurge(), "stream configuration update can not cancel deny purge");
-        refuseIf(
-                before.replicas() != after.replicas(),
-                "changing num_replicas of an existing stream is not supported yet");
     }
 
     static void refuseIf(boolean condition, String text) {

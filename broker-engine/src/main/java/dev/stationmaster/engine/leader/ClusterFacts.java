@@ -14,6 +14,11 @@ public interface ClusterFacts {
     /// The stream, what it mirrors and what mirrors that; empty where there is no mirror.
     List<String> alternates(String stream);
 
+    /// The number of replicas that a stream has once its move, if any, has ended.
+    default int plannedReplicas(long streamId, int current) {
+        return current;
+    }
+
     /// @param current whether it has all that is committed
     /// @param lag entries that it is behind
     record Replica(int node, String name, boolean current, boolean offline, long lag) {}

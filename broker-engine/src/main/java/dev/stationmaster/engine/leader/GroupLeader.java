@@ -23,6 +23,8 @@ import dev.stationmaster.engine.partition.Partitions;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.stream.StreamConfig.Republish;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,6 +55,14 @@ public final class GroupLeader implements LeaderSide {
     private final TreeMap<String, StreamScope> streams = new TreeMap<>();
     private final ArrayDeque<GroupRequest> backlog = new ArrayDeque<>();
     private final StreamGuards guards;
+    private final MovingRequests movingRequests;
+
+    /// IDs of the streams that are frozen for a move, as far as effects have been carried out.
+    private final Set<Long> frozen = new HashSet<>();
+
+    /// Deliveries of frozen streams that still record their progress, by stream ID.
+    private final TreeMap<Long, StreamScope> retiring = new TreeMap<>();
+
     private final Set<ConsumerDelivery> heldBack = new LinkedHashSet<>();
     private boolean awaitingRight;
 
@@ -70,6 +80,7 @@ public final class GroupLeader implements LeaderSide {
     /// @param domain of JetStream, `""` for none
     /// @param usage is told what the streams hold
     /// @param cluster what infos say of it
+    /// @param locator finds streams that have moved
     public GroupLeader(
             GroupScope context,
             Partitions partitions,
@@ -80,8 +91,10 @@ public final class GroupLeader implements LeaderSide {
             String serverName,
             String domain,
             AccountUsage usage,
-            ClusterFacts cluster) {
+            ClusterFacts cluster,
+            StreamLocator locator) {
         this.context = context;
+        this.movingRequests = new MovingRequests(context, partitions, locator, this::onRequest);
         this.partitions = partitions;
         this.node = node;
         this.usage = usage;
@@ -128,6 +141,11 @@ public final class GroupLeader implements LeaderSide {
         return node;
     }
 
+    /// Keeps a request for later if its stream is moving.
+    boolean tryHold(String stream, GroupRequest request) {
+        return movingRequests.tryHold(stream, request);
+    }
+
     StreamGuards guards() {
         return guards;
     }
@@ -153,6 +171,10 @@ public final class GroupLeader implements LeaderSide {
         leading = true;
         awaitingRight = false;
         for (PartitionView partition : partitions.all()) {
+            if (partitions.isMoving(partition.streamId())) {
+                frozen.add(partition.streamId());
+                continue;
+            }
             guards.run(partition, () -> {
                 StreamDelivery stream = open(partition);
                 usage.follow(partition);
@@ -182,16 +204,39 @@ public final class GroupLeader implements LeaderSide {
     }
 
     private void openAgain(PartitionView partition) {
-        if (leading) {
+        if (leading && !frozen.contains(partition.streamId())) {
             open(partition);
         }
     }
 
     private void close(PartitionView partition, CloseReason reason) {
-        StreamScope scope = streams.remove(partition.config().name());
+        StreamScope scope = frozen.contains(partition.streamId())
+                ? retiring.remove(partition.streamId())
+                : streams.remove(partition.config().name());
         if (scope != null) {
             scope.close(reason);
         }
+    }
+
+    /// Records what was delivered and acknowledged, so that the target repeats none of it.
+    private void freeze(PartitionView partition) {
+        String name = partition.config().name();
+        frozen.add(partition.streamId());
+        calls.snapshots().close(name);
+        usage.forget(partition.streamId());
+        StreamScope scope = streams.remove(name);
+        if (scope != null) {
+            retiring.put(partition.streamId(), scope);
+            scope.deliveries().retire();
+        }
+    }
+
+    private void resume(PartitionView partition) {
+        close(partition, CloseReason.LEADERSHIP_LOST);
+        frozen.remove(partition.streamId());
+        usage.follow(partition);
+        open(partition);
+        context.execute(movingRequests::retry);
     }
 
     @Override
@@ -199,12 +244,17 @@ public final class GroupLeader implements LeaderSide {
         leading = false;
         calls.snapshots().closeAll();
         // Closed for good: what fails on the way is not opened anew.
-        for (StreamScope scope : List.copyOf(streams.values())) {
+        List<StreamScope> open = new ArrayList<>(streams.values());
+        open.addAll(retiring.values());
+        for (StreamScope scope : open) {
             PartitionView partition = scope.deliveries().partition();
             guards.run(partition, () -> close(partition, CloseReason.LEADERSHIP_LOST));
             usage.forget(partition.streamId());
         }
         streams.clear();
+        retiring.clear();
+        frozen.clear();
+        movingRequests.onLeaderLost();
         guards.forgetAll();
         heldBack.clear();
         backlog.forEach(context::passOn);
@@ -218,9 +268,17 @@ public final class GroupLeader implements LeaderSide {
         if (effect instanceof Effect.StreamDeleted) {
             guards.run(partition, () -> onDeleted(partition));
             guards.forget(partition);
-        } else if (effect instanceof Effect.DeadLettered || !guards.isClosed(partition)) {
+        } else if (isEssential(effect) || (!guards.isClosed(partition) && !frozen.contains(partition.streamId()))) {
             guards.run(partition, () -> carryOutGuarded(effect));
         }
+    }
+
+    /// Whether it applies also while the stream delivers nothing.
+    private static boolean isEssential(Effect effect) {
+        return effect instanceof Effect.DeadLettered
+                || effect instanceof Effect.StreamFrozen
+                || effect instanceof Effect.StreamSealed
+                || effect instanceof Effect.StreamResumed;
     }
 
     private void carryOutGuarded(Effect effect) {
@@ -241,6 +299,9 @@ public final class GroupLeader implements LeaderSide {
                 advisories.stream(name, Advisories.Action.UPDATED);
             }
             case Effect.StreamDeleted _ -> onDeleted(partition);
+            case Effect.StreamFrozen _ -> freeze(partition);
+            case Effect.StreamSealed _ -> close(partition, CloseReason.LEADERSHIP_LOST);
+            case Effect.StreamResumed _ -> resume(partition);
             case Effect.ConsumerPut(var _, String consumer) -> open(partition).onConsumerPut(consumer);
             case Effect.ConsumerMoved(var _, String consumer) -> open(partition).reopen(consumer);
             case Effect.ConsumerDeleted(var _, String consumer) ->
@@ -295,10 +356,13 @@ public final class GroupLeader implements LeaderSide {
         calls.snapshots().close(name);
         usage.forget(partition.streamId());
         deadLetters.onStreamDeleted(partition.streamId());
-        if (streams.containsKey(name)) {
+        StreamDelivery open = stream(name);
+        if (retiring.containsKey(partition.streamId())
+                || (open != null && open.partition().streamId() == partition.streamId())) {
             close(partition, CloseReason.DELETED);
             advisories.stream(name, Advisories.Action.DELETED);
         }
+        frozen.remove(partition.streamId());
     }
 
     @Override
@@ -334,7 +398,7 @@ public final class GroupLeader implements LeaderSide {
         ConsumerDelivery consumer = stream == null ? null : stream.consumer(subject.consumer());
         if (stream != null && consumer != null) {
             stream.guard(() -> consumer.onAck(subject, message, request.from()));
-        } else {
+        } else if (!tryHold(subject.stream(), request)) {
             calls.answerNobody(request);
         }
     }

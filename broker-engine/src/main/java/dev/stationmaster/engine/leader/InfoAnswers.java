@@ -44,7 +44,9 @@ final class InfoAnswers {
     /// Adds `config`, `created`, `state`, `domain`, `cluster`, `alternates` and `ts`.
     ObjectNode stream(ObjectNode json, StreamDelivery desk, StreamDetails details) {
         PartitionView partition = desk.partition();
-        json.set("config", StreamConfigJson.write(partition.config()));
+        int replicas =
+                cluster.plannedReplicas(partition.streamId(), partition.config().replicas());
+        json.set("config", StreamConfigJson.write(partition.config().withReplicas(replicas)));
         json.put("created", ApiTimes.format(partition.createdNanos()));
         json.set("state", state(desk, details));
         if (!domain.isEmpty()) {

@@ -35,6 +35,14 @@ final class LeaderApi {
     private static final String FLOW = "$JS.FC.";
     private static final long LATE_NANOS = 1_000_000_000L;
 
+    /// Prefixes of the subjects whose last token is a stream.
+    private static final List<String> OF_ONE_STREAM = List.of(
+            BrowseRequest.SUBJECTS,
+            ConsumerAdmin.SUBJECTS,
+            LeaderSubjects.CREATED,
+            LeaderSubjects.UPDATED,
+            LeaderSubjects.GIVEN_UP);
+
     private final GroupLeader leader;
     private final ClusterFacts cluster;
     private final Answers answers;
@@ -61,6 +69,9 @@ final class LeaderApi {
         String subject = request.message().subject();
         if (subject.startsWith(ApiSubject.PREFIX)) {
             handleApi(ApiSubject.parse(subject), request);
+        } else if (endsWithStream(subject)
+                && leader.tryHold(subject.substring(subject.lastIndexOf('.') + 1), request)) {
+            return;
         } else if (subject.startsWith(SnapshotSender.ACK)) {
             snapshots.onAck(subject);
         } else if (subject.startsWith(FLOW)) {
@@ -74,6 +85,10 @@ final class LeaderApi {
         } else if (subject.startsWith(LeaderSubjects.PREFIX)) {
             handleInternal(subject, request.message());
         }
+    }
+
+    private static boolean endsWithStream(String subject) {
+        return OF_ONE_STREAM.stream().anyMatch(subject::startsWith);
     }
 
     SnapshotCalls snapshots() {
@@ -175,6 +190,9 @@ final class LeaderApi {
     }
 
     private void refuseUnknownStream(ApiSubject subject, GroupRequest request) {
+        if (leader.tryHold(subject.stream(), request)) {
+            return;
+        }
         if (leader.isResting(subject.stream())) {
             if (subject.call() == ApiSubject.Call.CONSUMER_MSG_NEXT) {
                 answers.sendStatus(request.message().reply(), StatusFrame.LEADERSHIP_CHANGE);

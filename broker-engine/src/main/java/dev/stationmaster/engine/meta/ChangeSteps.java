@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The commands of one change of names. What a group does not take, because it elects a leader, is out of reach or has
 /// another change of the same stream under way, is
@@ -43,6 +44,16 @@ final class ChangeSteps {
 
     CompletableFuture<Outcome> data(GroupId group, PartitionCommand command) {
         return untilTaken(handler -> groups.propose(group, command, handler));
+    }
+
+    /// Repeats a change that met a moving stream; the meta group then names the stream's new group.
+    <T> CompletableFuture<MetaClient.Result<T>> followingMoves(
+            Supplier<CompletableFuture<MetaClient.Result<T>>> change) {
+        return change.get()
+                .thenCompose(result -> result.equals(new MetaClient.Result.Failed<>(JetStreamErrors.STREAM_IS_MOVING))
+                                && System.nanoTime() - startTicks < patience.toNanos()
+                        ? CompletableFuture.runAsync(() -> {}, LATER).thenCompose(_ -> followingMoves(change))
+                        : CompletableFuture.completedFuture(result));
     }
 
     /// The change's result, or that it is unavailable once the patience is over. What was begun goes on.

@@ -65,6 +65,11 @@ public interface Directory {
         return List.of();
     }
 
+    /// The number of replicas that a stream has once its move has ended; `current` if it is not moving.
+    default int plannedReplicas(long streamId, int current) {
+        return current;
+    }
+
     /// Raft index of the last applied change.
     long version();
 }

@@ -22,7 +22,8 @@ public interface MetaClient {
                 JetStreamErrors.RESTORE_FAILED.with("err", "this server does not support stream restore")));
     }
 
-    /// Replaces subjects (overlap is checked) and the settings in effect.
+    /// Replaces subjects (overlap is checked) and the settings in effect. The number of replicas is
+    /// changed by [StreamMoves] only.
     CompletableFuture<Result<StreamRef>> updateStream(StreamConfig config);
 
     CompletableFuture<Result<StreamRef>> deleteStream(String name);

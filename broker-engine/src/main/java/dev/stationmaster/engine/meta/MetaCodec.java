@@ -33,7 +33,11 @@ final class MetaCodec {
             MetaCommand.PutSchema.class,
             MetaCommand.RaiseFeatureLevel.class,
             MetaCommand.ChangeUsers.class,
-            MetaCommand.Part.class);
+            MetaCommand.Part.class,
+            MetaCommand.BeginMoves.class,
+            MetaCommand.SwitchMove.class,
+            MetaCommand.RestartMove.class,
+            MetaCommand.EndMove.class);
 
     /// The record as JSON.
     private static final byte TEXT = 1;

@@ -75,4 +75,18 @@ sealed interface MetaCommand {
             return offset + bytes.length == totalBytes;
         }
     }
+
+    /// Each stream is to be in the given group. One that is already moving elsewhere goes there next. From feature
+    /// level 3,
+    /// like the next three.
+    record BeginMoves(List<Move.Goal> goals) implements MetaCommand {}
+
+    /// The target has the complete copy and becomes the stream's group. Refused once the move is being undone.
+    record SwitchMove(long streamId, long epoch) implements MetaCommand {}
+
+    /// The move is undone and starts again, unless it has switched.
+    record RestartMove(long streamId, long epoch) implements MetaCommand {}
+
+    /// Source and target have done their last step of this phase.
+    record EndMove(long streamId, long epoch, Move.Phase phase) implements MetaCommand {}
 }

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.meta;
 
 import dev.stationmaster.engine.contract.SchemaTerm;
+import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamSource;
 import dev.stationmaster.engine.subject.SubjectPattern;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,11 @@ public final class MetaDirectory implements Directory {
     private volatile Map<Long, List<SchemaTerm>> terms = Map.of();
     private volatile long index;
 
+    /// By stream ID, ascending; replaced as a whole.
+    private volatile Map<Long, Move> moves = Map.of();
+
+    private volatile Set<GroupId> groupsInUse = Set.of();
+
     /// What is shown now, by id. Written by the meta group's loop.
     private final Map<Long, MetaState.Owner> shown = new ConcurrentHashMap<>();
 
@@ -67,6 +74,10 @@ public final class MetaDirectory implements Directory {
             }
         });
         schemas = attached;
+        Map<Long, Move> moving = new TreeMap<>();
+        state.moves().forEach(move -> moving.put(move.streamId(), move));
+        moves = moving;
+        groupsInUse = Set.copyOf(state.groupsInUse());
         // A reopened replica replays from its checkpoint; removed users must not come back meanwhile.
         if (users.version() < state.users().version()
                 || users.revision() < state.users().revision()) {
@@ -74,6 +85,32 @@ public final class MetaDirectory implements Directory {
             onUsers.run();
         }
         index = appliedIndex;
+    }
+
+    /// The moves in progress, ascending by stream ID.
+    public Collection<Move> moves() {
+        return Collections.unmodifiableCollection(moves.values());
+    }
+
+    @Nullable
+    Move move(long streamId) {
+        return moves.get(streamId);
+    }
+
+    /// The group that a stream is in once its move, if any, has ended.
+    GroupId destination(StreamRef stream) {
+        Move move = moves.get(stream.id());
+        return move == null ? stream.group() : move.destination();
+    }
+
+    Set<GroupId> groupsInUse() {
+        return groupsInUse;
+    }
+
+    @Override
+    public int plannedReplicas(long streamId, int current) {
+        Move move = moves.get(streamId);
+        return move == null ? current : Placement.replicas(move.destination());
     }
 
     /// The stations and streams that are ready.

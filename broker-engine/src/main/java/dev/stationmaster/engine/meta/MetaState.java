@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.meta;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
@@ -15,10 +16,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Pure state of the meta group. Confined to the group's loop; deterministic: reads nothing but itself and the command.
@@ -103,7 +106,35 @@ final class MetaState {
 
         /// The configuration of one of the streams: the template under its own name and subjects.
         StreamConfig configOf(StreamRef stream) {
-            return template.renamed(stream.name(), stream.subjects());
+            return template.renamed(stream.name(), stream.subjects()).withReplicas(stream.replicas());
+        }
+
+        /// With one stream in another group. A station's replicas change with those of its last partition.
+        Owner with(StreamRef stream, GroupId group) {
+            int replicas = Placement.replicas(group);
+            StreamRef moved = new StreamRef(
+                    stream.id(),
+                    stream.name(),
+                    stream.subjects(),
+                    group,
+                    replicas,
+                    stream.station(),
+                    stream.partition());
+            List<StreamRef> placed = streams.stream()
+                    .map(one -> one.id() == stream.id() ? moved : one)
+                    .toList();
+            boolean last = placed.stream().allMatch(one -> one.replicas() == replicas);
+            return new Owner(
+                    id,
+                    name,
+                    phase,
+                    sinceNanos,
+                    template,
+                    placed,
+                    station != null && last ? station.withReplicas(replicas) : station,
+                    createdBy,
+                    createdNanos,
+                    update);
         }
     }
 
@@ -111,13 +142,17 @@ final class MetaState {
     ///
     /// @param schemas ascending by name; null in images of older versions
     /// @param terms by the id of the station; null likewise
+    /// @param moves null below feature level 3
     record Image(
             long nextId,
             List<Owner> owners,
             long usersVersion,
             List<UserRef> users,
             @Nullable List<SchemaRef> schemas,
-            @Nullable Map<Long, List<SchemaTerm>> terms) {}
+            @Nullable Map<Long, List<SchemaTerm>> terms,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            List<Move> moves) {}
 
     /// Another update of the stream is under way; who asks again in a moment may begin.
     static final JetStreamError BEING_CHANGED =
@@ -139,6 +174,7 @@ final class MetaState {
     private final Map<String, SchemaRef> schemas = new TreeMap<>();
 
     private final SchemaTerms terms = new SchemaTerms();
+    private final MoveTable moves = new MoveTable(new Placements());
 
     /// What became of a command: an owner, nothing to say, or an error.
     sealed interface Answer {
@@ -172,6 +208,10 @@ final class MetaState {
             case MetaCommand.RaiseFeatureLevel raise -> raise(raise.level());
             case MetaCommand.ChangeUsers change -> changeUsers(change.delta());
             case MetaCommand.Part part -> addPart(part, groupTimeNanos);
+            case MetaCommand.BeginMoves begin -> moves.begin(begin.goals());
+            case MetaCommand.SwitchMove move -> moves.switchOver(move.streamId(), move.epoch());
+            case MetaCommand.RestartMove move -> moves.restart(move.streamId(), move.epoch());
+            case MetaCommand.EndMove move -> moves.end(move.streamId(), move.epoch(), move.phase());
         };
     }
 
@@ -242,7 +282,7 @@ final class MetaState {
             if (overlaps(subjects, "")) {
                 return new Answer.Refused(JetStreamErrors.SUBJECTS_OVERLAP_WITH_AN_EXISTING_STREAM);
             }
-            GroupId group = place(create.groups());
+            GroupId group = place(spread(create.groups(), streams));
             streamCount.merge(group.name(), 1, Integer::sum);
             streams.add(new StreamRef(
                     nextId++, name, subjects, group, create.settings().replicas(), internal, partition));
@@ -376,6 +416,7 @@ final class MetaState {
             return new Answer.Refused(
                     delete.station() ? stationNotFound(delete.name()) : JetStreamErrors.STREAM_NOT_FOUND);
         }
+        owner.streams().forEach(moves::onDeleted);
         return replace(owner, owner.at(Phase.DELETING, now));
     }
 
@@ -442,6 +483,22 @@ final class MetaState {
         if (settings != null) {
             terms.note(owner.id(), settings.schema(), schemas.get(settings.schema()), now);
         }
+    }
+
+    /// From feature level 3: the groups that have the fewest partitions of a new station so far.
+    private List<String> spread(List<String> groups, List<StreamRef> partitions) {
+        if (featureLevel < StreamMoves.FEATURE_LEVEL) {
+            return groups;
+        }
+        Map<String, Long> counts = partitions.stream()
+                .collect(Collectors.groupingBy(stream -> stream.group().name(), Collectors.counting()));
+        long fewest = groups.stream()
+                .mapToLong(group -> counts.getOrDefault(group, 0L))
+                .min()
+                .orElse(0);
+        return groups.stream()
+                .filter(group -> counts.getOrDefault(group, 0L) == fewest)
+                .toList();
     }
 
     /// The allowed group with the fewest streams; the first by name among equals.
@@ -531,6 +588,22 @@ final class MetaState {
                 .toList();
     }
 
+    List<Move> moves() {
+        return moves.all();
+    }
+
+    /// Groups with a stream in any phase, or with a part in a move.
+    Set<GroupId> groupsInUse() {
+        Set<GroupId> used = new HashSet<>();
+        streamCount.forEach((group, count) -> {
+            if (count > 0) {
+                used.add(new GroupId(group));
+            }
+        });
+        moves.all().forEach(move -> used.addAll(List.of(move.from(), move.to(), move.destination())));
+        return used;
+    }
+
     UserTable users() {
         return users;
     }
@@ -560,7 +633,8 @@ final class MetaState {
                 users.version(),
                 List.copyOf(users.byName().values()),
                 List.copyOf(schemas.values()),
-                terms.all());
+                terms.all(),
+                featureLevel < StreamMoves.FEATURE_LEVEL ? null : moves.all());
     }
 
     void restore(Image image, long usersRevision) {
@@ -572,6 +646,7 @@ final class MetaState {
         streamCount.clear();
         nextId = image.nextId();
         image.owners().forEach(this::put);
+        moves.restore(Objects.requireNonNullElse(image.moves(), List.of()));
         users = UserTable.of(image.usersVersion(), usersRevision, image.users());
         schemas.clear();
         List<SchemaRef> kept = image.schemas();
@@ -592,5 +667,34 @@ final class MetaState {
     static String firstToken(String subject) {
         int dot = subject.indexOf('.');
         return dot < 0 ? subject : subject.substring(0, dot);
+    }
+
+    private final class Placements implements MoveTable.Placements {
+        @Override
+        public @Nullable StreamRef find(long streamId, String name) {
+            Owner owner = streamsByName.get(name);
+            return owner == null || owner.phase() != Phase.READY
+                    ? null
+                    : owner.streams().stream()
+                            .filter(stream -> stream.id() == streamId)
+                            .findAny()
+                            .orElse(null);
+        }
+
+        @Override
+        public boolean acceptsStreams(GroupId group) {
+            return !group.equals(GroupId.META);
+        }
+
+        @Override
+        public void place(StreamRef stream, GroupId group) {
+            Owner owner = Objects.requireNonNull(streamsByName.get(stream.name()));
+            replace(owner, owner.with(stream, group));
+        }
+
+        @Override
+        public long nextEpoch() {
+            return nextId++;
+        }
     }
 }

@@ -48,7 +48,15 @@ public final class NameChanges implements MetaClient {
         CompletableFuture<Void> await(long index);
     }
 
+    /// Narrows the groups that may hold new streams to those that should.
+    public interface GroupChoice {
+        GroupChoice ALL = (groups, _) -> CompletableFuture.completedFuture(groups);
+
+        CompletableFuture<List<String>> choose(List<String> groups, int streams);
+    }
+
     private final Placement placement;
+    private final GroupChoice choice;
     private final MetaProposer meta;
     private final FeatureLevel features;
     private final GroupClient groups;
@@ -60,8 +68,9 @@ public final class NameChanges implements MetaClient {
             MetaProposer meta,
             FeatureLevel features,
             GroupClient groups,
-            AppliedEverywhere applied) {
-        this(placement, meta, features, groups, applied, Patience.OF_CLIENTS);
+            AppliedEverywhere applied,
+            GroupChoice choice) {
+        this(placement, meta, features, groups, applied, choice, Patience.OF_CLIENTS);
     }
 
     NameChanges(
@@ -70,8 +79,10 @@ public final class NameChanges implements MetaClient {
             FeatureLevel features,
             GroupClient groups,
             AppliedEverywhere applied,
+            GroupChoice choice,
             Patience patience) {
         this.placement = placement;
+        this.choice = choice;
         this.meta = meta;
         this.features = features;
         this.groups = groups;
@@ -88,10 +99,17 @@ public final class NameChanges implements MetaClient {
         if (!placement.allows(config.replicas())) {
             return failed(placement.refusal(config.replicas()));
         }
-        MetaCommand create = new MetaCommand.CreateStream(config, placement.candidates(config.replicas(), groups));
         ChangeSteps steps = steps(patience.streams());
-        return steps.inTime(change(steps, create, reply -> finishCreate(steps, owner(reply), reply.existed(), config))
+        return steps.inTime(candidates(config.replicas(), 1)
+                .thenCompose(allowed -> steps.followingMoves(() -> change(
+                        steps,
+                        new MetaCommand.CreateStream(config, allowed),
+                        reply -> finishCreate(steps, owner(reply), reply.existed(), config))))
                 .thenApply(NameChanges::stream));
+    }
+
+    private CompletableFuture<List<String>> candidates(int replicas, int streams) {
+        return choice.choose(placement.candidates(replicas, groups), streams);
     }
 
     @Override
@@ -121,15 +139,12 @@ public final class NameChanges implements MetaClient {
         // The part below a millisecond tells this creation from others of the same name at the same moment.
         long now = System.currentTimeMillis() * 1_000_000
                 + ThreadLocalRandom.current().nextInt(1_000_000);
-        MetaCommand create = new MetaCommand.CreateStation(
-                name,
-                settings,
-                partitions.getFirst(),
-                placement.candidates(settings.replicas(), groups),
-                createdBy,
-                now);
         ChangeSteps steps = steps(patience.stations());
-        return steps.inTime(change(steps, create, reply -> finishCreate(steps, owner(reply), reply.existed(), null))
+        return steps.inTime(candidates(settings.replicas(), settings.partitionCount())
+                .thenApply(allowed ->
+                        new MetaCommand.CreateStation(name, settings, partitions.getFirst(), allowed, createdBy, now))
+                .thenCompose(create ->
+                        change(steps, create, reply -> finishCreate(steps, owner(reply), reply.existed(), null)))
                 .thenApply(result -> made(map(result, NameChanges::station), now)));
     }
 
@@ -145,7 +160,8 @@ public final class NameChanges implements MetaClient {
         long token = ThreadLocalRandom.current().nextLong();
         ChangeSteps steps = steps(patience.streams());
         MetaCommand begin = new MetaCommand.BeginUpdate(config, token);
-        return steps.inTime(change(steps, begin, reply -> finishUpdate(steps, owner(reply), config, token))
+        return steps.inTime(steps.followingMoves(
+                        () -> change(steps, begin, reply -> finishUpdate(steps, owner(reply), config, token)))
                 .thenApply(NameChanges::stream));
     }
 
@@ -154,11 +170,15 @@ public final class NameChanges implements MetaClient {
     private CompletableFuture<Result<MetaState.Owner>> finishUpdate(
             ChangeSteps steps, MetaState.Owner owner, StreamConfig config, long token) {
         StreamRef stream = owner.streams().getFirst();
-        return steps.data(stream.group(), new PartitionCommand.UpdateStream(stream.id(), config))
+        return steps.data(
+                        stream.group(),
+                        new PartitionCommand.UpdateStream(stream.id(), config.withReplicas(stream.replicas())))
                 .thenCompose(outcome -> {
                     boolean taken = outcome instanceof Outcome.Done;
-                    if (!taken && errorOf(outcome).equals(UNAVAILABLE)) {
-                        return failed(UNAVAILABLE);
+                    if (!taken
+                            && (errorOf(outcome).equals(UNAVAILABLE)
+                                    || errorOf(outcome).equals(JetStreamErrors.STREAM_IS_MOVING))) {
+                        return failed(errorOf(outcome));
                     }
                     return change(
                             steps,
@@ -194,8 +214,9 @@ public final class NameChanges implements MetaClient {
         ChangeSteps steps = steps(patience.stations());
         MetaCommand begin = new MetaCommand.BeginStationUpdate(name, change, partition, token);
         // Another update may begin ten seconds after this one: by then nothing of it may be on its way.
-        return steps.inTime(change(
-                        steps, begin, reply -> finishStationUpdate(steps(patience.streams()), owner(reply), token))
+        return steps.inTime(steps(patience.streams())
+                .followingMoves(() -> change(
+                        steps, begin, reply -> finishStationUpdate(steps(patience.streams()), owner(reply), token)))
                 .thenApply(result -> map(result, NameChanges::station)));
     }
 

@@ -18,6 +18,11 @@ public record Placement(int nodes, List<GroupId> groups) {
         groups = List.copyOf(groups);
     }
 
+    /// The number of replicas of the streams in a data group.
+    static int replicas(GroupId group) {
+        return group.name().charAt(1) - '0';
+    }
+
     boolean allows(int replicas) {
         return replicas == 1 || (replicas == 3 && nodes >= 3) || (replicas == 5 && nodes == 5);
     }

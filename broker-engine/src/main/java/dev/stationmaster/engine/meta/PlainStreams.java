@@ -11,7 +11,7 @@ final class PlainStreams {
         return new StationRef(
                 owner.id(),
                 owner.name(),
-                settings(owner.template()),
+                settings(owner.configOf(owner.streams().getFirst())),
                 owner.streams(),
                 owner.createdBy(),
                 owner.createdNanos());

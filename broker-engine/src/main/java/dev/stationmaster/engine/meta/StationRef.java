@@ -30,7 +30,23 @@ public record StationRef(
             String dlsStation,
             boolean tieredStorage,
             String schema,
-            boolean enforced) {}
+            boolean enforced) {
+        Settings withReplicas(int count) {
+            return new Settings(
+                    retentionType,
+                    retentionValue,
+                    storage,
+                    count,
+                    idempotencyWindowMillis,
+                    partitionCount,
+                    dlsPoison,
+                    dlsSchemaverse,
+                    dlsStation,
+                    tieredStorage,
+                    schema,
+                    enforced);
+        }
+    }
 
     /// Settings that are to change, null for those that stay as they are by then: changes at the same time keep each
     /// other's.

@@ -16,21 +16,21 @@ public interface StreamMoves {
     int FEATURE_LEVEL = 3;
 
     /// Moves all partitions of a station, or else the plain stream of that name, to groups of so many replicas.
+    ///
+    /// @param name `stream:NAME` always names a plain stream
     CompletableFuture<Result<List<StreamMove>>> changeReplicas(String name, int replicas, boolean dryRun);
 
-    /// Moves a stream to a group of the same size that does not include the node.
-    CompletableFuture<Result<List<StreamMove>>> removePeer(String stream, int node);
+    /// Moves a stream to a group of the same size that does not include the node of this name.
+    CompletableFuture<Result<List<StreamMove>>> removePeer(String stream, String server);
 
     /// Evens out the load of groups of the same size.
     CompletableFuture<Result<List<StreamMove>>> rebalance(boolean dryRun);
 
-    /// Moves every stream that is not in one of the `remaining` groups to one of them: of the same size if there is
-    /// one, else of the largest smaller size. A move to a group that does not remain is redirected. Streams that are
-    /// being created or changed are left out, so repeat the call until [#groupsInUse] has only remaining groups.
+    /// Moves all streams to the remaining groups, each to one of the same size or else of the next smaller size.
+    /// Streams that are being created are left out, so repeat the call until only remaining groups are in use.
     CompletableFuture<Result<List<StreamMove>>> drain(List<GroupId> remaining, boolean dryRun);
 
-    /// Groups that hold a stream in any phase, are the source or target of a move, or have dead letters of a moved
-    /// stream left, as far as this node has applied the meta group.
+    /// Groups that hold a stream in any phase or are the source or target of a move, according to this node.
     Set<GroupId> groupsInUse();
 
     /// The moves in progress.

@@ -10,18 +10,22 @@ import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.Append;
 import dev.stationmaster.engine.replication.PartitionCommand.AppendCopy;
+import dev.stationmaster.engine.replication.PartitionCommand.BeginImport;
 import dev.stationmaster.engine.replication.PartitionCommand.CreateStream;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteMarkedConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteMessage;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteStream;
+import dev.stationmaster.engine.replication.PartitionCommand.ImportPart;
 import dev.stationmaster.engine.replication.PartitionCommand.MoveConsumer;
+import dev.stationmaster.engine.replication.PartitionCommand.MoveStep;
 import dev.stationmaster.engine.replication.PartitionCommand.OutboxDone;
 import dev.stationmaster.engine.replication.PartitionCommand.Progress;
 import dev.stationmaster.engine.replication.PartitionCommand.PurgeStream;
 import dev.stationmaster.engine.replication.PartitionCommand.PutConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
+import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
 import dev.stationmaster.engine.replication.PartitionCommand.Tick;
 import dev.stationmaster.engine.replication.PartitionCommand.UpdateStream;
 import dev.stationmaster.engine.replication.PartitionCommand.UploadBegin;
@@ -32,6 +36,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.UploadPart;
 import dev.stationmaster.engine.storage.FlushTarget;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.OriginCopy;
+import dev.stationmaster.engine.stream.StreamConfig;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -45,9 +50,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// State of a data group: its streams, the outbox of dead letters, uploads. Confined to the group loop.
@@ -60,6 +67,10 @@ public final class DataMachine implements GroupMachine, Partitions {
     /// Ends with the pending erasures; written only while there are some.
     private static final int ERASURES_IMAGE_VERSION = 2;
 
+    /// Begins with the records of moves, and ends as version 2; written once the group has taken part in a move.
+    private static final int MOVES_IMAGE_VERSION = 3;
+
+    private final GroupScope context;
     private final StreamDirectories directories;
 
     private final Compactor compactor;
@@ -70,6 +81,7 @@ public final class DataMachine implements GroupMachine, Partitions {
     private final DeadLetterOutbox outbox = new DeadLetterOutbox(DeadLetterOutbox.BYTES_MAX);
     private final Uploads uploads = new Uploads();
     private final StreamMemory memory = new StreamMemory();
+    private final GroupMoves moves = new GroupMoves(new MovingStreams());
 
     /// At or below the earliest group time at which something is due.
     private long dueNanos = Long.MAX_VALUE;
@@ -86,6 +98,9 @@ public final class DataMachine implements GroupMachine, Partitions {
     /// Of the entry that is applied now.
     private long index;
 
+    /// Of the batch that is applied now.
+    private int origin;
+
     /// Streams that the image under way names.
     private List<Imaged> imaged = List.of();
 
@@ -94,7 +109,9 @@ public final class DataMachine implements GroupMachine, Partitions {
     /// One stream here.
     private static final class Held {
         final Partition partition;
+        final Path directory;
         final SubjectMaps maps = new SubjectMaps();
+        final PublishRate rate = new PublishRate();
 
         boolean deleted;
         long storedFirst;
@@ -102,7 +119,8 @@ public final class DataMachine implements GroupMachine, Partitions {
         long lastEntry;
         long knownFirst;
 
-        Held(Partition partition) {
+        Held(Partition partition, Path directory) {
+            this.directory = directory;
             this.partition = partition;
             this.knownFirst = partition.stats().firstSequence();
         }
@@ -133,6 +151,7 @@ public final class DataMachine implements GroupMachine, Partitions {
     }
 
     private DataMachine(GroupScope context, Path directory, LeaderSide.Factory leaderSides, Duration scrubInterval) {
+        this.context = context;
         this.repair = new ReplicaRepair(context, scrubInterval);
         this.directories = new StreamDirectories(directory);
         this.compactor = new Compactor(context);
@@ -142,7 +161,20 @@ public final class DataMachine implements GroupMachine, Partitions {
 
     @Override
     public Collection<? extends PartitionView> all() {
-        return streams.values().stream().map(held -> held.partition).toList();
+        return streams.values().stream()
+                .map(held -> held.partition)
+                .filter(partition -> !moves.isArriving(partition.streamId()))
+                .toList();
+    }
+
+    @Override
+    public boolean isMoving(long streamId) {
+        return moves.isMoving(streamId);
+    }
+
+    @Override
+    public boolean isArriving(long streamId) {
+        return moves.isArriving(streamId);
     }
 
     @Override
@@ -175,6 +207,11 @@ public final class DataMachine implements GroupMachine, Partitions {
     @Override
     public long heapBytes() {
         return memory.heapBytes();
+    }
+
+    @Override
+    public void onBatch(int origin) {
+        this.origin = origin;
     }
 
     @Override
@@ -212,6 +249,7 @@ public final class DataMachine implements GroupMachine, Partitions {
                     Outcome outcome = held.partition.deleteMessage(delete.sequence());
                     if (delete.erase() && outcome instanceof Outcome.Done) {
                         compactor.erase(held.partition, delete.sequence());
+                        moves.onErased(delete.streamId(), delete.sequence());
                     }
                     tell(new Effect.StreamChanged(held.partition));
                     return outcome;
@@ -239,6 +277,10 @@ public final class DataMachine implements GroupMachine, Partitions {
                 yield Outcome.Done.EMPTY;
             }
             case Tick _ -> Outcome.Done.EMPTY;
+            case MoveStep step -> moves.apply(step, groupTimeNanos);
+            case BeginImport begin -> moves.beginImport(begin);
+            case ImportPart part -> moves.importPart(part);
+            case ResumePublishing resume -> moves.resumePublishing(resume.streamId(), origin);
             case UploadBegin begin -> begin(begin, groupTimeNanos);
             case UploadPart part ->
                 uploads.add(part) ? Outcome.Done.EMPTY : refused("upload " + part.uploadId() + " is unknown");
@@ -257,16 +299,21 @@ public final class DataMachine implements GroupMachine, Partitions {
 
     private Outcome append(
             long streamId, String subject, byte[] headers, byte[] payload, HeaderRules rules, long groupTimeNanos) {
+        if (moves.tryRefusePublish(streamId, origin)) {
+            return GroupMoves.MOVING;
+        }
+        long timeNanos = moves.timeOf(streamId, groupTimeNanos);
         return inStream(streamId, held -> {
+            held.rate.add(headers.length + payload.length, groupTimeNanos);
             held.maps.follow(held.partition.config());
             String stored = held.maps.stored(subject);
             boolean republishes = leading && held.maps.republishes();
             long lastOfSubject = republishes ? held.partition.lastSequenceOf(stored) : 0;
-            Outcome outcome = held.partition.append(stored, headers, payload, rules, groupTimeNanos);
+            Outcome outcome = held.partition.append(stored, headers, payload, rules, timeNanos);
             if (outcome instanceof Outcome.Stored(long sequence)) {
                 held.onStored(sequence, index);
                 if (republishes) {
-                    republish(held, lastOfSubject, sequence, stored, headers, payload, groupTimeNanos);
+                    republish(held, lastOfSubject, sequence, stored, headers, payload, timeNanos);
                 }
             }
             // Who publishes to such a stream is not answered.
@@ -285,14 +332,16 @@ public final class DataMachine implements GroupMachine, Partitions {
             long groupTimeNanos) {
         return inStream(streamId, held -> {
             held.maps.follow(held.partition.config());
+            held.rate.add(headers.length + payload.length, groupTimeNanos);
+            long timeNanos = moves.timeOf(streamId, groupTimeNanos);
             String stored = copy.isMirror() ? subject : held.maps.stored(subject);
             boolean republishes = leading && held.maps.republishes();
             long lastOfSubject = republishes ? held.partition.lastSequenceOf(stored) : 0;
-            Outcome outcome = held.partition.appendCopy(copy, stored, headers, payload, rules, groupTimeNanos);
+            Outcome outcome = held.partition.appendCopy(copy, stored, headers, payload, rules, timeNanos);
             if (outcome instanceof Outcome.Stored(long sequence)) {
                 held.onStored(sequence, index);
                 if (republishes) {
-                    long time = copy.isMirror() ? copy.timeNanos() : groupTimeNanos;
+                    long time = copy.isMirror() ? copy.timeNanos() : timeNanos;
                     republish(held, lastOfSubject, sequence, stored, headers, payload, time);
                 }
             }
@@ -316,30 +365,42 @@ public final class DataMachine implements GroupMachine, Partitions {
     }
 
     private Outcome create(CreateStream create, long groupTimeNanos) {
+        if (moves.isMoving(create.streamId())) {
+            return GroupMoves.MOVING;
+        }
         Held known = streams.get(create.streamId());
         if (known != null) {
             return known.partition.config().equals(create.config())
                     ? Outcome.Done.EMPTY
                     : new Outcome.Refused(JetStreamErrors.STREAM_NAME_ALREADY_IN_USE_WITH_A_DIFFERENT);
         }
-        Path directory = directories.fresh(create.streamId());
-        Held held = hold(Partition.create(create.streamId(), create.config(), groupTimeNanos, directory));
-        streams.put(create.streamId(), held);
-        compactor.add(held.partition);
+        Held held = add(create.streamId(), create.config(), groupTimeNanos);
         byName.put(held.name(), held);
         touched.add(held);
         tell(new Effect.StreamCreated(held.partition));
         return Outcome.Done.EMPTY;
     }
 
-    private Held hold(Partition partition) {
+    private Held add(long streamId, StreamConfig config, long createdNanos) {
+        Path directory = directories.fresh(streamId, moves.directoryEpoch(streamId));
+        return hold(Partition.create(streamId, config, createdNanos, directory), directory);
+    }
+
+    private Held hold(Partition partition, Path directory) {
         repair.add(partition);
-        return new Held(partition);
+        compactor.add(partition);
+        Held held = new Held(partition, directory);
+        streams.put(partition.streamId(), held);
+        return held;
     }
 
     private Outcome update(UpdateStream update, long groupTimeNanos) {
         return inStream(update.streamId(), held -> {
-            Outcome outcome = held.partition.update(update.config(), groupTimeNanos);
+            // A move may have changed the replicas since the update began.
+            StreamConfig config = moves.hasRecord(update.streamId())
+                    ? update.config().withReplicas(held.partition.config().replicas())
+                    : update.config();
+            Outcome outcome = held.partition.update(config, groupTimeNanos);
             if (outcome instanceof Outcome.Done) {
                 tell(new Effect.StreamUpdated(held.partition));
             }
@@ -348,9 +409,18 @@ public final class DataMachine implements GroupMachine, Partitions {
     }
 
     private Outcome delete(long streamId) {
+        Held held = remove(streamId);
+        moves.onDeleted(streamId);
+        if (held != null) {
+            tell(new Effect.StreamDeleted(held.partition));
+        }
+        return Outcome.Done.EMPTY;
+    }
+
+    private @Nullable Held remove(long streamId) {
         Held held = streams.remove(streamId);
         if (held == null) {
-            return Outcome.Done.EMPTY;
+            return null;
         }
         held.deleted = true;
         memory.onDeleted(streamId);
@@ -360,9 +430,8 @@ public final class DataMachine implements GroupMachine, Partitions {
         outbox.removeStream(streamId);
         compactor.remove(held.partition);
         held.partition.close();
-        directories.dropAfterCheckpoint(streamId);
-        tell(new Effect.StreamDeleted(held.partition));
-        return Outcome.Done.EMPTY;
+        directories.dropAfterCheckpoint(held.directory);
+        return held;
     }
 
     private Outcome putConsumer(PutConsumer put, long groupTimeNanos) {
@@ -386,7 +455,10 @@ public final class DataMachine implements GroupMachine, Partitions {
     }
 
     private Outcome progress(Progress progress, long groupTimeNanos) {
-        return inStream(progress.streamId(), held -> {
+        if (!moves.acceptsProgress(progress.streamId())) {
+            return GroupMoves.MOVING;
+        }
+        return change(progress.streamId(), held -> {
             held.partition.applyProgress(progress.consumer(), progress.progress(), one -> {
                 LeaderSide.DeadLetter letter = outbox.add(progress.streamId(), one, groupTimeNanos);
                 tell(
@@ -451,6 +523,10 @@ public final class DataMachine implements GroupMachine, Partitions {
     }
 
     private Outcome inStream(long streamId, Function<Held, Outcome> change) {
+        return moves.isMoving(streamId) ? GroupMoves.MOVING : change(streamId, change);
+    }
+
+    private Outcome change(long streamId, Function<Held, Outcome> change) {
         Held held = streams.get(streamId);
         if (held == null) {
             return new Outcome.Refused(JetStreamErrors.STREAM_NOT_FOUND);
@@ -478,7 +554,7 @@ public final class DataMachine implements GroupMachine, Partitions {
     public void endOfEntry() {
         for (Held held : touched) {
             held.partition.flushWrites();
-            dueNanos = Math.min(dueNanos, held.partition.nextDueNanos());
+            dueNanos = Math.min(dueNanos, nextDueNanos(held));
             memory.onChanged(held.partition);
         }
         if (leading) {
@@ -498,12 +574,13 @@ public final class DataMachine implements GroupMachine, Partitions {
         changed = new LinkedHashSet<>();
         for (Effect effect : due) {
             if (effect instanceof Effect.StreamDeleted
+                    || effect instanceof Effect.StreamSealed
                     || streams.containsKey(effect.partition().streamId())) {
                 leaderSide.carryOut(effect);
             }
         }
         for (Held held : streamsDue) {
-            if (!held.deleted) {
+            if (!held.deleted && !moves.isMoving(held.partition.streamId())) {
                 tellMessages(held);
             }
         }
@@ -526,26 +603,35 @@ public final class DataMachine implements GroupMachine, Partitions {
         return dueNanos;
     }
 
+    private long nextDueNanos(Held held) {
+        return moves.isMoving(held.partition.streamId()) ? Long.MAX_VALUE : held.partition.nextDueNanos();
+    }
+
     @Override
     public void expire(long groupTimeNanos) {
         uploads.expire(groupTimeNanos);
         long due = uploads.nextDueNanos();
         for (Held held : streams.values()) {
-            if (held.partition.nextDueNanos() <= groupTimeNanos) {
+            if (nextDueNanos(held) <= groupTimeNanos) {
                 held.partition.expire(groupTimeNanos);
                 memory.onChanged(held.partition);
                 held.partition.flushWrites();
                 tell(new Effect.StreamChanged(held.partition));
             }
-            due = Math.min(due, held.partition.nextDueNanos());
+            due = Math.min(due, nextDueNanos(held));
         }
         dueNanos = due;
     }
 
     @Override
     public void writeImage(DataOutput out) throws IOException {
-        boolean erasures = compactor.hasErasuresToWrite();
-        out.writeByte(erasures ? ERASURES_IMAGE_VERSION : IMAGE_VERSION);
+        boolean erasures = compactor.hasErasuresToWrite() || !moves.isEmpty();
+        if (moves.isEmpty()) {
+            out.writeByte(erasures ? ERASURES_IMAGE_VERSION : IMAGE_VERSION);
+        } else {
+            out.writeByte(MOVES_IMAGE_VERSION);
+            moves.writeImage(out);
+        }
         outbox.writeImage(out);
         uploads.writeImage(out);
         out.writeInt(streams.size());
@@ -594,23 +680,28 @@ public final class DataMachine implements GroupMachine, Partitions {
 
     @Override
     public void restore(DataInput in) throws IOException {
-        int version = Fields.readVersion(in, ERASURES_IMAGE_VERSION, "a data group's checkpoint");
+        int version = Fields.readVersion(in, MOVES_IMAGE_VERSION, "a data group's checkpoint");
+        if (version >= MOVES_IMAGE_VERSION) {
+            moves.restore(in);
+        }
         outbox.restore(in);
         uploads.restore(in);
         int count = in.readInt();
         for (int i = 0; i < count; i++) {
             long streamId = in.readLong();
 
-            Held held = hold(Partition.restore(in, directories.of(streamId)));
-            streams.put(streamId, held);
-            compactor.add(held.partition);
+            Path directory = directories.of(streamId, moves.directoryEpoch(streamId));
+            Held held = hold(Partition.restore(in, directory), directory);
             memory.onChanged(held.partition);
-            byName.put(held.name(), held);
+            if (!moves.isArriving(streamId)) {
+                byName.put(held.name(), held);
+            }
         }
         if (version >= ERASURES_IMAGE_VERSION) {
             compactor.restoreErasures(in);
         }
-        directories.keepOnly(streams.keySet());
+        directories.keepOnly(
+                streams.values().stream().map(held -> held.directory).collect(Collectors.toSet()));
         compactor.start();
         // Whatever is due shows at the first entry.
         dueNanos = 0;
@@ -653,6 +744,16 @@ public final class DataMachine implements GroupMachine, Partitions {
 
     @Override
     public byte[] onReplicaRequest(byte[] request) {
+        if (request[0] == RepairProtocol.PAGE) {
+            return moves.readPage(ByteBuffer.wrap(request, 1, request.length - 1));
+        }
+        if (request[0] == RepairProtocol.LOADS) {
+            long now = context.leaderTimeNanos();
+            return StreamLoad.writeAll(streams.values().stream()
+                    .map(held -> new StreamLoad(
+                            held.partition.streamId(), held.partition.bytes(), held.rate.bytesPerSecond(now)))
+                    .toList());
+        }
         if (request.length == 1 && request[0] == RepairProtocol.USAGE) {
             return streams.values().stream()
                     .map(held -> ReplicaUsage.of(held.partition))
@@ -672,5 +773,53 @@ public final class DataMachine implements GroupMachine, Partitions {
         compactor.close();
         repair.stop();
         streams.values().forEach(held -> held.partition.close());
+    }
+
+    private final class MovingStreams implements GroupMoves.Streams {
+        @Override
+        public @Nullable Partition find(long streamId) {
+            Held held = streams.get(streamId);
+            return held == null ? null : held.partition;
+        }
+
+        @Override
+        public void addCopy(BeginImport begin) {
+            add(begin.streamId(), begin.config(), begin.createdNanos());
+        }
+
+        @Override
+        public void resume(Partition stream) {
+            Held held = Objects.requireNonNull(streams.get(stream.streamId()));
+            byName.put(held.name(), held);
+            held.lastEntry = index;
+            held.storedFirst = 0;
+            touched.add(held);
+            tell(new Effect.StreamResumed(stream));
+        }
+
+        @Override
+        public void discard(long streamId) {
+            remove(streamId);
+        }
+
+        @Override
+        public void erase(Partition stream, long sequence) {
+            compactor.erase(stream, sequence);
+        }
+
+        @Override
+        public long deadLetters(long streamId) {
+            return outbox.count(streamId);
+        }
+
+        @Override
+        public void onChanged(Partition stream) {
+            touched.add(Objects.requireNonNull(streams.get(stream.streamId())));
+        }
+
+        @Override
+        public void emit(Effect effect) {
+            tell(effect);
+        }
     }
 }

@@ -60,6 +60,12 @@ final class DeadLetterOutbox {
         }
     }
 
+    long count(long streamId) {
+        return entries.values().stream()
+                .filter(entry -> entry.streamId == streamId)
+                .count();
+    }
+
     void removeStream(long streamId) {
         entries.values().removeIf(entry -> {
             boolean gone = entry.streamId == streamId;

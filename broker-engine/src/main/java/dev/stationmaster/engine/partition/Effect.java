@@ -12,6 +12,15 @@ public sealed interface Effect {
 
     record StreamDeleted(PartitionView partition) implements Effect {}
 
+    /// The stream is about to move: its consumers' progress is to be recorded, and nothing more delivered.
+    record StreamFrozen(PartitionView partition) implements Effect {}
+
+    /// The frozen stream accepts no more progress.
+    record StreamSealed(PartitionView partition) implements Effect {}
+
+    /// The stream has moved here, or its move was undone.
+    record StreamResumed(PartitionView partition) implements Effect {}
+
     /// Messages were removed other than by a consumer's progress, or the stream was restored.
     record StreamChanged(PartitionView partition) implements Effect {}
 

@@ -529,7 +529,8 @@ public final class Partition implements PartitionView {
         return !halted.isEmpty();
     }
 
-    private Outcome change(Supplier<Outcome> change) {
+    /// Runs a change, and halts the partition if it violates an invariant.
+    Outcome change(Supplier<Outcome> change) {
         if (isHalted()) {
             return refuseHalted();
         }
@@ -590,6 +591,14 @@ public final class Partition implements PartitionView {
         } catch (DamagedRecordException _) {
             return files.segments().estimatedTimeOf(stream.firstSequence());
         }
+    }
+
+    StreamState state() {
+        return stream;
+    }
+
+    ConsumerTable consumerTable() {
+        return consumers;
     }
 
     StreamFiles files() {

@@ -14,4 +14,10 @@ public interface Partitions {
     /// Index of the log entry with the stream's last message: who has it has all of them. 0 when none was stored since
     /// this node started.
     long lastEntry(PartitionView stream);
+
+    /// Whether the stream is frozen here, is being copied here, or has moved to another group.
+    boolean isMoving(long streamId);
+
+    /// Whether the stream is being copied here.
+    boolean isArriving(long streamId);
 }

@@ -15,12 +15,18 @@ import java.util.List;
 ///  DIGEST   kind:u8 | stream id:u64 | see ReplicaDigest
 ///  USAGE    kind:u8
 ///           reply: the components of ReplicaUsage, each u64
+///  PAGE     kind:u8 | stream id:u64 | epoch:u64 | after:u64 | through:u64
+///           reply: see MovePages
+///  LOADS    kind:u8
+///           reply: the components of StreamLoad for each stream, each u64
 /// ```
 final class RepairProtocol {
     static final byte RECORDS = 1;
     static final byte IDS = 2;
     static final byte DIGEST = 3;
     static final byte USAGE = 4;
+    static final byte PAGE = 5;
+    static final byte LOADS = 6;
     static final int BATCH_RECORDS_MAX = 256;
 
     /// A batch ends with the record that passes this.

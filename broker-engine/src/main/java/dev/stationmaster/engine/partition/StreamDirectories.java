@@ -28,13 +28,15 @@ final class StreamDirectories {
         this.base = base;
     }
 
-    Path of(long streamId) {
-        return base.resolve(Long.toUnsignedString(streamId));
+    /// @param epoch of the move that brought the stream here, 0 if it was created here. A stream that returns must not
+    ///     reuse a directory that a checkpoint still refers to.
+    Path of(long streamId, long epoch) {
+        return base.resolve(Long.toUnsignedString(streamId) + (epoch == 0 ? "" : "-" + epoch));
     }
 
     /// Where a new stream has its files; there are none, and the directory is made with the first.
-    Path fresh(long streamId) {
-        Path directory = of(streamId);
+    Path fresh(long streamId, long epoch) {
+        Path directory = of(streamId, epoch);
         try {
             delete(directory);
             return directory;
@@ -44,8 +46,8 @@ final class StreamDirectories {
         }
     }
 
-    void dropAfterCheckpoint(long streamId) {
-        dropped.add(of(streamId));
+    void dropAfterCheckpoint(Path directory) {
+        dropped.add(directory);
     }
 
     void onImage() {
@@ -62,7 +64,7 @@ final class StreamDirectories {
     }
 
     /// Removes the directories of streams that the restored state does not name.
-    void keepOnly(Set<Long> streamIds) throws IOException {
+    void keepOnly(Set<Path> kept) throws IOException {
         if (!Files.isDirectory(base)) {
             return;
         }
@@ -72,7 +74,7 @@ final class StreamDirectories {
         }
         for (Path directory : found) {
             String name = directory.getFileName().toString();
-            if (name.matches("\\d+") && !streamIds.contains(Long.parseUnsignedLong(name))) {
+            if (name.matches("\\d+(-\\d+)?") && !kept.contains(directory)) {
                 delete(directory);
             }
         }

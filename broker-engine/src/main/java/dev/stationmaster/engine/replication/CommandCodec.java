@@ -6,18 +6,22 @@ import dev.stationmaster.engine.consumer.ConsumerProgressCodec;
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.replication.PartitionCommand.Append;
 import dev.stationmaster.engine.replication.PartitionCommand.AppendCopy;
+import dev.stationmaster.engine.replication.PartitionCommand.BeginImport;
 import dev.stationmaster.engine.replication.PartitionCommand.CreateStream;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteMarkedConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteMessage;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteStream;
+import dev.stationmaster.engine.replication.PartitionCommand.ImportPart;
 import dev.stationmaster.engine.replication.PartitionCommand.MoveConsumer;
+import dev.stationmaster.engine.replication.PartitionCommand.MoveStep;
 import dev.stationmaster.engine.replication.PartitionCommand.OutboxDone;
 import dev.stationmaster.engine.replication.PartitionCommand.Progress;
 import dev.stationmaster.engine.replication.PartitionCommand.PurgeStream;
 import dev.stationmaster.engine.replication.PartitionCommand.PutConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
+import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
 import dev.stationmaster.engine.replication.PartitionCommand.Tick;
 import dev.stationmaster.engine.replication.PartitionCommand.UpdateStream;
 import dev.stationmaster.engine.replication.PartitionCommand.UploadBegin;
@@ -41,7 +45,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Bytes of [PartitionCommand]s: `kind:u8 | version:u8 | fields`, and apart from them the payload, which only
-/// [Append], [AppendCopy] and [UploadPart] have. What stands here for a kind and version is on disks: a change is a new
+/// messages and parts have. What stands here for a kind and version is on disks: a change is a new
 /// version.
 ///
 /// `Append` 1: `streamId:i64 | subjectLength:u16 | headerLength:i32 | subject | headers`.
@@ -81,13 +85,17 @@ public final class CommandCodec {
     private static final int DELETE_MARKED_CONSUMER = 19;
     private static final int MOVE_CONSUMER = 20;
     private static final int UPLOAD_COMMIT_COMMAND = 21;
+    private static final int MOVE_STEP = 22;
+    private static final int BEGIN_IMPORT = 23;
+    private static final int IMPORT_PART = 24;
+    private static final int RESUME_PUBLISHING = 25;
 
     private CommandCodec() {}
 
     /// Whether [#read] knows this kind and version.
     public static boolean understands(int kind, int version) {
         return switch (version) {
-            case VERSION -> kind >= APPEND && kind <= UPLOAD_COMMIT_COMMAND;
+            case VERSION -> kind >= APPEND && kind <= RESUME_PUBLISHING;
             case PLAIN_VERSION ->
                 kind == APPEND || kind == APPEND_COPY || kind == UPLOAD_COMMIT || kind == UPLOAD_COMMIT_COPY;
             case VERSION + LATER, PLAIN_VERSION + LATER -> kind == APPEND_COPY || kind == UPLOAD_COMMIT_COPY;
@@ -104,7 +112,7 @@ public final class CommandCodec {
     /// Whether a command of this kind puts a message, or a part of one, on the disk.
     public static boolean storesMessage(int kind) {
         return switch (kind) {
-            case APPEND, APPEND_COPY, UPLOAD_BEGIN, UPLOAD_PART, UPLOAD_COMMIT, UPLOAD_COMMIT_COPY -> true;
+            case APPEND, APPEND_COPY, UPLOAD_BEGIN, UPLOAD_PART, UPLOAD_COMMIT, UPLOAD_COMMIT_COPY, IMPORT_PART -> true;
             default -> false;
         };
     }
@@ -125,6 +133,7 @@ public final class CommandCodec {
         return switch (command) {
             case Append append -> append.payload();
             case UploadPart part -> part.bytes();
+            case ImportPart part -> part.bytes();
             case AppendCopy copy -> copy.payload();
             default -> NONE;
         };
@@ -245,7 +254,22 @@ public final class CommandCodec {
                     out.writeLong(id);
                 }
             }
-            case Tick _ -> {}
+            case Tick _, ResumePublishing _ -> {}
+            case MoveStep step -> {
+                out.writeLong(step.epoch());
+                Fields.writeEnum(out, step.step());
+            }
+            case BeginImport begin -> {
+                out.writeLong(begin.epoch());
+                out.writeLong(begin.createdNanos());
+                StreamConfigCodec.write(out, begin.config());
+            }
+            case ImportPart part -> {
+                out.writeLong(part.epoch());
+                out.writeInt(part.checksum());
+                out.writeInt(part.offset());
+                out.writeInt(part.totalBytes());
+            }
             case UploadBegin begin -> {
                 out.writeLong(begin.uploadId());
                 Fields.writeText(out, begin.subject());
@@ -301,6 +325,11 @@ public final class CommandCodec {
             case PROGRESS -> new Progress(streamId, Fields.readText(in), ConsumerProgressCodec.read(in));
             case OUTBOX_DONE -> new OutboxDone(readLongs(in));
             case TICK -> new Tick();
+            case MOVE_STEP -> new MoveStep(streamId, in.readLong(), Fields.readEnum(in, PartitionCommand.Step.class));
+            case BEGIN_IMPORT -> new BeginImport(streamId, in.readLong(), in.readLong(), StreamConfigCodec.read(in));
+            case IMPORT_PART ->
+                new ImportPart(streamId, in.readLong(), in.readInt(), in.readInt(), in.readInt(), rest(payload));
+            case RESUME_PUBLISHING -> new ResumePublishing(streamId);
             case UPLOAD_BEGIN ->
                 new UploadBegin(streamId, in.readLong(), Fields.readText(in), Fields.readBytes(in), in.readInt());
             case UPLOAD_COMMIT_COMMAND -> new UploadCommitCommand(streamId, in.readLong());
@@ -396,6 +425,10 @@ public final class CommandCodec {
             case UploadCommitCopy _ -> UPLOAD_COMMIT_COPY;
             case RestoreConsumer _ -> RESTORE_CONSUMER;
             case RestoreDone _ -> RESTORE_DONE;
+            case MoveStep _ -> MOVE_STEP;
+            case BeginImport _ -> BEGIN_IMPORT;
+            case ImportPart _ -> IMPORT_PART;
+            case ResumePublishing _ -> RESUME_PUBLISHING;
         };
     }
 

@@ -111,4 +111,38 @@ public sealed interface PartitionCommand {
     /// Stores the upload as one message, like [AppendCopy].
     record UploadCommitCopy(long streamId, long uploadId, OriginCopy copy, HeaderRules rules)
             implements PartitionCommand {}
+
+    /// One step of a move (docs/architecture.md#moving-a-stream). Repeatable. From feature level 3, like the next
+    /// three.
+    ///
+    /// @param epoch identifies the move; a later move of the stream has a higher one
+    record MoveStep(long streamId, long epoch, Step step) implements PartitionCommand {}
+
+    /// Stored by name.
+    enum Step {
+        /// At the source: reports the last sequence, and makes everything up to it durable.
+        MARK,
+        /// At the source: refuses all changes except the consumers' progress, and reports as [#MARK] does.
+        FREEZE,
+        /// At the source: refuses progress too.
+        SEAL,
+        /// At the target: starts to serve the complete copy.
+        ADOPT,
+        /// At the source: deletes the stream.
+        RELEASE,
+        /// The source serves the stream again; the target deletes its copy.
+        ABORT
+    }
+
+    /// Creates the empty copy of a moving stream at the target, or reports how far it has come.
+    record BeginImport(long streamId, long epoch, long createdNanos, StreamConfig config) implements PartitionCommand {}
+
+    /// A part of a page of the copy. The page is applied with its last part.
+    ///
+    /// @param checksum of the whole page
+    record ImportPart(long streamId, long epoch, int checksum, int offset, int totalBytes, byte[] bytes)
+            implements PartitionCommand {}
+
+    /// The origin has the outcomes of all its publishes to the stream, and repeats the refused ones next.
+    record ResumePublishing(long streamId) implements PartitionCommand {}
 }

@@ -200,6 +200,43 @@ public record StreamConfig(
                 exhaustedCountsAsAcked);
     }
 
+    public StreamConfig withReplicas(int count) {
+        return new StreamConfig(
+                name,
+                description,
+                subjects,
+                retention,
+                maxConsumers,
+                maxMessages,
+                maxBytes,
+                maxAgeNanos,
+                maxMessagesPerSubject,
+                maxMessageSize,
+                discard,
+                discardNewPerSubject,
+                storage,
+                count,
+                noAck,
+                duplicateWindowNanos,
+                compression,
+                firstSequence,
+                allowDirect,
+                sealed,
+                denyDelete,
+                denyPurge,
+                allowRollup,
+                republish,
+                transform,
+                mirror,
+                sources,
+                mirrorDirect,
+                placement,
+                consumerLimits,
+                metadata,
+                holdWithoutConsumersNanos,
+                exhaustedCountsAsAcked);
+    }
+
     /// Whether what its consumers give up becomes a dead letter. Stations have a switch of their own for that.
     public boolean keepsDeadLetters() {
         return KEEP.equals(metadata.get(DEAD_LETTERS));

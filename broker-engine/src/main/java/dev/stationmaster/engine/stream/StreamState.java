@@ -361,6 +361,43 @@ public final class StreamState {
         marks.replace(originMarks);
     }
 
+    /// Stores a message of a stream that is moving here. No limit applies: the source decides what is removed.
+    public void importMessage(long sequence, long timeNanos, String subject, byte[] headers, byte[] payload) {
+        if (messages == 0) {
+            last = sequence - 1;
+        }
+        skipTo(sequence - 1);
+        long size = StoredSize.of(config.storage(), StoredSize.utf8Length(subject), headers.length, payload.length);
+        store(subject, headers, payload, timeNanos, size);
+    }
+
+    /// Remembers a message ID of a stream that is moving here.
+    public void importId(MessageIds.Entry id) {
+        dedupe.add(id.hashHigh(), id.hashLow(), id.sequence(), id.timeNanos(), config.duplicateWindowNanos());
+    }
+
+    /// Removes the imported messages that the source has removed since, and continues with the source's state.
+    public void completeImport(StreamState source) {
+        removeThrough(source.messages == 0 ? last : source.first - 1);
+        for (long at = nextMessage(0); at != 0; ) {
+            long removed = source.deleted.next(at);
+            if (has(removed)) {
+                remove(removed);
+            }
+            at = removed == 0 ? 0 : nextMessage(removed + 1);
+        }
+        skipTo(source.last);
+        last = source.last;
+        if (messages == 0) {
+            first = source.messages == 0 ? source.first : last + 1;
+        }
+        lastTime = source.lastTime;
+        lastMessageId = source.lastMessageId;
+        consumersGoneSince = source.consumersGoneSince;
+        marks.replace(source.marks.toMap());
+        config = source.config.withReplicas(config.replicas());
+    }
+
     /// How far each origin was copied, by source.
     public Map<String, Long> originMarks() {
         return marks.toMap();

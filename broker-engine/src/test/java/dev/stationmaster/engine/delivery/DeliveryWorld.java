@@ -5,6 +5,7 @@ import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.leader.ClusterFacts;
 import dev.stationmaster.engine.leader.GroupLeader;
+import dev.stationmaster.engine.leader.StreamLocator;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.LeaderSide.DeadLetter;
@@ -50,7 +51,8 @@ public final class DeliveryWorld implements DeadLetterSink {
                 "node-1",
                 "",
                 AccountUsage.unlimited(),
-                ClusterFacts.NONE);
+                ClusterFacts.NONE,
+                StreamLocator.NONE);
         group.lead(desk);
     }
 

@@ -355,4 +355,14 @@ public final class FakeGroup implements GroupScope, Partitions {
     public long appliedIndex() {
         return -1;
     }
+
+    @Override
+    public boolean isMoving(long streamId) {
+        return false;
+    }
+
+    @Override
+    public boolean isArriving(long streamId) {
+        return false;
+    }
 }

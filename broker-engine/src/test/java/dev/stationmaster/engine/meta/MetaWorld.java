@@ -30,7 +30,8 @@ final class MetaWorld implements GroupClient {
             this::propose,
             features,
             this,
-            _ -> CompletableFuture.completedFuture(null));
+            _ -> CompletableFuture.completedFuture(null),
+            NameChanges.GroupChoice.ALL);
 
     /// Commands that never reach the log.
     Predicate<MetaCommand> lost = _ -> false;

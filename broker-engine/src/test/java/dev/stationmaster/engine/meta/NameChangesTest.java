@@ -49,6 +49,7 @@ class NameChangesTest {
                 new FeatureLevel(),
                 new Groups(),
                 index -> CompletableFuture.completedFuture(null),
+                NameChanges.GroupChoice.ALL,
                 patience);
     }
 

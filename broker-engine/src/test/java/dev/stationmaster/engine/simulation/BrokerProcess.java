@@ -9,6 +9,7 @@ import dev.stationmaster.engine.group.ReplicaHealth;
 import dev.stationmaster.engine.group.SteppedReplica;
 import dev.stationmaster.engine.leader.ClusterFacts;
 import dev.stationmaster.engine.leader.GroupLeader;
+import dev.stationmaster.engine.leader.StreamLocator;
 import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.origin.Origin;
@@ -121,7 +122,8 @@ final class BrokerProcess implements SteppedReplica.Host {
                 "node-" + node(),
                 "",
                 AccountUsage.unlimited(),
-                ClusterFacts.NONE);
+                ClusterFacts.NONE,
+                StreamLocator.NONE);
     }
 
     // Scheduling.

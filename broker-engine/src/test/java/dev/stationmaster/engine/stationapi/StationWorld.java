@@ -23,6 +23,7 @@ import dev.stationmaster.engine.jsapi.RestoreCalls;
 import dev.stationmaster.engine.jsapi.StreamRestorer;
 import dev.stationmaster.engine.leader.ClusterFacts;
 import dev.stationmaster.engine.leader.GroupLeader;
+import dev.stationmaster.engine.leader.StreamLocator;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.ActiveSchema;
@@ -99,7 +100,8 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
                 "node-1",
                 "",
                 AccountUsage.unlimited(),
-                ClusterFacts.NONE);
+                ClusterFacts.NONE,
+                StreamLocator.NONE);
         group.lead(desk);
         ClientChanges changes = new ClientChanges(entry -> stores.audit().addAll(List.of(entry)), Instant::now);
         Inquiries inquiries = new Inquiries(router, this, 1);
@@ -107,6 +109,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
                         router,
                         this,
                         this,
+                        null,
                         this,
                         inquiries,
                         new RestoreCalls(

@@ -1,0 +1,181 @@
+package dev.stationmaster.engine.meta;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+/// Carries out the recorded moves while this node leads the meta group: a few copy at a time, and each is attempted
+/// until it has ended. It keeps nothing that the next leader needs. Thread-safe; nothing blocks.
+
+public final class StreamMover {
+    private static final Logger LOG = LoggerFactory.getLogger(StreamMover.class);
+
+    private static final int COPYING_MAX = 3;
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+    /// A move that keeps failing for this long with a frozen source is undone, so that the stream is served again.
+    private static final long FROZEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+
+    /// Between undoing a move and starting it again.
+    private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /// How often a waiting move looks whether a deposed leader has frozen its source.
+    private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /// What this leader has tried for one stream.
+    private static final class Progress {
+        boolean running;
+        boolean copying;
+        boolean frozen;
+        int failures;
+        long frozenFailureTicks;
+        long retryTicks;
+        long probeTicks;
+        long restartTicks;
+        String problem = "";
+
+        Progress(long now) {
+            retryTicks = now;
+            probeTicks = now;
+            restartTicks = now;
+        }
+    }
+
+    private final MetaDirectory directory;
+    private final MoveHost host;
+    private final long unflushedNanos;
+
+    /// By stream ID.
+    private final Map<Long, Progress> progress = new HashMap<>();
+
+    private volatile boolean leading;
+    private boolean turnScheduled;
+
+    /// @param unflushed how long a committed entry may lack its fsync: zero, or the cluster's sync interval
+    public StreamMover(MetaDirectory directory, MoveHost host, Duration unflushed) {
+        this.directory = directory;
+        this.host = host;
+        this.unflushedNanos = unflushed.toNanos();
+    }
+
+    /// This node leads the meta group.
+    public void start() {
+        leading = true;
+        wake();
+    }
+
+    public void stop() {
+        leading = false;
+    }
+
+    /// The meta group has applied a change.
+    public synchronized void wake() {
+        if (leading && !turnScheduled && !(directory.moves().isEmpty() && progress.isEmpty())) {
+            turnScheduled = true;
+            host.schedule(0, this::turn);
+        }
+    }
+
+    /// Why moves make no progress, by stream ID.
+    synchronized Map<Long, String> problems() {
+        Map<Long, String> problems = new HashMap<>();
+        progress.forEach((streamId, one) -> problems.put(streamId, one.problem));
+        return problems;
+    }
+
+    private synchronized void turn() {
+        turnScheduled = false;
+        progress.entrySet().removeIf(one -> !one.getValue().running && directory.move(one.getKey()) == null);
+        long now = host.nanos();
+        long free = COPYING_MAX
+                - progress.values().stream().filter(one -> one.copying).count();
+        for (Move move : directory.moves()) {
+            Progress one = progress.computeIfAbsent(move.streamId(), _ -> new Progress(now));
+            if (!leading || one.running || now - one.retryTicks < 0) {
+                continue;
+            }
+            if (move.phase() != Move.Phase.COPYING || one.frozen) {
+                attempt(move, one, MoveAttempt::run);
+            } else if (free > 0 && now - one.restartTicks >= 0) {
+                free--;
+                one.copying = true;
+                attempt(move, one, MoveAttempt::run);
+            } else if (now - one.probeTicks >= 0) {
+                one.probeTicks = now + PROBE_NANOS;
+                attempt(move, one, MoveAttempt::runIfFrozen);
+            }
+        }
+    }
+
+    private void attempt(Move move, Progress one, Function<MoveAttempt, CompletableFuture<?>> run) {
+        one.running = true;
+        MoveAttempt attempt = new MoveAttempt(move, host, unflushedNanos, () -> isCurrent(move));
+        // An attempt that outlasts the timeouts of its steps has overcome the last failure.
+        int failures = one.failures;
+        if (failures > 0) {
+            host.schedule(PROBE_NANOS, () -> clearProblem(one, failures));
+        }
+        var _ = run.apply(attempt)
+                .whenComplete((_, failure) -> host.schedule(0, () -> onEnded(move, one, attempt, failure)));
+    }
+
+    private synchronized void clearProblem(Progress one, int failures) {
+        if (one.running && one.failures == failures) {
+            one.problem = "";
+        }
+    }
+
+    private boolean isCurrent(Move move) {
+        Move now = directory.move(move.streamId());
+        return leading && now != null && now.epoch() == move.epoch() && now.phase() == move.phase();
+    }
+
+    private synchronized void onEnded(Move move, Progress one, MoveAttempt attempt, @Nullable Throwable failure) {
+        one.running = false;
+        one.copying = false;
+        if (failure != null && isCurrent(move)) {
+            onFailed(move, one, attempt, MoveAttempt.causeOf(failure));
+        } else {
+            one.frozen = false;
+            if (move.phase() != Move.Phase.UNDOING && host.nanos() - one.restartTicks >= 0) {
+                one.failures = 0;
+                one.problem = "";
+            }
+            if (failure == null && move.phase() == Move.Phase.SWITCHED) {
+                LOG.info("Moved stream {} from group {} to group {}", move.stream(), move.from(), move.to());
+            }
+        }
+        wake();
+    }
+
+    private void onFailed(Move move, Progress one, MoveAttempt attempt, Throwable failure) {
+        long now = host.nanos();
+        String problem = String.valueOf(failure.getMessage());
+        if (!problem.equals(one.problem)) {
+            LOG.warn("Failed to move stream {} to group {}; will retry: {}", move.stream(), move.to(), problem);
+        }
+        one.problem = problem;
+        if (!one.frozen && attempt.isFrozen()) {
+            one.frozen = true;
+            one.failures = 0;
+            one.frozenFailureTicks = now;
+        }
+        boolean broken = failure instanceof MoveAttempt.Failure step && step.needsRestart;
+        if (move.phase() == Move.Phase.COPYING
+                && (broken || (one.frozen && now - one.frozenFailureTicks >= FROZEN_NANOS_MAX))) {
+            host.proposeMeta(MetaCodec.encode(new MetaCommand.RestartMove(move.streamId(), move.epoch())), _ -> {});
+            one.restartTicks = now + RESTART_NANOS;
+            host.schedule(RESTART_NANOS, this::wake);
+        }
+        long backoff = one.frozen ? RETRY_NANOS : Math.min(RETRY_NANOS << Math.min(one.failures, 8), RETRY_NANOS_MAX);
+        one.failures++;
+        one.retryTicks = now + backoff;
+        host.schedule(backoff, this::wake);
+    }
+}
