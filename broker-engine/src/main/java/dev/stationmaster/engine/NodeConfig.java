@@ -20,6 +20,7 @@ import java.util.Optional;
 /// @param allowedOrigins web pages that may connect, besides those of this machine
 /// @param tls of a cluster; a bare broker has its own in its file
 /// @param timeouts of Raft elections and client logins
+/// @param network how nodes reach each other
 public record NodeConfig(
         int node,
         String serverName,
@@ -36,7 +37,18 @@ public record NodeConfig(
         Optional<Metadata> metadata,
         List<String> allowedOrigins,
         Optional<Tls> tls,
-        Timeouts timeouts) {
+        Timeouts timeouts,
+        Network network) {
+
+    /// Addresses and TLS that differ between clients and nodes.
+    ///
+    /// @param peerHost address that the Raft and link ports bind to; `""` for the node's `host`
+    /// @param advertisedHost host at which clients reach every node; `""` for each member's own
+    /// @param peerTls mutual TLS for Raft and the link; `trusted` is the cluster's CA
+    public record Network(String peerHost, String advertisedHost, Optional<TlsFiles> peerTls) {
+        /// The same addresses for clients and nodes, and no TLS between nodes.
+        public static final Network DEFAULT = new Network("", "", Optional.empty());
+    }
 
     /// Timeouts that a slow or overloaded machine may need to raise. Each is between 10 ms and 10 minutes.
     ///
@@ -97,7 +109,7 @@ public record NodeConfig(
     /// TLS on the ports of clients.
     ///
     /// @param host address that those bind to
-    /// @param reachableHost where clients are told to find the other nodes
+    /// @param reachableHost where clients are told to find the other nodes; `""` leaves that to [Network]
     public record Tls(String host, String reachableHost, TlsFiles files) {}
 
     /// Port 0: any free one; -1: not served.
@@ -148,6 +160,44 @@ public record NodeConfig(
         if (members.stream().noneMatch(member -> member.node() == node)) {
             throw new IllegalArgumentException("Node " + node + " is not one of the cluster members " + members);
         }
+    }
+
+    /// With the default network.
+    public NodeConfig(
+            int node,
+            String serverName,
+            String clusterName,
+            String secret,
+            Path directory,
+            String host,
+            Ports ports,
+            List<Member> members,
+            Sync sync,
+            Duration syncInterval,
+            int maxPayload,
+            Access access,
+            Optional<Metadata> metadata,
+            List<String> allowedOrigins,
+            Optional<Tls> tls,
+            Timeouts timeouts) {
+        this(
+                node,
+                serverName,
+                clusterName,
+                secret,
+                directory,
+                host,
+                ports,
+                members,
+                sync,
+                syncInterval,
+                maxPayload,
+                access,
+                metadata,
+                allowedOrigins,
+                tls,
+                timeouts,
+                Network.DEFAULT);
     }
 
     /// With the default timeouts.
@@ -237,7 +287,8 @@ public record NodeConfig(
                 metadata,
                 allowedOrigins,
                 tls,
-                timeouts);
+                timeouts,
+                network);
     }
 
     /// Returns a copy with other timeouts.
@@ -258,7 +309,42 @@ public record NodeConfig(
                 metadata,
                 allowedOrigins,
                 tls,
+                replacement,
+                network);
+    }
+
+    /// Returns a copy with another network.
+    public NodeConfig withNetwork(Network replacement) {
+        return new NodeConfig(
+                node,
+                serverName,
+                clusterName,
+                secret,
+                directory,
+                host,
+                ports,
+                members,
+                sync,
+                syncInterval,
+                maxPayload,
+                access,
+                metadata,
+                allowedOrigins,
+                tls,
+                timeouts,
                 replacement);
+    }
+
+    /// Address that the Raft and link ports bind to.
+    public String peerHost() {
+        return network.peerHost().isEmpty() ? host : network.peerHost();
+    }
+
+    /// Host at which clients find a node.
+    public String advertisedHost(Member member) {
+        String shared =
+                tls.map(Tls::reachableHost).filter(name -> !name.isEmpty()).orElse(network.advertisedHost());
+        return shared.isEmpty() ? member.host() : shared;
     }
 
     /// Address that the ports of clients bind to.
@@ -268,7 +354,7 @@ public record NodeConfig(
 
     /// `host:port` at which clients find a node.
     public String clientAddress(Member member) {
-        return tls.map(Tls::reachableHost).orElse(member.host()) + ":" + member.clientPort();
+        return advertisedHost(member) + ":" + member.clientPort();
     }
 
     /// Whether this is one broker by itself: no stations, no metadata.

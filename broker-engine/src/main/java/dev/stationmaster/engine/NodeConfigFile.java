@@ -1,5 +1,6 @@
 package dev.stationmaster.engine;
 
+import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.engine.input.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -62,7 +64,10 @@ public final class NodeConfigFile {
             NodeConfig.@Nullable Tls tls,
             @Nullable Long electionTimeoutMinMillis,
             @Nullable Long electionTimeoutMaxMillis,
-            @Nullable Long loginTimeoutMillis) {
+            @Nullable Long loginTimeoutMillis,
+            @Nullable String peerHost,
+            @Nullable String advertisedHost,
+            @Nullable TlsFiles peerTls) {
 
         static Form of(NodeConfig config) {
             return new Form(
@@ -83,7 +88,10 @@ public final class NodeConfigFile {
                     config.tls().orElse(null),
                     config.timeouts().electionMin().toMillis(),
                     config.timeouts().electionMax().toMillis(),
-                    config.timeouts().login().toMillis());
+                    config.timeouts().login().toMillis(),
+                    config.network().peerHost(),
+                    config.network().advertisedHost(),
+                    config.network().peerTls().orElse(null));
         }
 
         NodeConfig toConfig() {
@@ -103,7 +111,11 @@ public final class NodeConfigFile {
                     Optional.ofNullable(metadata),
                     allowedOrigins == null ? List.of() : allowedOrigins,
                     Optional.ofNullable(tls),
-                    timeouts());
+                    timeouts(),
+                    new NodeConfig.Network(
+                            Objects.requireNonNullElse(peerHost, ""),
+                            Objects.requireNonNullElse(advertisedHost, ""),
+                            Optional.ofNullable(peerTls)));
         }
 
         private NodeConfig.Timeouts timeouts() {

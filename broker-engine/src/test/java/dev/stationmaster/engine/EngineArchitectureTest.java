@@ -50,6 +50,7 @@ class EngineArchitectureTest {
             "group",
             "origin",
             "replication",
+            "tls",
             "stream",
             "consumer",
             "storage",

@@ -51,8 +51,11 @@ record ClusterPlan(
     }
 
     String address(PortKey key, int node) {
-        boolean isInner = key == PortKey.MONITOR || key == PortKey.CLUSTER || key == PortKey.LINK;
-        String name = isInner ? inner(reachableHost()) : reachableHost();
+        String name = switch (key) {
+            case CLUSTER, LINK -> ClusterOptions.LOOPBACK;
+            case MONITOR -> inner(reachableHost());
+            default -> reachableHost();
+        };
         return (name.contains(":") ? "[" + name + "]" : name) + ":" + ports.of(key, node);
     }
 
@@ -146,14 +149,16 @@ record ClusterPlan(
                         true, secrets.internalUser(), secrets.internalPassword(), secrets.connectionToken(), List.of()),
                 Optional.of(new NodeConfig.Metadata(database.jdbcUrl(), database.user(), database.password())),
                 allowedOrigins,
-                tls.map(files -> new NodeConfig.Tls(host, reachableHost(), files.ofListeners())));
+                tls.map(files -> new NodeConfig.Tls(host, reachableHost(), files.ofListeners())),
+                NodeConfig.Timeouts.DEFAULT,
+                new NodeConfig.Network(ClusterOptions.LOOPBACK, reachableHost(), Optional.empty()));
     }
 
     private NodeConfig.Member member(int node, String diskId) {
         return new NodeConfig.Member(
                 node,
                 diskId,
-                inner(reachableHost()),
+                ClusterOptions.LOOPBACK,
                 ports.of(PortKey.CLIENT, node),
                 ports.of(PortKey.CLUSTER, node),
                 ports.of(PortKey.LINK, node));

@@ -152,8 +152,7 @@ final class ClientPart {
         announce(config.clusterName(), addresses(true), addresses(false));
         config.members().stream()
                 .filter(member -> member.node() == config.node())
-                .forEach(own -> announceWebSocket(
-                        config.tls().map(NodeConfig.Tls::reachableHost).orElse(own.host())));
+                .forEach(own -> announceWebSocket(config.advertisedHost(own)));
     }
 
     /// Exchanges WebSocket addresses with the other nodes, if this one has a WebSocket listener.

@@ -37,8 +37,8 @@ public final class NodeMain {
         ready.put("client", config.clientHost() + ":" + node.clientPort());
         ready.put("websocket", config.clientHost() + ":" + node.webSocketPort());
         ready.put("monitor", config.host() + ":" + node.monitorPort());
-        ready.put("cluster", config.host() + ":" + config.ports().cluster());
-        ready.put("link", config.host() + ":" + config.ports().link());
+        ready.put("cluster", config.peerHost() + ":" + config.ports().cluster());
+        ready.put("link", config.peerHost() + ":" + config.ports().link());
         return new Program.Running(node, ready);
     }
 

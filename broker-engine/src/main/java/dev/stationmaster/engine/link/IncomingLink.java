@@ -7,8 +7,10 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -167,7 +169,15 @@ final class IncomingLink extends SimpleChannelInboundHandler<LinkFrame> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        log.warn("Closed cluster connection from {}: {}", context.channel().remoteAddress(), cause.getMessage());
+        if (slot == 0 && (cause instanceof SSLException || cause.getCause() instanceof SSLException)) {
+            warn(
+                    context,
+                    "TLS authentication failed: "
+                            + Objects.requireNonNullElse(cause.getCause(), cause)
+                                    .getMessage());
+        } else {
+            log.warn("Closed cluster connection from {}: {}", context.channel().remoteAddress(), cause.getMessage());
+        }
         context.close();
     }
 }

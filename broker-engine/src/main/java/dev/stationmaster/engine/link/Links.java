@@ -12,6 +12,7 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.InterestListener;
 import dev.stationmaster.engine.router.RemoteDelivery;
 import dev.stationmaster.engine.router.RemoteRoutes;
+import dev.stationmaster.engine.tls.PeerTls;
 import dev.stationmaster.engine.worker.FailureReport;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -81,6 +82,7 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
 
     private final String host;
     private final int port;
+    private final LinkTls tls;
     private final Membership members;
     private final RemoteRoutes routes;
     private final Receiver receiver = new Receiver();
@@ -125,8 +127,9 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
     /// @param beat how often another node is asked for a sign of life
     Links(NodeConfig config, GroupHostSource groups, RemoteRoutes routes, AppliedWatch applied, Duration beat) {
         this(
-                config.host(),
+                config.peerHost(),
                 config.ports().link(),
+                new LinkTls(PeerTls.of(config)),
                 new FixedMembers(config),
                 routes,
                 new Streams(config.node(), groups, applied),
@@ -135,16 +138,23 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
 
     /// Links that streams [#join] later, if at all.
     Links(String host, int port, Membership members, RemoteRoutes routes) {
-        this(host, port, members, routes, null, Heartbeat.EVERY);
+        this(host, port, LinkTls.NONE, members, routes, null, Heartbeat.EVERY);
     }
 
     private Links(
-            String host, int port, Membership members, RemoteRoutes routes, @Nullable Streams streams, Duration beat) {
+            String host,
+            int port,
+            LinkTls tls,
+            Membership members,
+            RemoteRoutes routes,
+            @Nullable Streams streams,
+            Duration beat) {
         this.beat = beat;
         this.fixedStreams = streams;
         this.streams = streams;
         this.host = host;
         this.port = port;
+        this.tls = tls;
         this.members = members;
         this.routes = routes;
         this.loop =
@@ -170,6 +180,7 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
                                 .addLast(
                                         "incoming",
                                         new IncomingLink(members, receiver, current, refusals, heartbeat, fresh));
+                        tls.secure(fresh.pipeline(), false);
                     }
                 })
                 .bind(host, port)
@@ -219,7 +230,8 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
             Supplier<Introduction> introduction,
             BooleanSupplier wanted,
             Runnable onFailed) {
-        new OutgoingLink(0, target, LinkFrame.Lane.ASK, introduction, wanted, receiver, loop, 0, beat, onFailed).dial();
+        new OutgoingLink(0, target, LinkFrame.Lane.ASK, introduction, wanted, receiver, loop, tls, 0, beat, onFailed)
+                .dial();
     }
 
     private OutgoingLink outgoing(
@@ -237,6 +249,7 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
                 () -> wanted.test(lane),
                 receiver,
                 loop,
+                tls,
                 bytesMax,
                 beat,
                 () -> {});

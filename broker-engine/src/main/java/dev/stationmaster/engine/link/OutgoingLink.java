@@ -37,6 +37,7 @@ final class OutgoingLink {
     private final BooleanSupplier wanted;
     private final LinkReceiver receiver;
     private final EventLoopGroup loops;
+    private final LinkTls tls;
     private final long queueBytesMax;
     private final Duration beat;
     private final Runnable onFailed;
@@ -69,6 +70,7 @@ final class OutgoingLink {
             BooleanSupplier wanted,
             LinkReceiver receiver,
             EventLoopGroup loops,
+            LinkTls tls,
             long queueBytesMax,
             Duration beat,
             Runnable onFailed) {
@@ -79,6 +81,7 @@ final class OutgoingLink {
         this.wanted = wanted;
         this.receiver = receiver;
         this.loops = loops;
+        this.tls = tls;
         this.queueBytesMax = queueBytesMax;
         this.beat = beat;
         this.onFailed = onFailed;
@@ -134,6 +137,7 @@ final class OutgoingLink {
                                 .addLast("heartbeat", heartbeat)
                                 .addLast("codec", new LinkCodec())
                                 .addLast("dialler", new Dialler(heartbeat));
+                        tls.secure(fresh.pipeline(), true);
                     }
                 })
                 .connect(address)

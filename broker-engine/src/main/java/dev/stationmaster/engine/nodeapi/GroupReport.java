@@ -155,7 +155,7 @@ public final class GroupReport implements NodeReport {
         return isAlone()
                 ? Optional.empty()
                 : Optional.of(new ClusterListener(
-                        config.clusterName(), config.host(), config.ports().cluster(), urls));
+                        config.clusterName(), config.peerHost(), config.ports().cluster(), urls));
     }
 
     private boolean isAlone() {

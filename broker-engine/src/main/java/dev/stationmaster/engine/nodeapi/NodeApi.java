@@ -115,9 +115,9 @@ public final class NodeApi {
         own.put("id", config.node()).put("name", config.serverName());
         own.put("client", config.clientHost() + ":" + config.ports().client());
         own.put("websocket", config.clientHost() + ":" + config.ports().websocket());
-        own.put("monitor", address(config.ports().monitor()));
-        own.put("cluster", address(config.ports().cluster()));
-        own.put("link", address(config.ports().link()));
+        own.put("monitor", config.host() + ":" + config.ports().monitor());
+        own.put("cluster", peerAddress(config.ports().cluster()));
+        own.put("link", peerAddress(config.ports().link()));
         own.put("up", true);
         own.setAll((ObjectNode) JSON.valueToTree(counters.get()));
         own.put("cpuPercent", usage.cpuPercent()).put("memoryBytes", usage.memoryBytes());
@@ -144,8 +144,8 @@ public final class NodeApi {
         return own;
     }
 
-    private String address(int port) {
-        return config.host() + ":" + port;
+    private String peerAddress(int port) {
+        return config.peerHost() + ":" + port;
     }
 
     private long partitions(List<GroupStatus> held, boolean led) {

@@ -36,6 +36,16 @@ final class LinkedNode {
     /// @param members where it dials the others
     /// @param beat how often it asks for a sign of life
     LinkedNode(int number, String secret, int port, List<NodeConfig.Member> members, Duration beat) {
+        this(number, secret, port, members, beat, NodeConfig.Network.DEFAULT);
+    }
+
+    LinkedNode(
+            int number,
+            String secret,
+            int port,
+            List<NodeConfig.Member> members,
+            Duration beat,
+            NodeConfig.Network network) {
         this.number = number;
         NodeConfig config = new NodeConfig(
                 number,
@@ -51,7 +61,7 @@ final class LinkedNode {
                 1 << 20,
                 new NodeConfig.Access(false, "", "", "", List.of()),
                 Optional.empty());
-        links = new Links(config, () -> host, board, new AppliedWatch(number), beat);
+        links = new Links(config.withNetwork(network), () -> host, board, new AppliedWatch(number), beat);
         board.join(links);
     }
 

@@ -24,7 +24,7 @@ final class RaftSettings {
 
     static RaftProperties of(NodeConfig config, int clusterPort) {
         RaftProperties properties = new Folders();
-        network(properties, config.host(), clusterPort);
+        network(properties, config.peerHost(), clusterPort);
         log(properties, config.sync());
         File raft = config.directory().resolve("raft").toFile();
         // While the server is built the directory is one without groups: else Ratis opens every group that it finds

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.replication.LogReplica;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
 import dev.stationmaster.engine.replication.ReplicationException;
+import dev.stationmaster.engine.tls.PeerTls;
 import dev.stationmaster.engine.worker.TimedStep;
 import dev.stationmaster.engine.worker.Worker;
 import java.io.File;
@@ -105,6 +106,7 @@ public final class RatisLogs implements ReplicatedLogs {
         this.properties = RaftSettings.of(config, clusterPort);
         RaftConfigKeys.Rpc.setType(properties, new RepeatingGrpc());
         Parameters parameters = new Parameters();
+        PeerTls.of(config).ifPresent(tls -> RaftTls.configure(parameters, tls, names));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
                 (builder, types) -> builder.handshakeTimeout(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS)
@@ -113,6 +115,7 @@ public final class RatisLogs implements ReplicatedLogs {
                         .intercept(leaderCommits)
                         .intercept(new NoSnapshotWhileOpening(id -> id.equals(opening)))
                         .intercept(new RecipientCheck(names.peer(config.node()).getId()))
+                        .intercept(new SenderCheck())
                         .intercept(new PeersOnly()));
         try {
             this.server = RaftServer.newBuilder()
@@ -149,7 +152,7 @@ public final class RatisLogs implements ReplicatedLogs {
             server.start();
         } catch (IOException | RuntimeException e) {
             throw new ReplicationException(
-                    "the Raft server of node " + config.node() + " cannot start on " + config.host() + ":"
+                    "the Raft server of node " + config.node() + " cannot start on " + config.peerHost() + ":"
                             + clusterPort,
                     e);
         }
@@ -334,10 +337,10 @@ public final class RatisLogs implements ReplicatedLogs {
     private void requirePortFree() {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(InetAddress.getByName(config.host()), clusterPort));
+            probe.bind(new InetSocketAddress(InetAddress.getByName(config.peerHost()), clusterPort));
         } catch (IOException e) {
             throw new ReplicationException(
-                    "cluster port " + config.host() + ":" + clusterPort + " is already in use", e);
+                    "cluster port " + config.peerHost() + ":" + clusterPort + " is already in use", e);
         }
     }
 }

@@ -1,0 +1,42 @@
+package dev.stationmaster.engine.contract;
+
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bouncycastle.asn1.x509.GeneralName;
+
+/// How a certificate identifies a node: by the subject alternative name `urn:stationmaster:node:NUMBER`, a URI.
+public final class NodeCertificates {
+    private static final String PREFIX = "urn:stationmaster:node:";
+    private static final Pattern NAME = Pattern.compile(PREFIX + "([1-9][0-9]{0,2})");
+
+    private NodeCertificates() {}
+
+    /// The URI for the certificate of a node.
+    public static String uri(int node) {
+        return PREFIX + node;
+    }
+
+    /// The node that the certificate was issued to; empty if it is not a node's certificate.
+    public static OptionalInt node(X509Certificate certificate) {
+        Collection<List<?>> names;
+        try {
+            names = certificate.getSubjectAlternativeNames();
+        } catch (CertificateParsingException malformed) {
+            return OptionalInt.empty();
+        }
+        if (names == null) {
+            return OptionalInt.empty();
+        }
+        return names.stream()
+                .filter(name -> name.getFirst().equals(GeneralName.uniformResourceIdentifier))
+                .map(name -> NAME.matcher(String.valueOf(name.get(1))))
+                .filter(Matcher::matches)
+                .mapToInt(match -> Integer.parseInt(match.group(1)))
+                .findFirst();
+    }
+}
