@@ -75,7 +75,7 @@ public final class GroupLoads {
                                         Objects.requireNonNull(asked.get(group)).join()));
     }
 
-    private static List<String> lightest(List<String> groups, int streams, Function<String, Long> weight) {
+    static List<String> lightest(List<String> groups, int streams, Function<String, Long> weight) {
         long limit = groups.stream().map(weight).sorted().toList().get(streams - 1);
         return groups.stream()
                 .filter(group -> weight.apply(group) <= limit + Math.max(TOLERANCE_BYTES, limit / 10))

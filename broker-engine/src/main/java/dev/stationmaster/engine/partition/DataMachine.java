@@ -53,6 +53,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -147,13 +148,21 @@ public final class DataMachine implements GroupMachine, Partitions {
 
     /// As above, with the pace of the background scrub.
     public static GroupMachine.Factory factory(LeaderSide.Factory leaderSides, Duration scrubInterval) {
-        return (context, directory) -> new DataMachine(context, directory, leaderSides, scrubInterval);
+        return factory(leaderSides, scrubInterval, Thread::startVirtualThread);
     }
 
-    private DataMachine(GroupScope context, Path directory, LeaderSide.Factory leaderSides, Duration scrubInterval) {
+    /// As above, with what deletes the directories of removed streams.
+    public static GroupMachine.Factory factory(
+            LeaderSide.Factory leaderSides, Duration scrubInterval, Executor deleter) {
+        return (context, directory) ->
+                new DataMachine(context, new StreamDirectories(directory, deleter), leaderSides, scrubInterval);
+    }
+
+    private DataMachine(
+            GroupScope context, StreamDirectories directories, LeaderSide.Factory leaderSides, Duration scrubInterval) {
         this.context = context;
         this.repair = new ReplicaRepair(context, scrubInterval);
-        this.directories = new StreamDirectories(directory);
+        this.directories = directories;
         this.compactor = new Compactor(context);
 
         this.leaderSide = leaderSides.create(context, this);

@@ -10,21 +10,25 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Where the streams of a group have their files: one directory for each, named by the stream's id, which is never used
+/// Where the streams of a group have their files: one directory for each, and no name is used
 /// twice. A deleted one goes when a checkpoint that does not name it is durable. Confined to the group loop.
 final class StreamDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(StreamDirectories.class);
 
     private final Path base;
+    private final Executor deleter;
     private List<Path> dropped = new ArrayList<>();
     private List<Path> droppedAtImage = new ArrayList<>();
 
-    StreamDirectories(Path base) {
+    /// @param deleter deletes directories off the loop
+    StreamDirectories(Path base, Executor deleter) {
+        this.deleter = deleter;
         this.base = base;
     }
 
@@ -59,7 +63,7 @@ final class StreamDirectories {
         List<Path> gone = droppedAtImage;
         droppedAtImage = new ArrayList<>();
         if (!gone.isEmpty()) {
-            Thread.ofVirtual().start(() -> gone.forEach(StreamDirectories::deleteQuietly));
+            deleter.execute(() -> gone.forEach(StreamDirectories::deleteQuietly));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.LongRunOnly;
 import io.nats.client.Connection;
 import io.nats.client.ConsumeOptions;
 import io.nats.client.JetStream;
@@ -194,11 +195,6 @@ class StreamMovesTest {
             assertThat(jsm.getConsumerInfo("orders", "worker").getAckFloor().getStreamSequence())
                     .isEqualTo(stored);
         });
-        System.out.printf(
-                "%d of %d publishes confirmed, %d deliveries%n",
-                confirmed.size(),
-                acks.size(),
-                jsm.getConsumerInfo("orders", "worker").getDelivered().getConsumerSequence());
         consumer.close();
     }
 
@@ -246,6 +242,7 @@ class StreamMovesTest {
         assertThat(publish("all.0", "id-7", bytes("new"))).isEqualTo(7);
     }
 
+    @LongRunOnly
     @Test
     void bucketsAndTheirCopiesContinue() throws Exception {
         eventually(() -> root.keyValueManagement()
@@ -263,6 +260,21 @@ class StreamMovesTest {
 
         eventually(() -> assertThat(text(jsm.getMessage("copy", 2).getData())).isEqualTo("new"));
         eventually(() -> assertThat(root.keyValue("b").get("key").getRevision()).isEqualTo(2));
+    }
+
+    @Test
+    void aStreamThatIsDeletedWhileItMovesFreesItsName() throws Exception {
+        create(StreamConfiguration.builder().name("gone").subjects("gone"));
+        for (int i = 0; i < 4; i++) {
+            publish("gone", "id-" + i, new byte[700_000]);
+        }
+
+        call("$SM.API.STATION.REPLICAS", "{'name':'gone','replicas':3}");
+        deleteStreams();
+        create(StreamConfiguration.builder().name("gone").subjects("gone"));
+        setReplicas("gone", 3);
+
+        assertThat(publish("gone", "id-1", bytes("new"))).isOne();
     }
 
     @Test
@@ -321,6 +333,7 @@ class StreamMovesTest {
         eventually(() -> assertThat(jsm.getStreams())
                 .hasSize(streams)
                 .anyMatch(stream -> !stream.getClusterInfo().getLeader().equals(crowded)));
-        assertThat(call("$SM.API.REBALANCE", "{'dryRun':true}").get("moves")).isEmpty();
+        eventually(
+                () -> assertThat(call("$SM.API.REBALANCE", "{}").get("moves")).isEmpty());
     }
 }

@@ -45,7 +45,15 @@ public final class SteppedReplica {
     public SteppedReplica(GroupId group, Path directory, GroupMachine.Factory machine, Host host) {
         this.directory = directory;
         GroupRuntime runtime = new GroupRuntime(host, host, _ -> {}, (_, task) -> host.runInBackground(task));
-        loop = new GroupLoop(group, host.node(), false, directory, machine, checkpointer, new ToHost(host), runtime);
+        loop = new GroupLoop(
+                group,
+                host.node(),
+                host.peers().isEmpty(),
+                directory,
+                machine,
+                checkpointer,
+                new ToHost(host),
+                runtime);
         loop.restore();
     }
 

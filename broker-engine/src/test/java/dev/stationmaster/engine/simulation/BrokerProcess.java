@@ -10,6 +10,7 @@ import dev.stationmaster.engine.group.SteppedReplica;
 import dev.stationmaster.engine.leader.ClusterFacts;
 import dev.stationmaster.engine.leader.GroupLeader;
 import dev.stationmaster.engine.leader.StreamLocator;
+import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.origin.Origin;
@@ -17,6 +18,7 @@ import dev.stationmaster.engine.origin.OriginPump;
 import dev.stationmaster.engine.partition.DataMachine;
 import dev.stationmaster.engine.partition.LeaderSide;
 import dev.stationmaster.engine.partition.Partitions;
+import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
@@ -29,14 +31,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /// One run of a broker, from its start to its crash: the product's group loop, proposer, checkpointer, origin,
 /// [DataMachine] and [GroupLeader]. What are four threads in production are four [Actor]s here.
 ///
 /// A crash can come in the middle of a step. The rest of that step still runs, but reaches neither disk nor network.
-final class BrokerProcess implements SteppedReplica.Host {
-    private static final long NEVER = Long.MAX_VALUE;
+final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
     private static final long RPC_TIMEOUT_NANOS = 10 * Timeline.SECOND;
 
     private final Simulation simulation;
@@ -102,16 +102,27 @@ final class BrokerProcess implements SteppedReplica.Host {
         pump.attach(List.of(origin), () -> {});
         replica.attach(log);
         actors = List.of(
-                new Actor(replica::nanosToLoopStep, replica::stepLoop, 1),
-                new Actor(pump::nanosToNextStep, pump::step, 1),
-                new Actor(() -> replica.hasProposerStep() ? 0 : NEVER, replica::stepProposer, 1),
-                new Actor(() -> replica.hasCheckpointerStep() ? 0 : NEVER, replica::stepCheckpointer, 150));
+                new Actor(timeline, this::run, replica::nanosToLoopStep, replica::stepLoop, 1),
+                new Actor(timeline, this::run, pump::nanosToNextStep, pump::step, 1),
+                new Actor(
+                        timeline,
+                        this::run,
+                        () -> replica.hasProposerStep() ? 0 : Actor.NEVER,
+                        replica::stepProposer,
+                        1),
+                new Actor(
+                        timeline,
+                        this::run,
+                        () -> replica.hasCheckpointerStep() ? 0 : Actor.NEVER,
+                        replica::stepCheckpointer,
+                        150));
         run(() -> {});
     }
 
     private LeaderSide leaderSide(GroupScope scope, Partitions partitions) {
         streams = partitions;
-        ClientGateway gateway = new ClientGateway(simulation, this);
+        ClientGateway gateway =
+                new ClientGateway(subject -> simulation.consumerOf(subject) != null, this::sendToClient);
         return new GroupLeader(
                 scope,
                 partitions,
@@ -126,48 +137,15 @@ final class BrokerProcess implements SteppedReplica.Host {
                 StreamLocator.NONE);
     }
 
-    // Scheduling.
-
-    /// A thread of the product. It runs one step after a random latency whenever it has work.
-    private final class Actor {
-        private final LongSupplier nanosToStep;
-        private final Runnable step;
-        private final int latencyMillisMax;
-
-        /// When the work is due for which a step is planned.
-        private long plannedFor = NEVER;
-
-        Actor(LongSupplier nanosToStep, Runnable step, int latencyMillisMax) {
-            this.nanosToStep = nanosToStep;
-            this.step = step;
-            this.latencyMillisMax = latencyMillisMax;
-        }
-
-        void plan() {
-            if (plannedFor <= timeline.now()) {
-                return;
-            }
-            long wait = nanosToStep.getAsLong();
-            if (wait == NEVER || timeline.now() + wait >= plannedFor) {
-                return;
-            }
-            long due = timeline.now() + wait;
-            plannedFor = due;
-            long latency = timeline.millis(0, latencyMillisMax + (timeline.oneIn(40) ? 60 : 0));
-            timeline.after(wait + latency, () -> {
-                if (plannedFor == due) {
-                    run(this::stepIfDue);
-                }
-            });
-        }
-
-        private void stepIfDue() {
-            plannedFor = NEVER;
-            if (nanosToStep.getAsLong() == 0) {
-                step.run();
-            }
+    private void sendToClient(String route, Message message) {
+        SimulatedConsumer consumer = simulation.consumerOf(route);
+        if (isAlive()) {
+            consumer.onSent(route, message);
+            simulation.network.send(node(), SimulatedNetwork.CLIENTS, () -> consumer.onReceived(message));
         }
     }
+
+    // Scheduling.
 
     boolean isAlive() {
         return this.equals(broker.process());
@@ -189,7 +167,8 @@ final class BrokerProcess implements SteppedReplica.Host {
         }
     }
 
-    void after(long delayNanos, Runnable task) {
+    @Override
+    public void after(long delayNanos, Runnable task) {
         timeline.after(delayNanos, () -> run(task));
     }
 
@@ -246,31 +225,41 @@ final class BrokerProcess implements SteppedReplica.Host {
 
     // The log.
 
-    void sendRaft(int to, RaftMessage message) {
+    @Override
+    public void sendRaft(int to, RaftMessage message) {
         sendTo(to, peer -> peer.log.receive(node(), message));
     }
 
-    void onElected(long term) {
+    @Override
+    public void onElected(long term) {
         timeline.note(node(), "is elected in term " + term);
         simulation.onElected(node());
     }
 
-    void onBehindLogStart(long index) {
+    @Override
+    public void onBehindLogStart(long index) {
         broker.requestSnapshot(index);
     }
 
-    void onEntryDone(Position position) {
+    @Override
+    public void onEntryDone(Position position) {
         if (isAlive() && appliedIndex() == position.index()) {
             observer.onApplied(position.index());
         }
     }
 
-    boolean refusesProposal() {
+    @Override
+    public boolean refusesProposal() {
         boolean refused = simulation.hasFaults() && timeline.oneIn(100);
         if (refused) {
             timeline.count(FaultKind.PROPOSAL_REFUSED);
         }
         return refused;
+    }
+
+    @Override
+    public GroupId group() {
+        return Simulation.GROUP;
     }
 
     SimulatedLog log() {

@@ -11,18 +11,20 @@ import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.router.Subscriber;
 import dev.stationmaster.engine.router.Subscription;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
-/// What a leader sends out: deliveries and replies go over the network to the [SimulatedConsumer]s. Advisories have no
+/// What a leader sends out: deliveries and replies go over the network to the clients. Advisories have no
 /// subscriber, and the consumers have no delivery limit, so there are no dead letters.
-record ClientGateway(Simulation simulation, BrokerProcess process) implements Router, DeadLetterSink {
+record ClientGateway(Predicate<String> subscribed, BiConsumer<String, Message> clients)
+        implements Router, DeadLetterSink {
     @Override
     public boolean deliver(String route, Message message) {
-        SimulatedConsumer consumer = simulation.consumerOf(route);
-        if (consumer != null && process.isAlive()) {
-            consumer.onSent(route, message);
-            simulation.network.send(process.node(), SimulatedNetwork.CLIENTS, () -> consumer.onReceived(message));
+        boolean heard = subscribed.test(route);
+        if (heard) {
+            clients.accept(route, message);
         }
-        return consumer != null;
+        return heard;
     }
 
     @Override
@@ -30,7 +32,7 @@ record ClientGateway(Simulation simulation, BrokerProcess process) implements Ro
 
     @Override
     public boolean hasInterest(String subject) {
-        return simulation.consumerOf(subject) != null;
+        return subscribed.test(subject);
     }
 
     @Override

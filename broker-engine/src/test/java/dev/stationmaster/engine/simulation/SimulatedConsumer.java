@@ -91,6 +91,10 @@ final class SimulatedConsumer {
     }
 
     PartitionCommand createCommand() {
+        return createCommand(name, stream, filter);
+    }
+
+    static PartitionCommand createCommand(String name, SimulatedStream stream, String filter) {
         ConsumerConfig config = new ConsumerConfig(
                 name,
                 true,

@@ -35,7 +35,7 @@ final class SimulatedLog implements ReplicatedLog {
     /// Below the bound of the loop's queue, which would block the only thread.
     private static final long UNAPPLIED_BYTES_MAX = 8 << 20;
 
-    private final BrokerProcess process;
+    private final Host process;
     private final Timeline timeline;
     private final RaftStore store;
     private final LogReplica replica;
@@ -69,7 +69,28 @@ final class SimulatedLog implements ReplicatedLog {
         long heardAt;
     }
 
-    SimulatedLog(BrokerProcess process, Timeline timeline, RaftStore store, LogReplica replica, int commitQuorum) {
+    /// The process that runs a replica's log.
+    interface Host {
+        GroupId group();
+
+        int node();
+
+        List<Integer> peers();
+
+        void after(long delayNanos, Runnable task);
+
+        void sendRaft(int to, RaftMessage message);
+
+        void onElected(long term);
+
+        void onBehindLogStart(long index);
+
+        void onEntryDone(Position position);
+
+        boolean refusesProposal();
+    }
+
+    SimulatedLog(Host process, Timeline timeline, RaftStore store, LogReplica replica, int commitQuorum) {
         this.process = process;
         this.timeline = timeline;
         this.store = store;
@@ -136,6 +157,9 @@ final class SimulatedLog implements ReplicatedLog {
         votes.add(process.node());
         Position last = new Position(store.termAt(store.lastIndex()), store.lastIndex());
         process.peers().forEach(peer -> process.sendRaft(peer, new RequestVote(store.term, last)));
+        if (isMajority(1)) {
+            lead();
+        }
     }
 
     private void postponeElection() {
@@ -153,9 +177,12 @@ final class SimulatedLog implements ReplicatedLog {
     }
 
     private void onVote(int from) {
-        if (votes.isEmpty() || !votes.add(from) || !isMajority(votes.size())) {
-            return;
+        if (!votes.isEmpty() && votes.add(from) && isMajority(votes.size())) {
+            lead();
         }
+    }
+
+    private void lead() {
         follow(process.node());
         process.onElected(store.term);
         for (int node : process.peers()) {
@@ -373,7 +400,7 @@ final class SimulatedLog implements ReplicatedLog {
 
     @Override
     public GroupId group() {
-        return Simulation.GROUP;
+        return process.group();
     }
 
     @Override

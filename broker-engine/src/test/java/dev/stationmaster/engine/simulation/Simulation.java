@@ -163,7 +163,7 @@ final class Simulation {
         return thrown != null && (thrown instanceof StorageException || isStorageError(thrown.getCause()));
     }
 
-    private static String stackTrace(Throwable thrown) {
+    static String stackTrace(Throwable thrown) {
         StringWriter text = new StringWriter();
         thrown.printStackTrace(new PrintWriter(text));
         return String.join("\n", text.toString().lines().limit(30).toList());

@@ -48,11 +48,15 @@ class SimulationTest {
         clusterSizes.add(run.brokers.size());
         steps += run.timeline.steps();
         confirmed += run.checker.confirmed();
-        Timeline.Violation violation = run.timeline.violation();
+        requireNoViolation(seed, run.timeline);
+    }
+
+    private static void requireNoViolation(long seed, Timeline timeline) {
+        Timeline.Violation violation = timeline.violation();
         if (violation != null) {
             fail(
                     "Seed %d violates %s. Replay: ./verify --seed %d SimulationTest%n%s",
-                    seed, violation.invariant(), seed, String.join("\n", run.timeline.trace()));
+                    seed, violation.invariant(), seed, String.join("\n", timeline.trace()));
         }
     }
 
@@ -69,7 +73,29 @@ class SimulationTest {
     }
 
     @Test
+    void streamsMoveUnderFaultsAtEveryStep() {
+        List<String> moveSteps = List.of(
+                "MARK", "BeginImport", "ImportPart", "FREEZE", "SEAL", "SwitchMove", "ADOPT", "RELEASE", "EndMove");
+        int seedsMin = TestRun.repetitions(6, 400);
+        Set<String> disturbed = new TreeSet<>();
+        int seeds = 0;
+        long releases = 0;
+        for (; seeds < seedsMin || (!disturbed.containsAll(moveSteps) && seeds < 100); seeds++) {
+            MoveSimulation run = MoveSimulation.run(TestRun.seed() + seeds);
+            requireNoViolation(TestRun.seed() + seeds, run.timeline);
+            disturbed.addAll(run.disturbedSteps);
+            releases += run.releases;
+        }
+        System.out.printf(
+                "Simulated %d seeds from %d: %d releases, faults after %s%n",
+                seeds, TestRun.seed(), releases, disturbed);
+        assertThat(disturbed).containsAll(moveSteps);
+    }
+
+    @Test
     void theSameSeedGivesTheSameTrace() {
+        assertThat(MoveSimulation.run(TestRun.seed()).timeline.fingerprint())
+                .isEqualTo(MoveSimulation.run(TestRun.seed()).timeline.fingerprint());
         List<Trace> first = traces();
 
         assertThat(traces()).isEqualTo(first);
