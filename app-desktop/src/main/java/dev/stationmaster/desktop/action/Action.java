@@ -21,6 +21,7 @@ public enum Action {
     NODE_STOP(Glyph.STOP, Guard.CONFIRM, null, "node stop {0}"),
     NODE_KILL(Glyph.CROSS, Guard.CONFIRM, null, "node kill {0}"),
     NODE_REPLACE(Glyph.LIVE, Guard.CONFIRM, null, "node replace {0} --yes"),
+    DOCTOR_FIX(Glyph.CHECK, Guard.NONE, null, "doctor {0} --fix"),
     STATION_CREATE(Glyph.PLUS, Guard.NONE, KeyCode.N, "station create {0}"),
     STATION_EDIT(Glyph.SETTINGS, Guard.NONE, null, "station edit {0} {1*}"),
     STATION_PURGE(Glyph.CROSS, Guard.TYPE_NAME, null, "station purge {0} --yes"),
@@ -111,6 +112,7 @@ public enum Action {
     public boolean isLocal() {
         return this == CLUSTER_STOP
                 || this == CLUSTER_RESTART
+                || this == DOCTOR_FIX
                 || this == NODE_START
                 || this == NODE_STOP
                 || this == NODE_KILL
@@ -134,6 +136,7 @@ public enum Action {
                     NODE_KILL,
                     NODE_REPLACE,
                     NOTIFY,
+                    DOCTOR_FIX,
                     NOTIFY_SET,
                     NOTIFY_TEST,
                     NOTIFY_REMOVE,

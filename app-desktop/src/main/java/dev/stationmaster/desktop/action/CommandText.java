@@ -30,6 +30,17 @@ public final class CommandText {
         return command.toString();
     }
 
+    /// @param arguments in their final order
+    /// @param clusterOptions pairs of name and value that select the cluster
+    public static String of(List<String> arguments, List<String> clusterOptions) {
+        CommandText command = new CommandText();
+        arguments.forEach(command::addSubcommand);
+        for (int i = 0; i < clusterOptions.size(); i += 2) {
+            command.addOption(clusterOptions.get(i), clusterOptions.get(i + 1));
+        }
+        return command.toString();
+    }
+
     void addSubcommand(String name) {
         subcommand.add(name);
     }

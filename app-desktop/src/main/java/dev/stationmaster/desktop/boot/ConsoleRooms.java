@@ -16,12 +16,16 @@ import dev.stationmaster.desktop.feature.connect.ConnectModel;
 import dev.stationmaster.desktop.feature.connect.ConnectScreen;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersScreen;
+import dev.stationmaster.desktop.feature.doctor.DoctorModel;
+import dev.stationmaster.desktop.feature.doctor.DoctorPane;
 import dev.stationmaster.desktop.feature.firstrun.FirstRunModel;
 import dev.stationmaster.desktop.feature.firstrun.FirstRunScreen;
 import dev.stationmaster.desktop.feature.groups.GroupModel;
 import dev.stationmaster.desktop.feature.groups.GroupScreen;
 import dev.stationmaster.desktop.feature.groups.GroupsModel;
 import dev.stationmaster.desktop.feature.groups.GroupsScreen;
+import dev.stationmaster.desktop.feature.logs.LogsModel;
+import dev.stationmaster.desktop.feature.logs.LogsScreen;
 import dev.stationmaster.desktop.feature.notify.NotifyDialog;
 import dev.stationmaster.desktop.feature.notify.NotifyModel;
 import dev.stationmaster.desktop.feature.order.JourneyModel;
@@ -40,6 +44,8 @@ import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.LocalCluster;
+import dev.stationmaster.desktop.link.LocalTroubleshooting;
+import dev.stationmaster.desktop.link.TroubleshootingLink;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Navigator;
@@ -245,6 +251,7 @@ public final class ConsoleRooms {
             case Place.Schemas(var name) -> schemas(name, life);
             case Place.Activity() ->
                 new ActivityScreen(desk, life, new ActivityModel(desk.session()::link, desk.runner(), clock));
+            case Place.Logs logs -> logs(logs, life);
             case Place.Connect() ->
                 new ConnectScreen(
                         desk,
@@ -263,6 +270,16 @@ public final class ConsoleRooms {
         DeadLettersModel model = new DeadLettersModel(station, desk.session()::link, desk.runner(), clock);
         life.follow(model.stateProperty(), state -> shellModel.lettersCounted(model.all()));
         return new DeadLettersScreen(desk, life, model, notifying(life));
+    }
+
+    private Screen logs(Place.Logs place, Lifetime life) {
+        Session session = desk.session();
+        TroubleshootingLink link = session.connected()
+                ? session.link().troubleshooting(session.dataDirectory())
+                : new LocalTroubleshooting(session.dataDirectory().orElse(local.defaultData()));
+        DoctorPane doctor = new DoctorPane(desk, life, new DoctorModel(link, desk.runner(), clock));
+        return new LogsScreen(
+                desk, life, place, new LogsModel(link, desk.runner(), clock), doctor.node(), doctor.actions());
     }
 
     private Deed notifying(Lifetime life) {

@@ -31,6 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
             RestartCommand.class,
             RecoverCommand.class,
             StatusCommand.class,
+            LogsCommand.class,
+            DoctorCommand.class,
+            DiagnosticsCommand.class,
             NodeCommand.class,
             BrokerCommand.class,
             StationCommand.class,
@@ -56,7 +59,7 @@ public final class CommandLineMain extends CommandGroup {
     static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// Words of the contract that are not built yet.
-    private static final List<String> PLANNED = List.of("scale", "drill", "scenario", "doctor", "diagnostics");
+    private static final List<String> PLANNED = List.of("scale", "drill", "scenario");
 
     /// @return the exit code
     public static int run(String[] words, PrintStream out, PrintStream err) {

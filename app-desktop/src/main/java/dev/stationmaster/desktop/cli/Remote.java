@@ -74,6 +74,16 @@ final class Remote {
         return common.shellCommand(all);
     }
 
+    /// A command for the cluster's own machine.
+    String localShellCommand(List<String> arguments) {
+        return common.shellCommand(arguments);
+    }
+
+    /// Empty with `--api`.
+    Optional<DataDirectory> dataDirectory() {
+        return api == null ? Optional.of(common.data()) : Optional.empty();
+    }
+
     private static void addOption(List<String> arguments, String option, @Nullable String value) {
         if (value != null && !value.isEmpty()) {
             arguments.addAll(List.of(option, value));

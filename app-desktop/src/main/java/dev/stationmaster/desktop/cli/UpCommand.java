@@ -9,9 +9,11 @@ import dev.stationmaster.desktop.cluster.PortBases;
 import dev.stationmaster.desktop.cluster.Programs;
 import dev.stationmaster.desktop.cluster.StartedCluster;
 import dev.stationmaster.desktop.cluster.Supervisor;
+import dev.stationmaster.desktop.cluster.SupervisorLog;
 import dev.stationmaster.desktop.cluster.TlsChoice;
 import dev.stationmaster.gateway.Environment;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,10 +140,21 @@ final class UpCommand implements Callable<Integer> {
             say(DetachedSupervisor.start(options), options, Output.stdout());
             return 0;
         }
-        return supervise(options);
+        SupervisorLog log = new SupervisorLog(options);
+        PrintStream terminal = System.err;
+        // The standard error of a detached supervisor is a log file already.
+        System.setErr(stopsOnInput ? terminal : log.tee(terminal));
+        try {
+            return supervise(options, log);
+        } catch (ClusterException failure) {
+            log.onStartFailed(failure);
+            throw failure;
+        } finally {
+            System.setErr(terminal);
+        }
     }
 
-    private int supervise(ClusterOptions options) throws InterruptedException {
+    private int supervise(ClusterOptions options, SupervisorLog log) throws InterruptedException {
         Supervisor supervisor = new Supervisor(options, programs());
         Thread stop = new Thread(() -> endBySignal(supervisor), "stop");
         Runtime.getRuntime().addShutdownHook(stop);
@@ -149,7 +162,9 @@ final class UpCommand implements Callable<Integer> {
             Thread.ofPlatform().daemon().name("input").start(UpCommand::exitOnInput);
         }
         try {
-            say(supervisor.start(UpCommand::notice), options, Output.stdout());
+            StartedCluster started = supervisor.start(UpCommand::notice);
+            log.onStarted();
+            say(started, options, Output.stdout());
         } catch (RuntimeException | Error cause) {
             if (forget(stop)) {
                 supervisor.stop();

@@ -141,7 +141,7 @@ public record DataDirectory(Path root) {
     }
 
     /// What went wrong without the class names that files' exceptions put in their messages.
-    static String reason(IOException cause) {
+    public static String reason(IOException cause) {
         return switch (cause) {
             case FileSystemException file
             when file.getReason() != null -> file.getReason() + " (" + file.getFile() + ")";

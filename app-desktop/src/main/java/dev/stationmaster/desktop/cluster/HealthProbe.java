@@ -125,7 +125,7 @@ public final class HealthProbe {
     }
 
     /// The body of the response, whatever its status.
-    private static byte[] get(String url, Duration timeout) throws IOException {
+    static byte[] get(String url, Duration timeout) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
         connection.setConnectTimeout((int) timeout.toMillis());

@@ -3,6 +3,8 @@ package dev.stationmaster.desktop.link;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /// The browser that this computer's user prefers.
@@ -17,14 +19,33 @@ public final class Browser {
     public static URI open(URI cluster, String place) {
         URI page = URI.create(cluster.getScheme() + "://" + cluster.getAuthority() + "/" + place);
         try {
-            new ProcessBuilder(command(page))
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            start(page);
             return page;
         } catch (IOException _) {
             throw LinkException.refused("SM-NO-BROWSER", "failed to open a browser; the dashboard is at " + page);
         }
+    }
+
+    /// Shows a folder in the file manager.
+    ///
+    /// @throws LinkException when nothing here can show it
+    public static Path openFolder(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            throw LinkException.refused("SM-DATA", folder + " does not exist");
+        }
+        try {
+            start(folder.toUri());
+            return folder;
+        } catch (IOException _) {
+            throw LinkException.refused("SM-NO-BROWSER", "failed to open a file manager; the folder is " + folder);
+        }
+    }
+
+    private static void start(URI target) throws IOException {
+        new ProcessBuilder(command(target))
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 
     private static List<String> command(URI page) {

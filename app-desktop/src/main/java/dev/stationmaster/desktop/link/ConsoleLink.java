@@ -43,6 +43,7 @@ import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -70,6 +71,11 @@ public interface ConsoleLink {
 
     /// Where the cluster is, as a person writes it: `127.0.0.1:9000`.
     String address();
+
+    /// Does not block.
+    ///
+    /// @param dataDirectory empty for a cluster that was opened by address
+    TroubleshootingLink troubleshooting(Optional<Path> dataDirectory);
 
     ClusterView cluster();
 

@@ -53,6 +53,7 @@ import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -73,6 +74,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public String address() {
         return api.address();
+    }
+
+    @Override
+    public TroubleshootingLink troubleshooting(Optional<Path> dataDirectory) {
+        return dataDirectory.isPresent() ? new LocalTroubleshooting(dataDirectory.get()) : new HttpTroubleshooting(api);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.place;
 
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.i18n.Texts;
+import dev.stationmaster.desktop.logs.LogFilter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -56,6 +57,12 @@ public sealed interface Place {
     /// What people did, and what the cluster works on.
     record Activity() implements Place {}
 
+    /// The logs and the doctor.
+    ///
+    /// @param process such as `node-2`; empty for all
+    /// @param atMillis the time of an event whose records are shown; 0 to follow the newest
+    record Logs(String process, long atMillis) implements Place {}
+
     record Connect() implements Place {}
 
     record Users() implements Place {}
@@ -71,6 +78,7 @@ public sealed interface Place {
         SCHEMAS(Glyph.BRACES, new Schemas("")),
         CONNECT(Glyph.CONNECT, new Connect()),
         ACTIVITY(Glyph.BELL, new Activity()),
+        LOGS(Glyph.LOGS, new Logs("", 0)),
         USERS(Glyph.USER, new Users()),
         SETTINGS(Glyph.SETTINGS, new Settings());
 
@@ -114,6 +122,7 @@ public sealed interface Place {
             case DeadLetters(var _) -> Entry.DEAD_LETTERS;
             case Schemas(var _) -> Entry.SCHEMAS;
             case Activity() -> Entry.ACTIVITY;
+            case Logs(var _, var _) -> Entry.LOGS;
             case Connect() -> Entry.CONNECT;
             case Users() -> Entry.USERS;
             case Settings() -> Entry.SETTINGS;
@@ -163,6 +172,12 @@ public sealed interface Place {
                         : Address.of("dead-letters").with("station", station);
             case Schemas(var name) -> name.isEmpty() ? Address.of("schemas") : Address.of("schemas", name);
             case Activity() -> Address.of("activity");
+            case Logs(var process, var atMillis) -> {
+                Address logs = process.isEmpty()
+                        ? Address.of("logs")
+                        : Address.of("logs").with("process", process);
+                yield atMillis == 0 ? logs : logs.with("at", atMillis);
+            }
             case Connect() -> Address.of("connect");
             case Users() -> Address.of("users");
             case Settings() -> Address.of("settings");
@@ -187,6 +202,7 @@ public sealed interface Place {
                         Optional.of(new DeadLetters(address.parameters().getOrDefault("station", "")));
                     case "schemas" -> Optional.of(new Schemas(""));
                     case "activity" -> Optional.of(new Activity());
+                    case "logs" -> logs(address);
                     case "connect" -> Optional.of(new Connect());
                     case "users" -> Optional.of(new Users());
                     case "settings" -> Optional.of(new Settings());
@@ -226,6 +242,13 @@ public sealed interface Place {
             }
             default -> Optional.empty();
         };
+    }
+
+    private static Optional<Place> logs(Address address) {
+        String process = address.parameters().getOrDefault("process", "");
+        String at = address.parameters().getOrDefault("at", "0");
+        boolean isValid = (process.isEmpty() || LogFilter.isProcessName(process)) && at.matches("\\d{1,15}");
+        return isValid ? Optional.of(new Logs(process, Long.parseLong(at))) : Optional.empty();
     }
 
     private static Optional<Place> messages(String station, Address address) {

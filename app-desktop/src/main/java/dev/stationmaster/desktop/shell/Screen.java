@@ -19,6 +19,11 @@ public interface Screen {
         return List.of();
     }
 
+    /// Whether it is refreshed while no cluster is connected, too.
+    default boolean worksOffline() {
+        return false;
+    }
+
     /// Focuses the filter of this screen, if it has one.
     default void find() {}
 

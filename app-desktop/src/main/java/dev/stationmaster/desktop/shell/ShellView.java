@@ -104,6 +104,10 @@ public final class ShellView extends StackPane {
             if (beats++ % BEATS_FOR_RIGHTS == 0) {
                 rights.refresh();
             }
+        } else if (screen != null
+                && screen.worksOffline()
+                && desk.session().liveProperty().get()) {
+            screen.live().forEach(LiveModel::refresh);
         }
     }
 

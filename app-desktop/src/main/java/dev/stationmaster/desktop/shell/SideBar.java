@@ -42,8 +42,11 @@ final class SideBar extends VBox {
             button.disableProperty()
                     .bind(desk.session()
                             .linkProperty()
-                            .map(link ->
-                                    link.isEmpty() && entry != Place.Entry.CLUSTER && entry != Place.Entry.SETTINGS));
+                            .map(link -> link.isEmpty()
+                                    && entry != Place.Entry.CLUSTER
+                                    && entry != Place.Entry.SETTINGS
+                                    && (entry != Place.Entry.LOGS
+                                            || desk.session().dataDirectory().isEmpty())));
             entries.put(entry, button);
             getChildren().add(button);
         }

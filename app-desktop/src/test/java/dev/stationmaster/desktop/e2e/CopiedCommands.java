@@ -245,6 +245,7 @@ final class CopiedCommands implements AutoCloseable {
                     NODE_START,
                     NODE_STOP,
                     NODE_KILL,
+                    DOCTOR_FIX,
                     NODE_REPLACE,
                     CLUSTER_STOP,
                     CLUSTER_RESTART,

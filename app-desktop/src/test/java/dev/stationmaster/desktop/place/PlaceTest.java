@@ -30,6 +30,8 @@ class PlaceTest {
                 new Place.Schemas(""),
                 new Place.Schemas("order"),
                 new Place.Activity(),
+                new Place.Logs("", 0),
+                new Place.Logs("node-2", 1_700_000_000_000L),
                 new Place.Connect(),
                 new Place.Settings())) {
             assertThat(Place.of(place.address())).as(place.address()).contains(place);
@@ -49,6 +51,7 @@ class PlaceTest {
                 "",
                 "/",
                 "no/such/place",
+                "logs?process=../secrets",
                 "stations/orders/settings",
                 "stations/orders/messages?partition=two",
                 "stations/orders/messages?from=yesterday",

@@ -5,6 +5,7 @@ import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.ExportSpan;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.MessageQuery;
+import dev.stationmaster.desktop.link.TroubleshootingLink;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.filter.Candidate;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
@@ -64,6 +65,7 @@ import dev.stationmaster.gateway.mend.Mending;
 import dev.stationmaster.gateway.mend.Suggestion;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -126,6 +128,13 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public String address() {
         return "127.0.0.1:9000";
+    }
+
+    public final PreviewTroubleshooting troubleshooting = new PreviewTroubleshooting(() -> answer("troubleshooting"));
+
+    @Override
+    public TroubleshootingLink troubleshooting(Optional<Path> dataDirectory) {
+        return troubleshooting;
     }
 
     @Override

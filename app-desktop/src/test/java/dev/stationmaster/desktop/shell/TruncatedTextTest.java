@@ -91,6 +91,8 @@ class TruncatedTextTest {
             case "partition" -> place == Place.Messages.class ? 0 : 2;
             case "sequence" -> 12_377L;
             case "from" -> "newest";
+            case "process" -> "";
+            case "atMillis" -> 0L;
             case "where" -> "";
             default -> throw new AssertionError("Add an example for " + part + " of " + place);
         };

@@ -96,7 +96,7 @@ public final class ClusterScreen implements Screen {
         this.upgrade = upgrade;
         this.beginning = beginning;
         this.clock = clock;
-        line = new NodeLine(this::act, desk.actions().isOpen(Action.NODE_STOP));
+        line = new NodeLine(this::act, desk.actions().isOpen(Action.NODE_STOP), new LogLinks(desk));
         head = new PageHead(t("cluster.title"), List.of(new PageHead.Crumb(t("nav.cluster"), () -> {})));
         this.extensions = extensions;
         toolbar = new ClusterToolbar(desk, upgrade, beginning.sample(), stopCluster, newStation, extensions);
@@ -198,7 +198,8 @@ public final class ClusterScreen implements Screen {
         events.getStyleClass().add("headless");
         events.setPlaceholder(Labels.text(t("cluster.no.events"), "faint"));
         events.setItems(model.events().filtered(event -> event.about().station() == null));
-        Card eventCard = Card.titled(t("cluster.events")).with(events);
+        Card eventCard = Card.titled(t("cluster.events"), new LogLinks(desk).ofEvents(events))
+                .with(events);
         HBox row = new HBox(12, grid.card(), eventCard);
         HBox.setHgrow(grid.card(), Priority.ALWAYS);
         grid.card().setPrefWidth(554);

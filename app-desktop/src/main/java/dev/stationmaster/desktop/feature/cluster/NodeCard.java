@@ -84,6 +84,10 @@ final class NodeCard extends VBox {
         actions.getStyleClass().add("node-actions");
     }
 
+    void addToHead(Button button) {
+        head.getChildren().addAll(Labels.spring(), button);
+    }
+
     /// A narrow card leaves out the tracks, and the word beside the star.
     void narrow(boolean on) {
         if (narrow == on) {

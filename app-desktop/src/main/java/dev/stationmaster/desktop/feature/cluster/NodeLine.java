@@ -22,10 +22,12 @@ final class NodeLine extends Pane {
 
     private final BiConsumer<Integer, NodeAction> act;
     private final boolean mayAct;
+    private final LogLinks logs;
     private final List<NodeCard> cards = new ArrayList<>();
     private final List<Line> links = new ArrayList<>();
 
-    NodeLine(BiConsumer<Integer, NodeAction> act, boolean mayAct) {
+    NodeLine(BiConsumer<Integer, NodeAction> act, boolean mayAct, LogLinks logs) {
+        this.logs = logs;
         this.mayAct = mayAct;
         this.act = act;
         setMinHeight(USE_PREF_SIZE);
@@ -59,6 +61,9 @@ final class NodeLine extends Pane {
         links.clear();
         for (int i = 0; i < nodes.size(); i++) {
             cards.add(new NodeCard(nodes.get(i).id(), act, mayAct));
+            if (mayAct) {
+                cards.getLast().addToHead(logs.ofNode(nodes.get(i).id()));
+            }
             if (i > 0) {
                 Line link = new Line();
                 link.setStrokeWidth(5);

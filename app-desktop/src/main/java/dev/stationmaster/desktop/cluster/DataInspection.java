@@ -1,0 +1,195 @@
+package dev.stationmaster.desktop.cluster;
+
+import dev.stationmaster.engine.image.UnsupportedFormatException;
+import dev.stationmaster.engine.storage.CheckpointFile;
+import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.gateway.contract.SupervisorStatus;
+import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataStatus;
+import dev.stationmaster.metadata.MetadataStores;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+
+/// Read-only access to a data directory for the doctor, whether or not its cluster is running. All calls block.
+public record DataInspection(DataDirectory data) {
+    private static final Duration CLOCK_TIMEOUT = Duration.ofSeconds(4);
+
+    /// @param keptMebibytes the size given with `--node-memory`; 0 for the default
+    /// @param heapMebibytes the heap that each node gets
+    public record Memory(int nodes, long keptMebibytes, long heapMebibytes, long machineMebibytes) {}
+
+    /// Empty if no supervisor runs on this directory. The copy of a directory names the original's supervisor, which
+    /// does not count.
+    public Optional<SupervisorStatus> status() {
+        return LocalSupervisor.find(data).map(SupervisorClient::status).filter(status -> {
+            try {
+                return Files.isSameFile(Path.of(status.data()), data.root());
+            } catch (IOException _) {
+                return false;
+            }
+        });
+    }
+
+    public Path logs() {
+        return data.logs();
+    }
+
+    public Path postgres() {
+        return data.postgres();
+    }
+
+    /// The node directories that exist. It does not depend on `cluster.json`, which may be unreadable.
+    public List<Path> nodeDirectories() {
+        return IntStream.rangeClosed(1, 9)
+                .mapToObj(data::node)
+                .filter(Files::exists)
+                .toList();
+    }
+
+    /// What only the owner may read.
+    public List<Path> privatePaths() {
+        return Stream.concat(Stream.of(data.secretsFile(), data.run(), data.postgres()), keyFiles())
+                .filter(Files::exists)
+                .toList();
+    }
+
+    private Stream<Path> keyFiles() {
+        String[] names = Objects.requireNonNullElse(data.tls().toFile().list(), new String[0]);
+        return Stream.of(names).filter(name -> name.contains("key")).sorted().map(data.tls()::resolve);
+    }
+
+    /// Whether a cluster has ever been ready here.
+    public boolean hasRun() {
+        return Files.exists(data.credentialsFile()) || Files.exists(data.root().resolve("gateway"));
+    }
+
+    public Memory memory() {
+        int nodes = Math.max(1, nodeDirectories().size());
+        long machine = NodeMemory.machineMebibytes();
+        long kept = JsonFile.readIfWhole(data.memoryFile(), NodeMemory.Kept.class)
+                .map(NodeMemory.Kept::nodeMebibytes)
+                .orElse(0L);
+        return new Memory(nodes, kept, NodeMemory.chooseMebibytes(data, Optional.empty(), nodes, machine), machine);
+    }
+
+    /// Describes the first file that a newer release wrote; empty if there is none.
+    ///
+    /// @throws ClusterException if `cluster.json` is damaged
+    public Optional<String> newerFormat() throws IOException {
+        try {
+            ClusterIdentity.load(data);
+        } catch (ClusterException failure) {
+            if (!failure.code().equals("SM-DATA-VERSION")) {
+                throw failure;
+            }
+            return Optional.of(failure.text());
+        }
+        for (Path node : nodeDirectories()) {
+            File[] groups =
+                    Objects.requireNonNullElse(node.resolve("streams").toFile().listFiles(), new File[0]);
+            for (File group : groups) {
+                // A checkpoint is read whole, and a large one would not fit in a command's heap.
+                if (new File(group, "checkpoint").length()
+                        < Runtime.getRuntime().maxMemory() / 16) {
+                    try {
+                        new CheckpointFile(group.toPath()).read();
+                    } catch (UnsupportedFormatException newer) {
+                        return Optional.ofNullable(newer.getMessage());
+                    } catch (IOException _) {
+                        // Damage is not a matter of versions; the node reports or repairs it.
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    public boolean hasExternalDatabase() {
+        return externalDatabase().isPresent();
+    }
+
+    /// Connects to the external database, or to the bundled one at its latest address.
+    public MetadataStatus databaseStatus() {
+        Optional<MetadataConfig> known = externalDatabase()
+                .or(() -> Credentials.read(data)
+                        .map(kept -> new MetadataConfig(kept.jdbcUrl(), kept.jdbcUser(), kept.jdbcPassword())));
+        if (known.isEmpty()) {
+            throw ClusterException.failed("SM-CREDENTIALS", "failed to read " + data.credentialsFile());
+        }
+        MetadataConfig config = known.get();
+        try (MetadataStores stores =
+                MetadataStores.connect(new MetadataConfig(config.jdbcUrl(), config.user(), config.password(), 1))) {
+            return stores.status();
+        }
+    }
+
+    private Optional<MetadataConfig> externalDatabase() {
+        return JsonFile.read(data.secretsFile(), Secrets.class)
+                .flatMap(Secrets::externalDatabase)
+                .map(ExternalDatabase::parse);
+    }
+
+    /// How far a node's clock is certainly ahead of this process's; negative if it is behind. Empty if the node does
+    /// not respond.
+    public static Optional<Duration> clockOffset(SupervisorStatus.Node node) {
+        try {
+            Instant before = Instant.now();
+            byte[] varz = HealthProbe.get("http://" + node.monitor() + "/varz", CLOCK_TIMEOUT);
+            Instant after = Instant.now();
+            Instant reported =
+                    Instant.parse(JsonFile.JSON.readTree(varz).path("now").asString(""));
+            Instant nearest = reported.isBefore(before) ? before : reported.isAfter(after) ? after : reported;
+            return Optional.of(Duration.between(nearest, reported));
+        } catch (IOException | JacksonException | DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The program that listens on a port, `""` if it is not known; empty if the port is free.
+    public static Optional<String> portHolder(int port) {
+        return new PortCheck(ClusterOptions.LOOPBACK).isFree(port)
+                ? Optional.empty()
+                : Optional.of(PortHolder.of(port).orElse(""));
+    }
+
+    /// The passwords, tokens and keys that the directory stores, so that they can be removed from text. The files are
+    /// not parsed, because a damaged one still contains secrets.
+    public Set<String> secrets() {
+        Pattern field = Pattern.compile(
+                "(?i)\"\\w*(?:password|secret|token|key|postgresUrl)\"\\s*:\\s*(\"(?:[^\"\\\\]++|\\\\.)*+\")");
+        Set<String> secrets = new HashSet<>();
+        for (Path file :
+                List.of(data.secretsFile(), data.credentialsFile(), data.run().resolve("gateway.json"))) {
+            try {
+                field.matcher(Files.readString(file))
+                        .results()
+                        .forEach(found -> secrets.add(
+                                JsonFile.JSON.readTree(found.group(1)).asString()));
+            } catch (IOException | JacksonException _) {
+                // Redaction by pattern still applies.
+            }
+        }
+        for (String url : List.copyOf(secrets)) {
+            if (url.startsWith("jdbc:postgresql:")) {
+                secrets.add(ExternalDatabase.parse(url).password());
+            }
+        }
+        // It is public, and also a part of every node's name.
+        secrets.remove(ClusterOptions.DEFAULT_PASSWORD);
+        return secrets;
+    }
+}

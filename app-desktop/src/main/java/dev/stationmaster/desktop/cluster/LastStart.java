@@ -1,0 +1,69 @@
+package dev.stationmaster.desktop.cluster;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// `<data>/run/last-start.json`: the options of the latest `up` that no other file keeps, and why it failed.
+///
+/// @param portBases as given to `--port-base`, or `""`
+/// @param code of the failure; `""` if the cluster started
+public record LastStart(
+        String host, boolean portsAuto, String portBases, List<String> allowedOrigins, String code, String message) {
+    /// The defaults if there is no such file.
+    public static LastStart read(DataDirectory data) {
+        return JsonFile.readIfWhole(file(data), LastStart.class)
+                .orElseGet(() ->
+                        new LastStart(ClusterOptions.LOOPBACK, Files.exists(data.portsFile()), "", List.of(), "", ""));
+    }
+
+    static void write(ClusterOptions options, String code, String message) {
+        try {
+            JsonFile.write(
+                    file(options.data()),
+                    new LastStart(
+                            options.host(),
+                            options.portsAuto(),
+                            options.bases().toString(),
+                            options.allowedOrigins(),
+                            code,
+                            message));
+        } catch (ClusterException _) {
+            // A full or unwritable disk must not hide the result of the start.
+        }
+    }
+
+    /// The ports that the same start would use, and whether they are free.
+    public List<PortSurvey.Finding> surveyPorts(DataDirectory data) {
+        PortBases bases = portBases.isEmpty() ? PortBases.NONE : PortBases.parse(portBases);
+        return PortSurvey.of(new ClusterOptions(
+                data, Optional.empty(), host, portsAuto, bases, Optional.empty(), Optional.empty(), Optional.empty()));
+    }
+
+    public LastStart withFreePorts() {
+        return new LastStart(host, true, "", allowedOrigins, code, message);
+    }
+
+    /// The arguments that repeat the start in the background.
+    public List<String> command(String... moreOptions) {
+        List<String> arguments = new ArrayList<>(List.of("up", "--detach"));
+        if (!host.equals(ClusterOptions.LOOPBACK)) {
+            arguments.addAll(List.of("--host", host));
+        }
+        if (portsAuto) {
+            arguments.addAll(List.of("--ports", "auto"));
+        }
+        if (!portBases.isEmpty()) {
+            arguments.addAll(List.of("--port-base", portBases));
+        }
+        allowedOrigins.forEach(origin -> arguments.addAll(List.of("--allow-origin", origin)));
+        arguments.addAll(List.of(moreOptions));
+        return arguments;
+    }
+
+    private static Path file(DataDirectory data) {
+        return data.run().resolve("last-start.json");
+    }
+}

@@ -1,0 +1,139 @@
+package dev.stationmaster.desktop.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.stationmaster.metadata.EmbeddedDatabase;
+import dev.stationmaster.metadata.OperatingSystem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// Nodes, gateways and PostgreSQL servers of a data directory that its supervisor does not own.
+///
+/// Only a process's own arguments prove that it belongs to the directory. A pid file does not: pids are reused, and the
+/// copy of a data directory has the pid files of the original.
+public final class StrayProcesses {
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
+
+    public record Stray(String name, ProcessHandle process) {
+        @Override
+        public String toString() {
+            return name + " (pid " + process.pid() + ")";
+        }
+    }
+
+    private final DataDirectory data;
+
+    public StrayProcesses(DataDirectory data) {
+        this.data = data;
+    }
+
+    /// Windows does not report the arguments of other processes.
+    public static boolean isSupported() {
+        return OperatingSystem.current() != OperatingSystem.WINDOWS;
+    }
+
+    /// @param supervisorPid 0 if no supervisor is running
+    public List<Stray> find(long supervisorPid) {
+        return ProcessHandle.allProcesses()
+                .flatMap(process -> identify(process).map(name -> new Stray(name, process)).stream())
+                .filter(stray -> stray.process()
+                        .parent()
+                        .filter(parent -> parent.pid() == supervisorPid)
+                        .isEmpty())
+                .toList();
+    }
+
+    /// Without a supervisor this holds the directory's lock, so that the processes of a starting one are not taken
+    /// for strays.
+    ///
+    /// @throws ClusterException if a supervisor is starting
+    public void end(long supervisorPid) {
+        if (supervisorPid != 0) {
+            find(supervisorPid).forEach(stray -> end(stray.process()));
+            return;
+        }
+        try (var _ = DataLock.take(data)) {
+            for (Stray stray : find(0)) {
+                if (stray.name().equals(Database.NAME)) {
+                    // A fast shutdown, which does not wait for clients as SIGTERM does.
+                    EmbeddedDatabase.endLeftOver(new EmbeddedDatabase.Config(
+                            data.postgres(), data.postgresPrograms(), 1, "unused", data.log(Database.NAME)));
+                }
+                end(stray.process());
+            }
+        }
+    }
+
+    private static void end(ProcessHandle process) {
+        process.destroy();
+        if (!awaitExit(process)) {
+            process.destroyForcibly();
+            awaitExit(process);
+        }
+    }
+
+    private static boolean awaitExit(ProcessHandle process) {
+        process.onExit()
+                .completeOnTimeout(process, EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        return !process.isAlive();
+    }
+
+    private Optional<String> identify(ProcessHandle process) {
+        List<String> arguments = arguments(process);
+        for (int i = 1; i + 1 < arguments.size(); i++) {
+            String before = arguments.get(i - 1);
+            String value = arguments.get(i + 1);
+            if (i == 1
+                    && before.endsWith("/postgres")
+                    && arguments.get(i).equals("-D")
+                    && isSame(process, value, data.postgres())) {
+                return Optional.of(Database.NAME);
+            }
+            boolean isOurs =
+                    before.equals(Programs.STANDARD.nodeMain()) || before.equals(Programs.STANDARD.gatewayMain());
+            int slash = value.lastIndexOf('/');
+            if (isOurs
+                    && arguments.get(i).equals("--config")
+                    && slash > 0
+                    && isSame(process, value.substring(0, slash), data.run())) {
+                return Optional.of(value.substring(slash + 1).replace(".json", ""));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// On Linux the path is resolved as the process sees it, which differs in a container.
+    private static boolean isSame(ProcessHandle process, String argument, Path directory) {
+        String root = OperatingSystem.current() == OperatingSystem.LINUX ? "/proc/" + process.pid() + "/root" : "";
+        try {
+            return argument.startsWith("/") && Files.isSameFile(Path.of(root + argument), directory);
+        } catch (IOException | InvalidPathException _) {
+            return false;
+        }
+    }
+
+    /// Including the program. On Linux, Java omits arguments that are as long as a class path.
+    private static List<String> arguments(ProcessHandle process) {
+        if (OperatingSystem.current() != OperatingSystem.LINUX) {
+            ProcessHandle.Info info = process.info();
+            return Stream.concat(
+                            info.command().stream(), info.arguments().stream().flatMap(Arrays::stream))
+                    .toList();
+        }
+        try {
+            return List.of(
+                    new String(Files.readAllBytes(Path.of("/proc/" + process.pid() + "/cmdline")), UTF_8).split("\0"));
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+}

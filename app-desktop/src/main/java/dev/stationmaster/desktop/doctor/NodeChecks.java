@@ -1,0 +1,155 @@
+package dev.stationmaster.desktop.doctor;
+
+import dev.stationmaster.engine.contract.NodeHealth;
+import dev.stationmaster.gateway.contract.ClusterView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The checks that rest on what the nodes report, for local and remote clusters alike.
+final class NodeChecks {
+    private NodeChecks() {}
+
+    static Finding nodes(List<NodeFacts> nodes) {
+        List<NodeFacts> troubled = nodes.stream()
+                .filter(node -> !node.responds()
+                        || node.problem(NodeHealth.Finding.WORKER).isPresent()
+                        || node.problem(NodeHealth.Finding.METADATA).isPresent())
+                .sorted(Comparator.comparing(node -> !isFailed(node)))
+                .toList();
+        if (troubled.isEmpty()) {
+            return Check.NODES.ok(nodes.size() + " of " + nodes.size() + " running and responding.");
+        }
+        String text = troubled.stream().map(NodeChecks::describe).collect(Collectors.joining(" "));
+        Remedy remedy = remedy(troubled.getFirst(), nodes.size());
+        return isFailed(troubled.getFirst()) || nodes.stream().noneMatch(NodeFacts::responds)
+                ? Check.NODES.failed(text, remedy)
+                : Check.NODES.warning(text, remedy);
+    }
+
+    private static boolean isFailed(NodeFacts node) {
+        return node.isSilent() || node.state().equals("crashed") || node.state().equals("restarting");
+    }
+
+    private static String describe(NodeFacts node) {
+        String state = switch (node.state()) {
+            case "unknown", "unreachable" -> "is not responding";
+            case "crashed" -> "crashed";
+            case "killed" -> "was killed";
+            default -> "is " + node.state();
+        };
+        boolean hasReason = !node.reason().isEmpty() && !node.reason().endsWith("on request");
+        return "Node " + node.id() + " " + state
+                + (hasReason ? ": " + node.reason().replaceFirst("\\.$", "") : "") + ".";
+    }
+
+    private static Remedy remedy(NodeFacts node, int nodes) {
+        if (node.hasLostDisk()) {
+            return nodes == 1
+                    ? Remedy.manual(
+                            "Restore the node's directory from a backup, or see what a recovery would lose.",
+                            List.of(List.of("down"), List.of("recover")))
+                    : Remedy.manual(
+                            "Bring the node's disk back, or replace the node. Without --yes, the command only shows what would be lost.",
+                            List.of(List.of("node", "replace", Integer.toString(node.id()), "--yes")));
+        }
+        if (node.isDown()) {
+            return new Remedy(
+                    "Start the node. If it exits again, its log has the cause.", List.of(node.command("start")), true);
+        }
+        if (node.isSilent()) {
+            return Remedy.manual(
+                    "If the node stays unresponsive, kill it and start it again.",
+                    List.of(node.command("kill"), node.command("start")));
+        }
+        return Remedy.manual("If this persists, look for the cause in the node's log.", List.of(node.logsCommand()));
+    }
+
+    /// @param groups as their leaders see them; empty if the gateway does not respond
+    static Finding replicas(List<NodeFacts> nodes, List<ClusterView.Group> groups) {
+        for (NodeFacts node : nodes) {
+            if (!node.responds() && nodes.size() > 1) {
+                long lag = groups.stream()
+                        .flatMap(group -> group.members().stream())
+                        .filter(member -> member.node() == node.id())
+                        .mapToLong(ClusterView.Member::lag)
+                        .sum();
+                String text =
+                        "The replicas on node " + node.id() + " are behind" + (lag > 0 ? " by " + entries(lag) : "")
+                                + " because the node is not " + (node.isSilent() ? "responding." : "running.");
+                Remedy remedy = remedy(node, nodes.size());
+                return 2 * nodes.stream().filter(NodeFacts::responds).count() > nodes.size()
+                        ? Check.REPLICAS.warning(text, remedy)
+                        : Check.REPLICAS.failed(text + " The cluster has no quorum.", remedy);
+            }
+        }
+        int count = 0;
+        for (NodeFacts node : nodes) {
+            NodeHealth health = node.health();
+            if (health == null || !node.responds()) {
+                return Check.REPLICAS.unknown("Node " + node.id() + " did not report its replicas.");
+            }
+            for (NodeHealth.Replica replica : health.replicas()) {
+                if (!replica.state().equals(NodeHealth.Replica.IN_SYNC)) {
+                    return outOfSync(node, replica, nodes.size());
+                }
+            }
+            count += health.replicas().size();
+        }
+        return Check.REPLICAS.ok(count + " of " + count + " in sync.");
+    }
+
+    private static Finding outOfSync(NodeFacts node, NodeHealth.Replica replica, int nodes) {
+        String name = "The replica of Raft group " + replica.group() + " on node " + node.id();
+        Remedy log =
+                Remedy.manual("If this persists, look for the cause in the node's log.", List.of(node.logsCommand()));
+        Long lag = replica.lag();
+        return switch (replica.state()) {
+            case NodeHealth.Replica.BEHIND ->
+                Check.REPLICAS.warning(
+                        name + " is behind" + (lag == null || lag == 0 ? "" : " by " + entries(lag)) + ".",
+                        nodes == 1
+                                ? log
+                                : Remedy.manual(
+                                        "It catches up by itself. If the lag does not shrink, restart the node.",
+                                        List.of(node.command("stop"), node.command("start"))));
+            case NodeHealth.Replica.SNAPSHOT ->
+                Check.REPLICAS.warning(
+                        name + " is installing a snapshot.",
+                        Remedy.manual("No action is needed. To see the progress:", List.of(List.of("status"))));
+            case NodeHealth.Replica.NO_LEADER -> Check.REPLICAS.warning(name + " has no leader.", log);
+            case NodeHealth.Replica.STOPPED -> Check.REPLICAS.failed(name + " has stopped.", log);
+            default -> Check.REPLICAS.warning(name + " is " + replica.state() + ".", log);
+        };
+    }
+
+    private static String entries(long count) {
+        return String.format(Locale.ROOT, "%,d log %s", count, count == 1 ? "entry" : "entries");
+    }
+
+    static Optional<Finding> diskFull(List<NodeFacts> nodes) {
+        return nodes.stream()
+                .filter(node -> node.problem(NodeHealth.Finding.DISK_FULL).isPresent())
+                .findFirst()
+                .map(node -> Check.DISK.failed(
+                        "The disk of node " + node.id() + " is full, so it rejects new messages.",
+                        MachineChecks.FREE_SPACE));
+    }
+
+    /// @param commands restart the nodes with a larger heap
+    static Optional<Finding> memoryFull(List<NodeFacts> nodes, List<List<String>> commands) {
+        return nodes.stream()
+                .flatMap(node -> node
+                        .problem(NodeHealth.Finding.MEMORY_FULL)
+                        .map(text -> "Node " + node.id() + " has too little memory: " + text + ".")
+                        .stream())
+                .findFirst()
+                .map(text -> Check.MEMORY.failed(
+                        text,
+                        Remedy.manual(
+                                "Purge or delete streams with many subjects, or give the nodes more memory.",
+                                commands)));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.stationmaster.desktop.doctor;
+
+import dev.stationmaster.engine.contract.NodeHealth;
+import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.SupervisorStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// A node as the supervisor or the gateway reports it.
+///
+/// @param state as in [ClusterView.Node]
+record NodeFacts(
+        int id, String state, String reason, @Nullable NodeHealth health) {
+    static List<NodeFacts> of(SupervisorStatus status) {
+        return status.nodes().stream()
+                .map(node -> new NodeFacts(node.id(), node.state(), node.reason(), node.health()))
+                .toList();
+    }
+
+    static List<NodeFacts> of(ClusterView view) {
+        return view.nodes().stream()
+                .map(node -> new NodeFacts(node.id(), node.state(), node.reason(), node.health()))
+                .toList();
+    }
+
+    boolean responds() {
+        return state.equals("healthy") || state.equals("degraded");
+    }
+
+    boolean isSilent() {
+        return state.equals("unknown") || state.equals("unreachable");
+    }
+
+    boolean isDown() {
+        return Set.of("stopped", "killed", "crashed").contains(state);
+    }
+
+    /// Whether it refuses to start until its disk is restored or replaced.
+    boolean hasLostDisk() {
+        return reason.contains("node replace") || reason.contains("stationmaster recover");
+    }
+
+    /// The node's description of a problem, if it reports one of this kind.
+    Optional<String> problem(String kind) {
+        return Optional.ofNullable(health).stream()
+                .flatMap(report -> report.problems().stream())
+                .filter(problem -> problem.kind().equals(kind))
+                .map(NodeHealth.Finding::text)
+                .findFirst();
+    }
+
+    List<String> command(String action) {
+        return List.of("node", action, Integer.toString(id));
+    }
+
+    List<String> logsCommand() {
+        return List.of("logs", "--process", "node-" + id);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.stationmaster.desktop.feature.doctor;
+
+import dev.stationmaster.desktop.doctor.Check;
+import dev.stationmaster.desktop.doctor.DiagnosticsBundle;
+import dev.stationmaster.desktop.doctor.Finding;
+import dev.stationmaster.desktop.link.TroubleshootingLink;
+import dev.stationmaster.desktop.live.LiveModel;
+import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.desktop.task.TaskRunner;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// The doctor's findings, the most severe first. The checks probe ports and the database, so they run on demand only.
+public final class DoctorModel extends LiveModel<List<Finding>> {
+    private final TroubleshootingLink link;
+
+    public DoctorModel(TroubleshootingLink link, TaskRunner runner, Clock clock) {
+        super(runner, clock);
+        this.link = link;
+    }
+
+    @Override
+    protected BackgroundTask.Work<List<Finding>> request() {
+        return _ -> link.check().stream()
+                .sorted(Comparator.comparing(Finding::status))
+                .toList();
+    }
+
+    void fix(Check check, Consumer<Exception> onFailure) {
+        once(
+                "fix " + check.id(),
+                _ -> {
+                    link.fix(check);
+                    return check;
+                },
+                _ -> {},
+                onFailure);
+    }
+
+    void collectDiagnostics(Consumer<DiagnosticsBundle> onCollected, Consumer<Exception> onFailure) {
+        once("collect diagnostics", _ -> link.diagnostics(), onCollected, onFailure);
+    }
+
+    String diagnosticsFileName() {
+        return DiagnosticsBundle.fileName(clock().instant());
+    }
+}

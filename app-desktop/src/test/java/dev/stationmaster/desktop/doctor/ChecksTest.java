@@ -1,0 +1,123 @@
+package dev.stationmaster.desktop.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.desktop.cluster.DataDirectory;
+import dev.stationmaster.desktop.cluster.DataInspection;
+import dev.stationmaster.engine.contract.NodeHealth;
+import dev.stationmaster.metadata.MetadataStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ChecksTest {
+    private static final List<List<String>> RESTART = List.of(List.of("down"), List.of("up"));
+    private static final NodeHealth.Replica IN_SYNC = replica(NodeHealth.Replica.IN_SYNC, 0);
+
+    @Test
+    void theFullestVolumeDecides() {
+        MachineChecks.Volume roomy = new MachineChecks.Volume(Path.of("data"), 900, 1_000, 50);
+        assertThat(Stream.of(100, 99, 49)
+                        .map(free -> MachineChecks.disk(
+                                        List.of(roomy, new MachineChecks.Volume(Path.of("node-2"), free, 1_000, 50)))
+                                .status()))
+                .containsExactly(Finding.Status.OK, Finding.Status.WARNING, Finding.Status.FAILED);
+        assertThat(MachineChecks.disk(List.of(new MachineChecks.Volume(Path.of("data"), 0, 0, 0)))
+                        .status())
+                .isEqualTo(Finding.Status.UNKNOWN);
+    }
+
+    @Test
+    void theHeapsMustFitInTheMachine() {
+        assertThat(Stream.of(1_000, 1_001, 3_001)
+                        .map(heap -> MachineChecks.memory(new DataInspection.Memory(3, heap, heap, 3_000), RESTART)
+                                .status()))
+                .containsExactly(Finding.Status.OK, Finding.Status.WARNING, Finding.Status.FAILED);
+    }
+
+    @Test
+    void aNodeThatRejectsMessagesIsNamed() {
+        NodeHealth full = new NodeHealth(
+                List.of(
+                        new NodeHealth.Finding(NodeHealth.Finding.MEMORY_FULL, "streams use 146 MiB"),
+                        new NodeHealth.Finding(NodeHealth.Finding.DISK_FULL, "its disk is full")),
+                List.of());
+        List<NodeFacts> nodes = List.of(running(1, IN_SYNC), new NodeFacts(2, "degraded", "", full));
+
+        assertThat(NodeChecks.memoryFull(nodes, RESTART).orElseThrow().text()).contains("Node 2", "146 MiB");
+        assertThat(NodeChecks.diskFull(nodes).orElseThrow().text()).contains("node 2");
+        assertThat(NodeChecks.diskFull(nodes.subList(0, 1))).isEmpty();
+    }
+
+    @Test
+    void theWorstClockDecides() {
+        assertThat(Stream.of(1, -5, 61)
+                        .map(seconds -> MachineChecks.nodeClocks(
+                                        Map.of(1, Duration.ZERO, 2, Duration.ofSeconds(seconds)), RESTART)
+                                .status()))
+                .containsExactly(Finding.Status.OK, Finding.Status.WARNING, Finding.Status.FAILED);
+        assertThat(MachineChecks.nodeClocks(Map.of(), RESTART).status()).isEqualTo(Finding.Status.UNKNOWN);
+    }
+
+    @Test
+    void onlyANodeWithItsDiskIsStartedAutomatically() {
+        Remedy start = NodeChecks.nodes(
+                        List.of(running(1, IN_SYNC), new NodeFacts(2, "crashed", "exited with code 137", null)))
+                .remedy();
+        Remedy replace = NodeChecks.nodes(List.of(
+                        running(1, IN_SYNC), new NodeFacts(2, "crashed", "run `stationmaster node replace 2`", null)))
+                .remedy();
+
+        assertThat(start.automatic()).isTrue();
+        assertThat(start.commands()).containsExactly(List.of("node", "start", "2"));
+        assertThat(replace.automatic()).isFalse();
+        assertThat(replace.commands()).containsExactly(List.of("node", "replace", "2", "--yes"));
+    }
+
+    @Test
+    void replicasAreOkOnlyIfAllReportInSync() {
+        NodeFacts first = running(1, IN_SYNC);
+        NodeFacts down = new NodeFacts(3, "stopped", "", null);
+
+        assertThat(NodeChecks.replicas(List.of(first), List.of()).status()).isEqualTo(Finding.Status.OK);
+        assertThat(NodeChecks.replicas(List.of(first, running(2, replica(NodeHealth.Replica.BEHIND, 1_200))), List.of())
+                        .text())
+                .isEqualTo("The replica of Raft group r3-1 on node 2 is behind by 1,200 log entries.");
+        assertThat(NodeChecks.replicas(List.of(first, new NodeFacts(2, "healthy", "", null)), List.of())
+                        .status())
+                .isEqualTo(Finding.Status.UNKNOWN);
+        assertThat(NodeChecks.replicas(List.of(first, first, down), List.of()).status())
+                .isEqualTo(Finding.Status.WARNING);
+        assertThat(NodeChecks.replicas(List.of(first, down, down), List.of()).status())
+                .isEqualTo(Finding.Status.FAILED);
+    }
+
+    @Test
+    void anUnavailableOrNewerDatabaseFails() {
+        assertThat(Stream.of(
+                                new MetadataStatus.Ready(12),
+                                new MetadataStatus.WrongSchema(11, 12),
+                                new MetadataStatus.WrongSchema(13, 12),
+                                new MetadataStatus.Unavailable("refused"))
+                        .map(database -> new DatabaseCheck(
+                                        new DataInspection(new DataDirectory(Path.of("data"))),
+                                        Optional.empty(),
+                                        RESTART)
+                                .evaluate(database, Remedy.NONE)
+                                .status()))
+                .containsExactly(
+                        Finding.Status.OK, Finding.Status.WARNING, Finding.Status.FAILED, Finding.Status.FAILED);
+    }
+
+    private static NodeFacts running(int id, NodeHealth.Replica replica) {
+        return new NodeFacts(id, "healthy", "", new NodeHealth(List.of(), List.of(replica)));
+    }
+
+    private static NodeHealth.Replica replica(String state, long lag) {
+        return new NodeHealth.Replica("r3-1", state, lag == 0, lag, 0, 0, 0, 0, 0, 0);
+    }
+}
