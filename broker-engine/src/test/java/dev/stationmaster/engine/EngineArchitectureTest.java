@@ -36,6 +36,7 @@ class EngineArchitectureTest {
             "protocol",
             "ingest",
             "stationapi",
+            "backup",
             "station",
             "deadletter",
             "leader",

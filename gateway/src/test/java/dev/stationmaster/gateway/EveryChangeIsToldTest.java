@@ -2,6 +2,7 @@ package dev.stationmaster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.api.BackupEndpoints;
 import dev.stationmaster.gateway.api.CompatStationEndpoints;
 import dev.stationmaster.gateway.api.CompatUserEndpoints;
 import dev.stationmaster.gateway.api.IntegrationEndpoints;
@@ -68,6 +69,11 @@ class EveryChangeIsToldTest {
                 "/api/console/stations/told",
                 "{\"addTags\":[\"billing\"]}",
                 "Updated station told");
+        example(
+                "POST /api/console/definitions",
+                "/api/console/definitions",
+                "{\"definitions\":{}}",
+                "Applied definitions");
         example("DELETE /api/console/stations/{name}", "/api/console/stations/told", "", "Deleted station told");
         example(
                 "POST /api/console/stations/{name}/purge",
@@ -348,6 +354,10 @@ class EveryChangeIsToldTest {
         for (ApiEndpoint<?, ?> route : gateway.gateway.apiEndpoints()) {
             // Sign-up is closed once root has logged in; CompatApiTest checks its entry.
             if (route.audit().equals(AuditEvent.NONE) || route.equals(SessionEndpoints.SIGN_UP)) {
+                continue;
+            }
+            // These record their start and their outcome; BackupRestoreTest checks them with real brokers.
+            if (route.equals(BackupEndpoints.BACK_UP) || route.equals(BackupEndpoints.RESTORE)) {
                 continue;
             }
             String call = route.toString();

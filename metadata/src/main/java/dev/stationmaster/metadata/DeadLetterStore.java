@@ -94,6 +94,9 @@ public interface DeadLetterStore {
     /// are otherwise.
     void mend(Map<Long, byte @Nullable []> payloads);
 
+    /// Sets how often and when rows were resent, for rows that are restored from a backup.
+    void setResent(Map<Long, DeadLetter.Resent> byId);
+
     /// Takes groups out of rows, in one transaction; a row goes with its last group. What is not there is passed over.
     ///
     /// @return how many were taken out

@@ -17,6 +17,13 @@ public interface SchemaStore {
     /// @return empty when the name is taken
     Optional<Schema> create(String name, String type, String createdBy, Content first);
 
+    /// Stores a schema from a backup with its rule, versions, authors and times. IDs are assigned anew, so no
+    /// references
+    /// are pinned.
+    ///
+    /// @return false when the name is taken
+    boolean restore(Schema schema);
+
     /// Adds an inactive version, numbered one above the highest.
     ///
     /// @return empty when there is no such schema

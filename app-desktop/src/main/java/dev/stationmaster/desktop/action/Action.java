@@ -41,6 +41,8 @@ public enum Action {
     MESSAGE_SEND(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "produce {0} {1} {2*}"),
     MESSAGES_EXPORT(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "export {0} {1*}"),
     MESSAGES_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "delete {0} {2*} --yes"),
+    BACKUP(Glyph.DOWN_RIGHT, Guard.NONE, null, "backup {0}"),
+    RESTORE(Glyph.UP_RIGHT, Guard.NONE, null, "restore {0}"),
     OPEN(Glyph.UP_RIGHT, Guard.NONE, null, "open {0}"),
     NOTIFY(Glyph.BELL, Guard.NONE, null, "notify ls"),
     NOTIFY_SET(Glyph.CHECK, Guard.NONE, null, "notify add {0} {1*}"),
@@ -126,6 +128,7 @@ public enum Action {
     public boolean isOpenTo(Rights rights, List<String> on) {
         return switch (this) {
             case OPEN, MESSAGES_EXPORT -> true;
+            case BACKUP, RESTORE -> rights.kind() == UserKind.ROOT;
             // They connect to the brokers, which no other user of the console does.
             case SAMPLE_START, ORDER_CHECK -> rights.kind() == UserKind.ROOT;
             case USER_PASSWORD -> rights.kind() == UserKind.ROOT || on.isEmpty() || on.contains(rights.user());

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.feature.activity.ActivityModel;
 import dev.stationmaster.desktop.feature.activity.ActivityScreen;
+import dev.stationmaster.desktop.feature.backup.BackupCommands;
 import dev.stationmaster.desktop.feature.cluster.ClusterModel;
 import dev.stationmaster.desktop.feature.cluster.ClusterScreen;
 import dev.stationmaster.desktop.feature.cluster.EventsModel;
@@ -292,6 +293,7 @@ public final class ConsoleRooms {
 
     private Screen cluster(Lifetime life) {
         List<ClusterPageExtension> extensions = new ArrayList<>();
+        extensions.add(new BackupCommands(desk));
         return new ClusterScreen(
                 desk,
                 life,

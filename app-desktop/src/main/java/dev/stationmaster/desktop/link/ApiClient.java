@@ -18,6 +18,7 @@ import dev.stationmaster.gateway.endpoint.ApiCall;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -196,6 +197,23 @@ public final class ApiClient implements AutoCloseable {
             throw refused(response.statusCode(), new String(response.body().readAllBytes(), StandardCharsets.UTF_8));
         }
         return response.body();
+    }
+
+    /// Sends a body and returns the response while it arrives. Neither has a time limit.
+    InputStream stream(ApiCall<?, ?> call, HttpRequest.BodyPublisher body) {
+        HttpResponse<InputStream> response = authorized(
+                request(call.target())
+                        .header("Content-Type", call.endpoint().request().mediaType())
+                        .method(call.endpoint().method(), body),
+                EVENTS);
+        if (response.statusCode() == 200) {
+            return response.body();
+        }
+        try (InputStream refusal = response.body()) {
+            throw refused(response.statusCode(), new String(refusal.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

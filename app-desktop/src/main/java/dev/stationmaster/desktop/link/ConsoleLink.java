@@ -88,6 +88,8 @@ public interface ConsoleLink {
 
     void node(int node, NodeAction action);
 
+    BackupLink backups();
+
     StationsView stations();
 
     StationView station(String name);

@@ -102,6 +102,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public BackupLink backups() {
+        return new HttpBackupLink(api);
+    }
+
+    @Override
     public StationsView stations() {
         StationsView view = StationsView.all(
                 after -> api.send(StationEndpoints.LIST.call().queryIfSet(StationEndpoints.AFTER, after)));

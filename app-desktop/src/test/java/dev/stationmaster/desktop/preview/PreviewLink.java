@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.preview;
 
+import dev.stationmaster.desktop.link.BackupLink;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.ExportSpan;
@@ -81,6 +82,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A cluster of invented figures for tests of the look; no program uses it.
 public class PreviewLink implements ConsoleLink {
+
+    public final PreviewBackups backups = new PreviewBackups();
     private final PreviewLetters letters = new PreviewLetters();
     /// Every time of the preview stands relative to this moment.
     public static final long NOW = 1_772_460_180_000L;
@@ -271,6 +274,11 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public void node(int node, NodeAction action) {
         answer("node " + node + " " + action);
+    }
+
+    @Override
+    public BackupLink backups() {
+        return backups;
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.stationmaster.engine.boot;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.account.AllStreams;
 import dev.stationmaster.engine.auth.SubjectSpaces.Home;
+import dev.stationmaster.engine.backup.RestoreApi;
+import dev.stationmaster.engine.backup.RestoreTargets;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
 import dev.stationmaster.engine.deadletter.Resend;
 import dev.stationmaster.engine.group.FeatureLevel;
@@ -217,6 +219,8 @@ final class StreamPart {
                         acks.orElseThrow(),
                         changes,
                         config.node())));
+        stores.map(open -> new RestoreTargets(directory, first.names(), open.schemas()))
+                .ifPresent(targets -> new RestoreApi(first.router(), targets, groups(), groups().features()).serve());
         Supplier<Map<String, Object>> all = () -> {
             Map<String, Object> known = new LinkedHashMap<>(figures.get());
             known.put("usersVersion", directory.usersVersion());

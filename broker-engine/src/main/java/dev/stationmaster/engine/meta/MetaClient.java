@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -32,6 +33,22 @@ public interface MetaClient {
     /// Of several that make the same one at once, one succeeds; the others hear that the name is in use.
     CompletableFuture<Result<StationRef>> createStation(
             String name, StationRef.Settings settings, List<StreamConfig> partitions, String createdBy);
+
+    /// Creates a station from a backup. Its partitions are sealed until they are loaded. An existing one is refused.
+    default CompletableFuture<Result<StationRef>> restoreStation(
+            String name, StationRef.Settings settings, StreamConfig template, String createdBy, long createdNanos) {
+        return restoreUnsupported();
+    }
+
+    /// Replaces the schema history of a restored station. Does nothing below feature level 3.
+    default CompletableFuture<Result<StationRef>> restoreSchemaTerms(StationRef station, List<SchemaTerm> terms) {
+        return restoreUnsupported();
+    }
+
+    private static CompletableFuture<Result<StationRef>> restoreUnsupported() {
+        return CompletableFuture.completedFuture(new Result.Failed<>(
+                JetStreamErrors.RESTORE_FAILED.with("err", "this server does not support station restore")));
+    }
 
     /// Changes dead-letter switches and station, or the schema.
     CompletableFuture<Result<StationRef>> updateStation(String name, StationRef.Change change);

@@ -37,7 +37,8 @@ final class MetaCodec {
             MetaCommand.BeginMoves.class,
             MetaCommand.SwitchMove.class,
             MetaCommand.RestartMove.class,
-            MetaCommand.EndMove.class);
+            MetaCommand.EndMove.class,
+            MetaCommand.RestoreSchemaTerms.class);
 
     /// The record as JSON.
     private static final byte TEXT = 1;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.util.List;
 
@@ -66,6 +67,12 @@ sealed interface MetaCommand {
 
     /// All members support this feature level. Proposed only then, so no release without this command meets it.
     record RaiseFeatureLevel(int level) implements MetaCommand {}
+
+    /// Replaces the schema history of a station that is restored from a backup.
+    record RestoreSchemaTerms(long stationId, List<SchemaTerm> terms) implements MetaCommand {
+
+        static final int FEATURE_LEVEL = 3;
+    }
 
     record ChangeUsers(UserDelta delta) implements MetaCommand {}
 

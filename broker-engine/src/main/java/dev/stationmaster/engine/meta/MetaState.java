@@ -205,6 +205,7 @@ final class MetaState {
             case MetaCommand.BeginStationUpdate begin ->
                 keepingSchemas(begin.change().copy(), beginStationUpdate(begin, groupTimeNanos), groupTimeNanos);
             case MetaCommand.PutSchema put -> keepingSchemas(put.schema(), new Answer.Nothing(), groupTimeNanos);
+            case MetaCommand.RestoreSchemaTerms restore -> restoreTerms(restore, groupTimeNanos);
             case MetaCommand.RaiseFeatureLevel raise -> raise(raise.level());
             case MetaCommand.ChangeUsers change -> changeUsers(change.delta());
             case MetaCommand.Part part -> addPart(part, groupTimeNanos);
@@ -476,6 +477,15 @@ final class MetaState {
         }
         stationsByName.values().forEach(owner -> noteSchema(owner, now));
         return answer;
+    }
+
+    private Answer restoreTerms(MetaCommand.RestoreSchemaTerms restore, long now) {
+        Owner owner = owners.get(restore.stationId());
+        if (owner != null) {
+            terms.replace(owner.id(), restore.terms());
+            noteSchema(owner, now);
+        }
+        return new Answer.Nothing();
     }
 
     private void noteSchema(Owner owner, long now) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.FeatureLevel;
@@ -148,6 +149,31 @@ public final class NameChanges implements MetaClient {
                 .thenApply(result -> made(map(result, NameChanges::station), now)));
     }
 
+    @Override
+    public CompletableFuture<Result<StationRef>> restoreStation(
+            String name, StationRef.Settings settings, StreamConfig template, String createdBy, long createdNanos) {
+        if (!placement.allows(settings.replicas())) {
+            return failed(placement.refusal(settings.replicas()));
+        }
+        MetaCommand create = new MetaCommand.CreateStation(
+                name, settings, template, placement.candidates(settings.replicas(), groups), createdBy, createdNanos);
+        ChangeSteps steps = steps(patience.stations());
+        return steps.inTime(change(
+                        steps,
+                        create,
+                        reply -> reply.existed()
+                                ? failed(JetStreamErrors.STREAM_NAME_ALREADY_IN_USE_CANNOT_RESTORE)
+                                : finishCreate(steps, owner(reply), false, template.closedForRestore()))
+                .thenApply(result -> map(result, NameChanges::station)));
+    }
+
+    @Override
+    public CompletableFuture<Result<StationRef>> restoreSchemaTerms(StationRef station, List<SchemaTerm> terms) {
+        return features.allows(MetaCommand.RestoreSchemaTerms.FEATURE_LEVEL)
+                ? copy(new MetaCommand.RestoreSchemaTerms(station.id(), terms), station)
+                : CompletableFuture.completedFuture(new Result.Done<>(station));
+    }
+
     /// Whoever else has made it, at the same moment or long ago, has made another one.
     private static Result<StationRef> made(Result<StationRef> result, long createdNanos) {
         return result instanceof Result.Done<StationRef>(StationRef station) && station.createdNanos() != createdNanos
@@ -294,7 +320,9 @@ public final class NameChanges implements MetaClient {
         }
         List<CompletableFuture<Outcome>> made = new ArrayList<>();
         for (StreamRef stream : owner.streams()) {
-            StreamConfig config = asked == null ? owner.configOf(stream) : asked;
+            StreamConfig config = asked == null
+                    ? owner.configOf(stream)
+                    : owner.isStation() ? asked.renamed(stream.name(), stream.subjects()) : asked;
             made.add(steps.data(stream.group(), new PartitionCommand.CreateStream(stream.id(), config)));
         }
         return all(made).thenCompose(outcome -> {

@@ -50,6 +50,11 @@ final class SchemaTerms {
         shown = null;
     }
 
+    void replace(long station, List<SchemaTerm> terms) {
+        byStation.put(station, List.copyOf(terms));
+        shown = null;
+    }
+
     void forget(long station) {
         if (byStation.remove(station) != null) {
             shown = null;

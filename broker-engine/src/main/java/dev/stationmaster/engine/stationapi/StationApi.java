@@ -104,6 +104,7 @@ public final class StationApi {
         serve("$memphis_schema_attachments", (body, from) -> Reply.plain(schemas.attach(body, from)));
         serve("$memphis_schema_detachments", (body, from) -> Reply.plain(schemas.detach(body, from)));
         serveProduct("$SM.API.STATION.CREATE", (body, from) -> Reply.object(product.create(body, from)));
+        serveProduct("$SM.API.STATION.VALIDATE", (body, _) -> Reply.object(StationRequests.validate(body)));
         serveProduct("$SM.API.STATION.UPDATE", (body, from) -> Reply.object(product.update(body, from)));
         serveProduct("$SM.API.STATION.REMOVE", (body, from) -> Reply.object(product.remove(body, from)));
         serveProduct(

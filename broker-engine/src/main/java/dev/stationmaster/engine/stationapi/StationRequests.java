@@ -58,6 +58,14 @@ final class StationRequests {
         return made;
     }
 
+    /// Checks the name and settings of a creation request, and creates nothing.
+    static Problem validate(RequestBody body) {
+        StationRequest request = StationRequest.parse(body);
+        return Problem.refused(StationNames.problem("Station", request.name()))
+                .or(() -> Problem.refused(request.problem()))
+                .or(() -> Problem.refused(request.settingsProblem()));
+    }
+
     private Problem schemaProblem(String schema) {
         try {
             return schema.isEmpty() ? Problem.NONE : schemas.checkAttachable(schema);

@@ -14,6 +14,10 @@ public record OriginCopy(String source, long sequence, long previous, long timeN
     /// The source of messages that come out of an archive.
     public static final String ARCHIVE = "$restore";
 
+    /// Like [#ARCHIVE], and the stream also remembers the IDs that are still within its duplicate window. From feature
+    /// level 3. No stream name contains a dot, so no source has this key.
+    public static final String ARCHIVE_WITH_IDS = "$restore.ids";
+
     /// In place of a source, in what an archive says of sources: when the archived stream was created.
     public static final String CREATED = "$created";
 
@@ -51,6 +55,6 @@ public record OriginCopy(String source, long sequence, long previous, long timeN
 
     /// Whether it comes out of an archive.
     public boolean isRestored() {
-        return source.equals(ARCHIVE);
+        return source.equals(ARCHIVE) || source.equals(ARCHIVE_WITH_IDS);
     }
 }

@@ -294,12 +294,12 @@ public final class StreamState {
         return marks.take(
                 copy,
                 () -> copy.isMirror()
-                        ? appendMirrored(copy, subject, headers, payload, timeNanos)
+                        ? appendMirrored(copy, subject, headers, payload, rules, timeNanos)
                         : append(subject, headers, payload, rules, timeNanos, copy.early()));
     }
 
     private AppendResult appendMirrored(
-            OriginCopy copy, String subject, byte[] headers, byte[] payload, long timeNanos) {
+            OriginCopy copy, String subject, byte[] headers, byte[] payload, HeaderRules rules, long timeNanos) {
         expire(timeNanos);
         if (config.sealed() && !copy.isRestored()) {
             return new AppendResult.Refused(JetStreamErrors.INVALID_OPERATION_ON_SEALED_STREAM);
@@ -327,6 +327,9 @@ public final class StreamState {
             return new AppendResult.Passed(last);
         }
         store(subject, headers, payload, copy.timeNanos(), size);
+        if (copy.source().equals(OriginCopy.ARCHIVE_WITH_IDS)) {
+            rememberRestored(headers, rules, Math.min(copy.timeNanos(), timeNanos), timeNanos);
+        }
         long sequence = last;
         PublishHeaders asked =
                 headers.length == 0 ? PublishHeaders.NONE : PublishHeaders.parse(headers, HeaderRules.PLAIN);
@@ -519,6 +522,17 @@ public final class StreamState {
         if (id != null && config.duplicateWindowNanos() > 0) {
             dedupe.add(hash.high(), hash.low(), last, timeNanos, config.duplicateWindowNanos());
         }
+    }
+
+    private void rememberRestored(byte[] headers, HeaderRules rules, long storedNanos, long timeNanos) {
+        if (headers.length == 0 || timeNanos - storedNanos >= config.duplicateWindowNanos() || dedupe.isFull()) {
+            return;
+        }
+        PublishHeaders asked = PublishHeaders.parse(headers, rules);
+        if (asked.messageId() != null) {
+            hash.hash(hashKey0, hashKey1, asked.messageId().getBytes(StandardCharsets.UTF_8));
+        }
+        remember(asked, storedNanos);
     }
 
     /// A copy may ask for what this stream does not allow: it is stored as any other.

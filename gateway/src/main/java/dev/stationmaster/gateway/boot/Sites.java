@@ -9,6 +9,10 @@ import dev.stationmaster.gateway.auth.AdminTokens;
 import dev.stationmaster.gateway.auth.KnownUsers;
 import dev.stationmaster.gateway.auth.Passwords;
 import dev.stationmaster.gateway.auth.UserLogin;
+import dev.stationmaster.gateway.backup.ClusterBackup;
+import dev.stationmaster.gateway.backup.ClusterRestore;
+import dev.stationmaster.gateway.backup.MetadataTransfer;
+import dev.stationmaster.gateway.backup.RestorePlanner;
 import dev.stationmaster.gateway.broker.Brokers;
 import dev.stationmaster.gateway.cluster.ClusterQuery;
 import dev.stationmaster.gateway.cluster.NodesHistoryQuery;
@@ -24,6 +28,8 @@ import dev.stationmaster.gateway.compat.StationOverview;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.deadletter.MendQuery;
+import dev.stationmaster.gateway.definitions.DefinitionsApplier;
+import dev.stationmaster.gateway.definitions.DefinitionsExport;
 import dev.stationmaster.gateway.group.GroupAdmin;
 import dev.stationmaster.gateway.group.GroupQuery;
 import dev.stationmaster.gateway.group.GroupsQuery;
@@ -31,6 +37,7 @@ import dev.stationmaster.gateway.group.JourneyQuery;
 import dev.stationmaster.gateway.group.OrderQuery;
 import dev.stationmaster.gateway.jobs.Jobs;
 import dev.stationmaster.gateway.logs.SystemLogs;
+import dev.stationmaster.gateway.management.BackupRoutes;
 import dev.stationmaster.gateway.management.Caller;
 import dev.stationmaster.gateway.management.ClusterRoutes;
 import dev.stationmaster.gateway.management.CompatMessageRoutes;
@@ -39,6 +46,7 @@ import dev.stationmaster.gateway.management.CompatStationRoutes;
 import dev.stationmaster.gateway.management.CompatUserRoutes;
 import dev.stationmaster.gateway.management.DashboardRoutes;
 import dev.stationmaster.gateway.management.DeadLetterRoutes;
+import dev.stationmaster.gateway.management.DefinitionsRoutes;
 import dev.stationmaster.gateway.management.EventRoutes;
 import dev.stationmaster.gateway.management.GroupRoutes;
 import dev.stationmaster.gateway.management.HistoryRoutes;
@@ -199,10 +207,27 @@ final class Sites {
                 .with(new CompatMessageRoutes(messages, removal)::addTo)
                 .with(new InventoryRoutes(
                         watch, stations, forms, schemaForms, new ClientsQuery(metadata, forms), userAdmin, logs)::addTo)
+                .with(backupRoutes(userAdmin, audit, clock)::addTo)
+                .with(new DefinitionsRoutes(
+                        new DefinitionsExport(stations, metadata, userAdmin),
+                        new DefinitionsApplier(brokers.internal(), metadata, schemaAdmin, userAdmin))::addTo)
                 .with(new LogRoutes(logs)::addTo)
                 .with(new SettingsRoutes(settings, new CompanyLogo(metadata.settings()))::addTo)
                 .with(new IntegrationRoutes(watching.notifier().slack())::addTo)
                 .withOpenApi(VERSION);
+    }
+
+    private BackupRoutes backupRoutes(UserAdmin users, AuditTrail audit, Clock clock) {
+        MetadataTransfer transfer = new MetadataTransfer(metadata, users, watching.notifier());
+        RestorePlanner planner = new RestorePlanner(brokers.internal(), metadata, transfer, clock);
+        return new BackupRoutes(
+                new ClusterBackup(brokers.internal(), metadata, transfer, clock),
+                planner,
+                new ClusterRestore(brokers.internal(), metadata, transfer, planner),
+                Optional.ofNullable(config.dataDirectory())
+                        .map(data -> Path.of(data, "gateway"))
+                        .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"))),
+                audit);
     }
 
     private HistoryRoutes history() {

@@ -10,6 +10,9 @@ import java.util.Map;
 ///     with domain and account in front of the stream where there are any
 /// @param headers as [NatsHeaders#read] returns them
 public record Delivery(String subject, String ackSubject, List<Map.Entry<String, String>> headers, byte[] payload) {
+    /// The only header of a status message that a subscription receives, such as `408 No Interest`.
+    public static final String STATUS = "Status";
+
     private static final int SHORT_FORM = 9;
 
     public Delivery {

@@ -91,8 +91,10 @@ public final class NatsPull {
 
     static Delivery delivery(Message message) {
         String reply = message.getReplyTo();
-        return new Delivery(
-                message.getSubject(), reply == null ? "" : reply, NatsHeaders.read(message), message.getData());
+        List<Map.Entry<String, String>> headers = message.isStatusMessage()
+                ? List.of(Map.entry(Delivery.STATUS, message.getStatus().getMessageWithCode()))
+                : NatsHeaders.read(message);
+        return new Delivery(message.getSubject(), reply == null ? "" : reply, headers, message.getData());
     }
 
     private static void unsubscribe(Subscription inbox) {

@@ -11,8 +11,8 @@ import java.util.function.IntSupplier;
 
 /// The cluster-wide settings of the Memphis.dev API. Thread-safe.
 public final class ClusterSettings {
-    private static final String CONFIG = "cluster_config";
-    private static final String ANALYTICS = "analytics";
+    public static final String CONFIG = "cluster_config";
+    public static final String ANALYTICS = "analytics";
     private static final int LOG_DAYS_DEFAULT = 3;
     private static final int TIERED_SECONDS_DEFAULT = 8;
     private static final int HOST_LENGTH_MAX = 2_000;

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /// The image that clients of the Memphis.dev API show as the company logo, stored as a data URI. Thread-safe.
 public final class CompanyLogo {
-    private static final String SETTING = "company_logo";
+    public static final String SETTING = "company_logo";
     private static final int BYTES_MAX = 256 * 1024;
 
     private final SettingsStore store;

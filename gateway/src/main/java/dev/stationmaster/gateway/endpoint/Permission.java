@@ -14,7 +14,9 @@ public sealed interface Permission {
         /// Read permission on all stations.
         READ_ALL,
         /// A user without a role.
-        MANAGE
+        MANAGE,
+        /// The root user, for what reveals or sets the secrets of others.
+        ROOT
     }
 
     record Read(RequestField stations) implements Permission {}

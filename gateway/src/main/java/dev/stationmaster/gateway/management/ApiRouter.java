@@ -32,6 +32,14 @@ public final class ApiRouter {
         router.add(bind(endpoint, handler));
     }
 
+    /// For handlers that read a body of any size while it arrives.
+    <B> void addUpload(ApiEndpoint<B, ?> endpoint, EndpointHandler<B, Response> handler) {
+        Route whole = bind(endpoint, handler);
+        Route streaming = whole.streamingBodyUpTo(Long.MAX_VALUE);
+        endpoints.put(streaming, endpoints.remove(whole));
+        router.add(streaming);
+    }
+
     /// Binds a route that the site selects by other means than its path.
     <B> Route bind(ApiEndpoint<B, ?> endpoint, EndpointHandler<B, Response> handler) {
         Class<B> bodyType = endpoint.request().type();

@@ -231,6 +231,11 @@ public final class Notifier implements AutoCloseable {
                 TARGETS_MAX);
     }
 
+    /// The webhooks with their secrets in clear text, as [#put] accepts them.
+    public List<NotificationRequest> exportWebhooks() {
+        return targets.export();
+    }
+
     /// Adds a target, or changes the one of that name.
     ///
     /// @throws Refusal where something makes no sense, or there are too many

@@ -66,6 +66,14 @@ public final class SlackIntegration {
         onChange.run();
     }
 
+    /// Stores the settings of a backup without contacting Slack, unless the integration is connected already.
+    public void restore(SlackSettings settings) {
+        if (settings().isEmpty()) {
+            write(settings);
+            onChange.run();
+        }
+    }
+
     public void disconnect() {
         if (remove()) {
             log.append("[INF] Disconnected");

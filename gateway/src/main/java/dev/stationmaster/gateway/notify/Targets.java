@@ -80,16 +80,29 @@ final class Targets {
         String sealed = close(target.endpoint().url().toString(), target.name());
         Map<String, String> headers = new TreeMap<>(target.endpoint().headers());
         headers.replaceAll((header, value) -> close(value, target.name() + "\n" + header));
-        NotificationRequest kept = new NotificationRequest(
+        settings.put(SETTING + target.name(), Json.mapper().writeValueAsString(request(target, sealed, headers)));
+    }
+
+    /// All targets with their secrets in clear text.
+    List<NotificationRequest> export() {
+        return all().stream()
+                .map(target -> request(
+                        target,
+                        target.endpoint().url().toString(),
+                        target.endpoint().headers()))
+                .toList();
+    }
+
+    private static NotificationRequest request(Target target, String address, Map<String, String> headers) {
+        return new NotificationRequest(
                 target.name(),
-                sealed,
+                address,
                 target.form().word(),
                 target.kinds().stream().map(kind -> kind.word()).toList(),
                 target.lagMessages(),
                 target.lagSeconds(),
                 target.dashboard(),
                 headers);
-        settings.put(SETTING + target.name(), Json.mapper().writeValueAsString(kept));
     }
 
     /// @return whether there was one

@@ -30,7 +30,7 @@ public final class Authorizer {
     /// @throws Refusal `FORBIDDEN`
     public void authorize(Permission permission, Request request, Rights rights) {
         // Managers have every other permission, so their requests need no lookups in the database.
-        if (!rights.manages() || permission instanceof Permission.SetPassword) {
+        if (!rights.manages() || permission instanceof Permission.SetPassword || permission == Permission.Global.ROOT) {
             check(permission, new AccessRequest(request, rights));
         }
     }
@@ -40,6 +40,8 @@ public final class Authorizer {
             case Permission.Global.PUBLIC, Permission.Global.LOGIN, Permission.Global.AUTHENTICATED -> {}
             case Permission.Global.READ_ALL -> access.requireRead(AccessRequest.ALL);
             case Permission.Global.MANAGE -> access.requireManage();
+            case Permission.Global.ROOT ->
+                access.require(access.rights().kind() == UserKind.ROOT, "back up or restore; only root can");
             case Permission.Read(RequestField stations) ->
                 access.names(stations).forEach(access::requireRead);
             case Permission.ReadIfNamed(RequestField station) -> checkReadIfNamed(access, access.value(station));

@@ -46,6 +46,11 @@ public final class SchemaAdmin implements TakesBack {
         this.undos = undos;
     }
 
+    /// The same for a copy of the schemas, on which [#put] and [#checkActivation] try changes.
+    public SchemaAdmin withStore(SchemaStore copy) {
+        return new SchemaAdmin(copy, stations, shelf, undos);
+    }
+
     public Optional<Schema> find(String name) {
         return store.byName(name.toLowerCase(Locale.ROOT));
     }
@@ -192,6 +197,13 @@ public final class SchemaAdmin implements TakesBack {
                         .id())
                 .orElse(null);
         return new SchemaActivation.Done(rights.readable(putInForce(schema.name(), number, user)), undo);
+    }
+
+    /// Throws what [#activate] would throw, and activates nothing.
+    public void checkActivation(String name, int number) {
+        Registry registry = new Registry(store);
+        Schema schema = registry.get(name);
+        check(registry, schema, Registry.version(schema, number));
     }
 
     private void check(Registry registry, Schema schema, SchemaVersion wanted) {

@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.contract.OrderView.Recording;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.SettingsStore;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,11 @@ public final class RecordingSettings {
 
     public RecordingSettings(SettingsStore store) {
         this.store = store;
+    }
+
+    /// The keys of the settings that belong to a station.
+    public static List<String> keys(String station) {
+        return List.of(MODE + station, CREATED + station);
     }
 
     /// @throws Refusal `INVALID` unless `mode` is one of [StationChange#RECORDING_MODES]

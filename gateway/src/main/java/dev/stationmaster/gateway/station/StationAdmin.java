@@ -34,10 +34,19 @@ public final class StationAdmin {
 
     /// All stations as the meta group has them now, by name.
     public List<StationsReply.Station> all() {
+        return list(false);
+    }
+
+    /// The same, followed by the plain streams.
+    public List<StationsReply.Station> allWithStreams() {
+        return list(true);
+    }
+
+    private List<StationsReply.Station> list(boolean withStreams) {
         List<StationsReply.Station> all = new ArrayList<>();
         @Nullable String after = null;
         do {
-            byte[] request = Json.bytes(new StationsRequest(null, after, null, null));
+            byte[] request = Json.bytes(new StationsRequest(null, after, null, withStreams));
             StationsReply page = Json.read(
                     link.request(StationsRequest.SUBJECT, request, Duration.ofSeconds(5)), StationsReply.class);
             all.addAll(page.stations());
@@ -66,6 +75,11 @@ public final class StationAdmin {
                     Refusal.Kind.EXISTS, "SM-STATION-EXISTS", "Station " + name.external() + " already exists");
         }
         ask("$SM.API.STATION.CREATE", creation(request, name, user));
+    }
+
+    /// Checks the name and settings as [#create] does, and creates nothing.
+    public void validate(StationRequest request) {
+        ask("$SM.API.STATION.VALIDATE", creation(request, Name.ofStation(or(request.name(), "")), ""));
     }
 
     private static Map<String, Object> creation(StationRequest request, Name name, String user) {
@@ -132,6 +146,11 @@ public final class StationAdmin {
                 .valueStream()
                 .map(JsonNode::asString)
                 .toList();
+    }
+
+    /// JetStream's information on the stream of a partition.
+    public JsonNode info(StationsReply.Station station, StationsReply.Partition partition) {
+        return ofStream("INFO", station, partition);
     }
 
     /// A call of JetStream for the stream of a partition.

@@ -55,15 +55,23 @@ public final class UserAdmin {
 
     /// @param profile what is told of him, with who makes him as its owner
     public UserRequest.Done add(UserRequest request, User.Profile profile) throws InterruptedException {
+        return create(validName(request), request, profile);
+    }
+
+    /// The user that [#add] would store, without a password.
+    public static User validate(UserRequest request, User.Profile profile) {
+        return validate(validName(request), request, profile);
+    }
+
+    private static String validName(UserRequest request) {
         String name = Objects.requireNonNullElse(request.name(), "").toLowerCase(Locale.ROOT);
         if (!NAME.matcher(name).matches()) {
             throw refused("Invalid username \"" + name + "\" (expected: 1 to 60 characters from a-z, 0-9, _ . and -)");
         }
-        return create(name, request, profile);
+        return name;
     }
 
-    /// @param name validated and in lower case
-    UserRequest.Done create(String name, UserRequest request, User.Profile profile) throws InterruptedException {
+    private static User validate(String name, UserRequest request, User.Profile profile) {
         UserKind kind = Objects.requireNonNullElse(request.kind(), UserKind.APPLICATION);
         if (kind == UserKind.ROOT) {
             throw refused("Cannot create a user of kind root (expected: application or management)");
@@ -73,13 +81,30 @@ public final class UserAdmin {
         checkLength("The position", profile.position(), 30);
         checkLength("The description", profile.description(), 100);
         Optional<Permissions> permissions = Optional.ofNullable(request.role()).map(UserAdmin::permissions);
+        return User.create(name, User.UserType.valueOf(kind.name()), "")
+                .withProfile(profile)
+                .withPermissions(permissions);
+    }
+
+    /// @param name validated and in lower case
+    UserRequest.Done create(String name, UserRequest request, User.Profile profile) throws InterruptedException {
+        User valid = validate(name, request, profile);
         String password = givenOrMade(request.password());
-        User user = User.create(name, User.UserType.valueOf(kind.name()), PasswordHash.of(password));
-        if (users.create(user.withProfile(profile).withPermissions(permissions)).isEmpty()) {
+        User user = User.create(name, valid.type(), PasswordHash.of(password));
+        if (users.create(user.withProfile(profile).withPermissions(valid.permissions()))
+                .isEmpty()) {
             throw new Refusal(Refusal.Kind.EXISTS, "SM-USER-EXISTS", "User " + name + " already exists");
         }
         news.spread(name);
         return new UserRequest.Done(name, request.password() == null ? password : null);
+    }
+
+    /// Stores users as they are given, with their password hashes. Those that exist are left unchanged.
+    public void restore(List<User> restored) throws InterruptedException {
+        restored.forEach(users::create);
+        if (!restored.isEmpty()) {
+            news.spread(restored.getLast().name());
+        }
     }
 
     public User setAvatar(String name, int avatarId) {

@@ -228,6 +228,12 @@ final class MemoryDeadLetterStore implements DeadLetterStore {
     }
 
     @Override
+    public synchronized void setResent(Map<Long, DeadLetter.Resent> byId) {
+        byId.forEach((id, resent) ->
+                letters.computeIfPresent(id, (_, row) -> with(row, row.groups(), row.payload(), resent)));
+    }
+
+    @Override
     public synchronized int removeGroups(Collection<Mark> marks) {
         return (int) marks.stream()
                 .filter(mark -> removeGroup(mark.id(), mark.group()))

@@ -42,6 +42,32 @@ final class MemorySchemaStore implements SchemaStore {
     }
 
     @Override
+    public synchronized boolean restore(Schema schema) {
+        List<SchemaVersion> versions = new ArrayList<>();
+        for (SchemaVersion version : schema.versions().reversed()) {
+            versions.addFirst(new SchemaVersion(
+                    ++lastId,
+                    version.number(),
+                    version.active(),
+                    version.content(),
+                    version.messageStructName(),
+                    version.descriptor(),
+                    version.createdBy(),
+                    version.createdAt()));
+        }
+        Schema restored = new Schema(
+                ++lastId,
+                schema.name(),
+                schema.type(),
+                schema.rule(),
+                schema.createdBy(),
+                schema.createdAt(),
+                versions);
+        changes++;
+        return schemas.putIfAbsent(schema.name(), restored) == null;
+    }
+
+    @Override
     public synchronized Optional<SchemaVersion> addVersion(
             String name, String createdBy, IntFunction<Content> content) {
         return byName(name).map(schema -> {

@@ -378,6 +378,16 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
     }
 
     @Override
+    public void setResent(Map<Long, DeadLetter.Resent> byId) {
+        database.run(handle -> byId.forEach((id, resent) -> handle.createUpdate(
+                        "update dead_letters set resent_count = :times, resent_at = :at where id = :id")
+                .bind("times", resent.times())
+                .bindByType("at", resent.at(), Instant.class)
+                .bind("id", id)
+                .execute()));
+    }
+
+    @Override
     public int removeGroups(Collection<Mark> marks) {
         List<Long> ids = marks.stream().map(Mark::id).toList();
         return database.call(handle -> {

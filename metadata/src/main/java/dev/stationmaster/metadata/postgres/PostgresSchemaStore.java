@@ -62,6 +62,37 @@ final class PostgresSchemaStore implements SchemaStore {
     }
 
     @Override
+    public boolean restore(Schema schema) {
+        return database.call(handle -> {
+            Optional<Integer> id = handle.createQuery("""
+                    insert into schemas (name, type, rule, created_by, created_at)
+                    values (:name, :type, :rule, :createdBy, :createdAt) on conflict (name) do nothing returning id""")
+                    .bind("name", schema.name())
+                    .bind("type", schema.type())
+                    .bind("rule", schema.rule())
+                    .bind("createdBy", schema.createdBy())
+                    .bind("createdAt", schema.createdAt())
+                    .mapTo(Integer.class)
+                    .findOne();
+            id.ifPresent(value -> {
+                schema.versions().reversed().forEach(version -> restore(handle, value, version));
+                raiseVersion(handle);
+            });
+            return id.isPresent();
+        });
+    }
+
+    private static void restore(Handle handle, int schemaId, SchemaVersion version) {
+        Content content = new Content(version.content(), version.messageStructName(), version.descriptor());
+        SchemaVersion stored =
+                insert(handle, schemaId, version.number(), version.active(), version.createdBy(), content);
+        handle.createUpdate("update schema_versions set created_at = :createdAt where id = :id")
+                .bind("createdAt", version.createdAt())
+                .bind("id", stored.id())
+                .execute();
+    }
+
+    @Override
     public Optional<SchemaVersion> addVersion(String name, String createdBy, IntFunction<Content> content) {
         return database.call(handle -> {
             // Locks the schema's row, so that two new versions get two numbers.

@@ -1,0 +1,68 @@
+package dev.stationmaster.desktop.feature.backup;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.export.BackupFile;
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.link.BackupLink;
+import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.gateway.backup.VerifiedBackup;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javafx.stage.FileChooser;
+import org.jspecify.annotations.Nullable;
+
+/// Asks for the file and the stations, and takes the backup in the background.
+final class BackupDialog {
+
+    private final Desk desk;
+    private final BackupForm fields;
+    private @Nullable Path confirmedOverwrite;
+
+    BackupDialog(Desk desk) {
+        this.desk = desk;
+        this.fields = new BackupForm(desk);
+    }
+
+    void show() {
+        desk.dialogs()
+                .show(
+                        t("backup.title"),
+                        fields.form(t("backup.text"), FileChooser::showSaveDialog),
+                        fields.focus(),
+                        Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close),
+                        Labels.button(
+                                "dialog-act",
+                                t("backup.act"),
+                                () -> fields.file().ifPresent(this::confirm),
+                                "main"));
+    }
+
+    private void confirm(Path file) {
+        desk.runner()
+                .run(BackgroundTask.quiet("check the backup file", _ -> Files.isRegularFile(file))
+                        .onSuccess(exists -> {
+                            if (exists && !file.equals(confirmedOverwrite)) {
+                                confirmedOverwrite = file;
+                                fields.showProblem(t("backup.exists", file.getFileName()));
+                            } else if (fields.isShown()) {
+                                desk.dialogs().close();
+                                start(file, fields.stations());
+                            }
+                        }));
+    }
+
+    private void start(Path file, List<String> stations) {
+        BackupLink link = desk.session().link().backups();
+        BackgroundTask<VerifiedBackup> task = BackgroundTask.shown(
+                t("backup.task"),
+                progress -> BackupFile.save(link, stations, file, fraction -> progress.report(fraction, "")));
+        desk.runner()
+                .run(task.onSuccess(
+                                backup -> desk.notices().done(t("backup.done", Figures.bytes(backup.bytes()), file)))
+                        .onFailure(desk.notices()::failed));
+    }
+}

@@ -1,0 +1,64 @@
+package dev.stationmaster.desktop.feature.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.desktop.preview.PreviewBackups;
+import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.shell.OffscreenConsole;
+import dev.stationmaster.desktop.shots.Camera;
+import dev.stationmaster.desktop.shots.TextAudit;
+import dev.stationmaster.testing.IntegrationTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@IntegrationTest
+class BackupDialogsTest {
+
+    private OffscreenConsole console;
+
+    @Test
+    void aBackupIsSavedVerifiedAndRestoredWithoutTruncatedText(@TempDir Path folder) throws Exception {
+        PreviewLink link = new PreviewLink();
+        Path file = Files.writeString(folder.resolve("a.smbackup"), "something else");
+        try (OffscreenConsole opened = new OffscreenConsole(link, folder)) {
+            console = opened;
+            console.act(() -> console.shell().resize(1024, 700));
+
+            open(() -> new RestoreDialog(console.desk()).show(), file);
+            press();
+            assertThat(console.<Label>find("#backup-problem").getText()).contains("not a Stationmaster backup");
+
+            open(() -> new BackupDialog(console.desk()).show(), file);
+            press();
+            assertThat(file).as("until the overwrite is confirmed").hasContent("something else");
+            press();
+            assertThat(file).hasSameBinaryContentAs(PreviewBackups.FIXTURE);
+
+            open(() -> new RestoreDialog(console.desk()).show(), file);
+            press();
+            assertThat(console.<Node>find("#restore-preview")).isNotNull();
+            assertThat(link.backups.restored).isEmpty();
+            press();
+            assertThat(link.backups.restored).containsExactly(file);
+        }
+    }
+
+    private void open(Runnable dialog, Path file) throws Exception {
+        console.act(dialog);
+        TextField path = console.find("#backup-path");
+        console.act(() -> path.setText(file.toString()));
+    }
+
+    private void press() throws Exception {
+        assertThat(Camera.onFx(() -> TextAudit.faults(
+                        console.shell(), console.desk().dialogs().node())))
+                .isEmpty();
+        console.act(console.<Button>find("#dialog-act")::fire);
+    }
+}

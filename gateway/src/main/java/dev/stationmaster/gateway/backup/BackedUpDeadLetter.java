@@ -1,0 +1,55 @@
+package dev.stationmaster.gateway.backup;
+
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.metadata.DeadLetter;
+import dev.stationmaster.metadata.NewDeadLetter;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+
+/// A dead letter with its whole payload, as one JSON object of a backup.
+record BackedUpDeadLetter(DeadLetter row) {
+
+    BackedUpDeadLetter {
+        Objects.requireNonNull(row, "row");
+    }
+
+    /// Parses one at a time.
+    static Iterator<BackedUpDeadLetter> readAll(InputStream entry) {
+        return Json.mapper().readerFor(BackedUpDeadLetter.class).readValues(entry);
+    }
+
+    /// What the store must be given, in this order, to have the same row again.
+    List<NewDeadLetter> toInserts(long streamId) {
+        if (row.kind() == DeadLetter.Kind.SCHEMA) {
+            return List.of(insert(0, "", row.lastAt()));
+        }
+        List<NewDeadLetter> inserts = new ArrayList<>();
+        row.groups().forEach(group -> inserts.add(insert(streamId, group, row.firstAt())));
+        if (!inserts.isEmpty() && !row.lastAt().equals(row.firstAt())) {
+            inserts.add(insert(streamId, row.groups().getFirst(), row.lastAt()));
+        }
+        return inserts;
+    }
+
+    private NewDeadLetter insert(long streamId, String group, Instant at) {
+        return new NewDeadLetter(
+                row.station(),
+                row.partition(),
+                streamId,
+                row.sequence(),
+                row.kind(),
+                group,
+                row.reason(),
+                row.deliveries(),
+                row.producer(),
+                row.headers(),
+                row.payload(),
+                row.sentAt(),
+                at,
+                row.trail());
+    }
+}

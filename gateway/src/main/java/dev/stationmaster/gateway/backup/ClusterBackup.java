@@ -1,0 +1,168 @@
+package dev.stationmaster.gateway.backup;
+
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerException;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.cluster.ClusterSize;
+import dev.stationmaster.gateway.contract.BackupManifest;
+import dev.stationmaster.gateway.station.StationAdmin;
+import dev.stationmaster.gateway.watch.ClusterReply;
+import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.MetadataStores;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes backups of a running cluster. Thread-safe.
+public final class ClusterBackup {
+
+    private static final Logger log = LoggerFactory.getLogger(ClusterBackup.class);
+    private static final int ATTEMPTS = 6;
+    private static final long BACKOFF_MILLIS = 100;
+
+    private final BrokerLink link;
+    private final StationAdmin stations;
+    private final MetadataTransfer metadata;
+    private final BackupInventory inventory;
+    private final StreamSnapshots snapshots;
+    private final DeadLetterTransfer deadLetters;
+
+    public ClusterBackup(BrokerLink link, MetadataStores stores, MetadataTransfer metadata, Clock clock) {
+        this.link = link;
+        this.stations = new StationAdmin(link);
+        this.metadata = metadata;
+        this.inventory = new BackupInventory(stations, stores.schemas(), clock);
+        this.snapshots = new StreamSnapshots(link);
+        this.deadLetters = new DeadLetterTransfer(stores.deadLetters());
+    }
+
+    /// Reads the definitions, so that most failures precede the first byte of the file.
+    ///
+    /// @param names empty for the whole cluster
+    /// @throws Refusal `UNKNOWN` for a station that does not exist
+    public Prepared prepare(List<String> names) {
+        List<StationsReply.Station> included = inventory.stations(names);
+        BackupMetadata all = metadata.export(included);
+        BackupManifest manifest = inventory.manifest(included, all).select(names);
+        return new Prepared(manifest, all.select(manifest));
+    }
+
+    /// One backup whose messages are still to be copied. Confined to one thread.
+    public final class Prepared {
+
+        private final BackupManifest manifest;
+        private final BackupMetadata document;
+        private final Map<Long, Long> lastSequences = new HashMap<>();
+
+        private Prepared(BackupManifest manifest, BackupMetadata document) {
+            this.manifest = manifest;
+            this.document = document;
+        }
+
+        /// A failure of the cluster is recorded at the end of the file, which no reader then accepts.
+        ///
+        /// @return whether the backup is complete
+        public boolean writeTo(OutputStream stream) throws IOException, InterruptedException {
+            BackupWriter out = new BackupWriter(stream);
+            out.writePreamble();
+            try {
+                writeEntries(out);
+                return true;
+            } catch (Refusal | BrokerException | MetadataException e) {
+                String cause = String.valueOf(e.getMessage());
+                log.warn("Backup failed: {}", cause);
+                out.writeFrame(BackupFormat.FAILURE, cause.getBytes(StandardCharsets.UTF_8));
+                return false;
+            }
+        }
+
+        private void writeEntries(BackupWriter out) throws IOException, InterruptedException {
+            out.writeDocument(BackupFormat.MANIFEST, manifest);
+            out.writeDocument(BackupFormat.METADATA, document);
+            Set<String> copied = new HashSet<>();
+            List<String> deleted = new ArrayList<>();
+            for (StationsReply.Station station : manifest.stations()) {
+                (tryCopy(station, out) ? copied : deleted).add(station.name());
+            }
+            // Dead letters come last, so that a message that a group has given up is in one place or both.
+            awaitQueuedDeadLetters();
+            out.writeFrame(BackupFormat.DEAD_LETTERS, new byte[0]);
+            deadLetters.export(copied, lastSequences, out);
+            out.writeFrame(BackupFormat.END, Json.bytes(new BackupFormat.Trailer(deleted)));
+        }
+
+        /// Returns false if the station was deleted meanwhile.
+        private boolean tryCopy(StationsReply.Station station, BackupWriter out)
+                throws IOException, InterruptedException {
+            for (StationsReply.Partition partition : station.partitions()) {
+                if (!tryCopy(station, partition, out)) {
+                    return false;
+                }
+            }
+            return exists(station);
+        }
+
+        /// Starts over after a leader change.
+        private boolean tryCopy(StationsReply.Station station, StationsReply.Partition partition, BackupWriter out)
+                throws IOException, InterruptedException {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    lastSequences.put(Long.parseLong(partition.streamId()), snapshots.copy(partition.stream(), out));
+                    return true;
+                } catch (StreamSnapshots.SnapshotException e) {
+                    String problem = "failed to copy partition " + partition.partition() + " of "
+                            + RestorePlanner.describe(station) + ": " + e.getMessage();
+                    if (attempt == ATTEMPTS) {
+                        throw new Refusal(Refusal.Kind.UNAVAILABLE, "SM-BACKUP-FAILED", problem);
+                    }
+                    log.info("Backup {}; will retry", problem);
+                }
+                Thread.sleep(BACKOFF_MILLIS << attempt);
+                if (isKnownDeleted(station)) {
+                    return false;
+                }
+            }
+        }
+    }
+
+    private boolean isKnownDeleted(StationsReply.Station station) {
+        try {
+            return !exists(station);
+        } catch (BrokerException _) {
+            return false;
+        }
+    }
+
+    /// False also if another station has the name now.
+    private boolean exists(StationsReply.Station station) {
+        return stations.find(station.name())
+                .map(RestoreJournal::identity)
+                .filter(RestoreJournal.identity(station)::equals)
+                .isPresent();
+    }
+
+    /// Gives the nodes a few seconds to store the dead letters that they have queued.
+    private void awaitQueuedDeadLetters() throws InterruptedException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            boolean isIdle = ClusterSize.nodes(link).stream()
+                    .map(ClusterReply.Node::deadLetters)
+                    .allMatch(queue -> queue == null || queue.waiting() == 0);
+            // A batch that is being written is no longer counted.
+            Thread.sleep(isIdle ? BACKOFF_MILLIS / 2 : BACKOFF_MILLIS << attempt);
+            if (isIdle) {
+                return;
+            }
+        }
+    }
+}

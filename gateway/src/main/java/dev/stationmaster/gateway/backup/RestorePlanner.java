@@ -1,0 +1,206 @@
+package dev.stationmaster.gateway.backup;
+
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.cluster.ClusterSize;
+import dev.stationmaster.gateway.contract.BackupManifest;
+import dev.stationmaster.gateway.contract.RestorePlan;
+import dev.stationmaster.gateway.contract.RestoreRequest;
+import dev.stationmaster.gateway.schema.SchemaCopies;
+import dev.stationmaster.gateway.station.StationAdmin;
+import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.Schema;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+
+/// Compares a backup with the cluster, and changes nothing. Thread-safe.
+public final class RestorePlanner {
+
+    /// The replicas that restored stations get.
+    ///
+    /// @param requested 0 for their own
+    record Replicas(int requested, int max) {
+
+        int of(StationsReply.Station station) {
+            return requested > 0 ? requested : Math.min(station.replicas(), max);
+        }
+    }
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final BrokerLink link;
+    private final StationAdmin stations;
+    private final MetadataStores stores;
+    private final MetadataTransfer metadata;
+    private final Clock clock;
+
+    public RestorePlanner(BrokerLink link, MetadataStores stores, MetadataTransfer metadata, Clock clock) {
+        this.link = link;
+        this.stations = new StationAdmin(link);
+        this.stores = stores;
+        this.metadata = metadata;
+        this.clock = clock;
+    }
+
+    /// @throws Refusal for a missing manifest, an unknown station or an impossible replica count
+    public RestorePlan plan(RestoreRequest request) {
+        BackupManifest manifest = request.manifest();
+        if (manifest == null) {
+            throw Refusal.invalid("Missing required field: manifest");
+        }
+        return plan(
+                manifest.select(Objects.requireNonNullElse(request.stations(), List.of())),
+                replicas(Objects.requireNonNullElse(request.replicas(), 0)));
+    }
+
+    Replicas replicas(int requested) {
+        if (!List.of(0, 1, 3, 5).contains(requested)) {
+            throw Refusal.invalid("Replicas must be 1, 3 or 5, but is " + requested);
+        }
+        int max = ClusterSize.replicasMax(link);
+        if (requested > max) {
+            throw Refusal.invalid(requested + " replicas exceed this cluster's limit of " + max);
+        }
+        return new Replicas(requested, max);
+    }
+
+    RestorePlan plan(BackupManifest manifest, Replicas replicas) {
+        RestoreJournal journal = new RestoreJournal(stores.settings(), manifest);
+        Map<String, StationsReply.Station> existing = new HashMap<>();
+        stations.allWithStreams().forEach(station -> existing.put(station.name(), station));
+        List<String> conflicts = new ArrayList<>();
+        List<String> resumed = new ArrayList<>();
+        for (StationsReply.Station station : manifest.stations().reversed()) {
+            StationsReply.Station present = existing.get(station.name());
+            if (present == null) {
+                conflicts.addAll(overlaps(manifest, station));
+            } else if (journal.hasCreated(present) || (journal.wasCreating(present) && isUnused(present))) {
+                resumed.add(describe(station));
+            } else {
+                conflicts.add(describe(station));
+            }
+        }
+        List<String> keptSchemas = compareSchemas(manifest, conflicts);
+        if (!journal.wasCreatingUsers()) {
+            conflicts.addAll(metadata.existing(manifest));
+        }
+        List<String> notes = new ArrayList<>();
+        note(notes, "An interrupted restore of this backup is continued: ", resumed);
+        note(notes, "Schemas that exist with the same versions are kept: ", keptSchemas);
+        noteAdaptations(notes, manifest, replicas, existing.keySet());
+        int streams = names(manifest, station -> StationsReply.isStream(station.name()))
+                .size();
+        return new RestorePlan(
+                manifest.stations().size() - streams,
+                streams,
+                manifest.schemas().size(),
+                manifest.users().size(),
+                conflicts,
+                notes);
+    }
+
+    private boolean isUnused(StationsReply.Station station) {
+        return station.partitions().stream()
+                .map(partition -> stations.info(station, partition))
+                .allMatch(info -> info.at("/state/messages").asLong(0) == 0);
+    }
+
+    /// The existing streams that capture a subject of this plain stream.
+    private List<String> overlaps(BackupManifest manifest, StationsReply.Station stream) {
+        List<String> found = new ArrayList<>();
+        for (String subject : manifest.subjects().getOrDefault(stream.name(), List.of())) {
+            byte[] response = link.request("$JS.API.STREAM.NAMES", Json.bytes(Map.of("subject", subject)), TIMEOUT);
+            for (JsonNode other : Json.mapper().readTree(response).path("streams")) {
+                found.add("stream " + other.asString() + " (overlaps subject " + subject + " of " + describe(stream)
+                        + ")");
+            }
+        }
+        return found;
+    }
+
+    /// Returns the schemas that exist with all versions of the backup.
+    private List<String> compareSchemas(BackupManifest manifest, List<String> conflicts) {
+        List<String> kept = new ArrayList<>();
+        for (BackupManifest.SchemaDigest schema : manifest.schemas()) {
+            Optional<Schema> present = stores.schemas().byName(schema.name());
+            if (present.isEmpty()) {
+                continue;
+            }
+            if (Collections.indexOfSubList(SchemaCopies.digests(present.get()), schema.versions()) == 0) {
+                kept.add(schema.name());
+            } else {
+                conflicts.add("schema " + schema.name() + " (with different versions)");
+            }
+        }
+        return kept;
+    }
+
+    private void noteAdaptations(List<String> notes, BackupManifest manifest, Replicas replicas, Set<String> existing) {
+        for (int count : List.of(1, 3, 5)) {
+            note(
+                    notes,
+                    "Replicas change to " + count
+                            + (replicas.requested() == 0 ? ", the limit of this cluster: " : ": "),
+                    names(manifest, station -> replicas.of(station) == count && station.replicas() != count));
+        }
+        if (replicas.requested() == 0 && replicas.max() > 1) {
+            note(
+                    notes,
+                    "These keep 1 replica, unless you restore with 3 replicas: ",
+                    names(manifest, station -> station.replicas() == 1));
+        }
+        long ageSeconds = TimeUnit.MILLISECONDS.toSeconds(clock.millis() - manifest.createdAtMillis());
+        note(
+                notes,
+                "The backup is older than the retention of these, so their messages expire immediately: ",
+                names(
+                        manifest,
+                        station -> station.retentionType().equals("message_age_sec")
+                                && station.retentionValue() <= ageSeconds));
+        Set<String> available = new HashSet<>(existing);
+        available.add("");
+        manifest.stations().forEach(station -> available.add(station.name()));
+        note(
+                notes,
+                "These are restored without their dead-letter station, which does not exist: ",
+                names(manifest, station -> !available.contains(station.dlsStation())));
+        if (manifest.wholeCluster()) {
+            notes.add("The root password is not restored; root keeps the password of this cluster.");
+        }
+    }
+
+    private static List<String> names(BackupManifest manifest, Predicate<StationsReply.Station> condition) {
+        return manifest.stations().stream()
+                .filter(condition)
+                .map(StationsReply.Station::name)
+                .sorted()
+                .toList();
+    }
+
+    private static void note(List<String> notes, String lead, List<String> names) {
+        if (!names.isEmpty()) {
+            notes.add(lead + RestorePlan.abbreviate(names) + ".");
+        }
+    }
+
+    /// `station orders` or `stream ORDERS`.
+    static String describe(StationsReply.Station station) {
+        return StationsReply.isStream(station.name())
+                ? "stream " + station.name().substring(StationsReply.STREAM.length())
+                : "station " + station.name();
+    }
+}

@@ -1,0 +1,5 @@
+/// Exports the definitions of stations, schemas and users, and makes a cluster match them.
+@NullMarked
+package dev.stationmaster.gateway.definitions;
+
+import org.jspecify.annotations.NullMarked;
