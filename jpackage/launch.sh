@@ -10,6 +10,10 @@ case ${1:-} in
   # Left to itself the heap begins with a share of the machine's memory, and all of its young part becomes resident.
   *) memory="-Xms128m -Xmx512m" ;;
 esac
+# Without a supervisor, this JVM is the node or the gateway.
+case "${1:-} ${2:-}" in
+  'node run' | 'gateway run') memory="$memory -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled ${STATIONMASTER_JAVA_OPTIONS:-}" ;;
+esac
 # In a locale without letters beyond ASCII, Java would damage what it is told and could not open some folders.
 case $(locale charmap 2>/dev/null) in
   ANSI_X3.4-1968 | US-ASCII | 646) export LC_ALL=C.UTF-8 ;;

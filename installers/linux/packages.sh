@@ -57,6 +57,7 @@ share() {
   mkdir -p "$1/metainfo" "$1/doc/stationmaster"
   fill $id.metainfo.xml >"$1/metainfo/$id.metainfo.xml"
   cp README.md NOTICE "$1/doc/stationmaster"
+  install -Dm644 -t "$1/doc/stationmaster/examples" installers/systemd/*.service
   gzip -9nc CHANGELOG.md >"$1/doc/stationmaster/NEWS.gz"
   "$runtime/bin/java" -XX:TieredStopAtLevel=1 -cp "$(class_path)" dev.stationmaster.desktop.cli.Manual "$1"
   gzip -9n "$1"/man/man1/*.1

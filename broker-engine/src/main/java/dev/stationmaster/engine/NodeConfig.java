@@ -158,7 +158,8 @@ public record NodeConfig(
         members = List.copyOf(members);
         allowedOrigins = List.copyOf(allowedOrigins);
         if (members.stream().noneMatch(member -> member.node() == node)) {
-            throw new IllegalArgumentException("Node " + node + " is not one of the cluster members " + members);
+            throw new IllegalArgumentException("Node " + node + " is not one of the cluster members "
+                    + members.stream().map(Member::node).toList());
         }
     }
 

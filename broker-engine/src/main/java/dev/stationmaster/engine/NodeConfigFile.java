@@ -1,6 +1,8 @@
 package dev.stationmaster.engine;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.engine.input.JsonSettings;
 import dev.stationmaster.engine.input.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// A node's configuration as the JSON file that the supervisor hands it. Field names are those of [NodeConfig], but
 /// `directory` is a string, the sync interval is `syncIntervalMillis` and `metadata` is null for a bare broker.
 /// The timeouts are `electionTimeoutMinMillis`, `electionTimeoutMaxMillis` (twice the minimum if absent) and
-/// `loginTimeoutMillis`; each is optional.
+/// `loginTimeoutMillis`; each is optional. Relative paths start from the file's directory.
 public final class NodeConfigFile {
     private static final int BYTES_MAX = 1 << 20;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -26,10 +28,34 @@ public final class NodeConfigFile {
     /// @throws IllegalArgumentException naming the file when it is missing, no JSON or contradicts itself
     public static NodeConfig read(Path file) {
         try {
-            return JSON.readValue(TextFiles.read(file, BYTES_MAX), Form.class).toConfig();
+            return JSON.readValue(TextFiles.read(file, BYTES_MAX), Form.class).toConfig(directoryOf(file));
         } catch (JacksonException | NullPointerException | IllegalArgumentException cause) {
             throw new IllegalArgumentException("Invalid node configuration " + file + ": " + cause.getMessage(), cause);
         }
+    }
+
+    /// The configuration of a node without a supervisor.
+    ///
+    /// @param replacement whether the node takes the place of a lost disk, instead of founding the cluster
+    public record Service(NodeConfig config, boolean replacement) {}
+
+    /// Reads a file that people edit. Unlike [#read], which must accept the files of other releases' supervisors, it
+    /// rejects unknown fields, and requires mutual TLS between nodes off loopback.
+    ///
+    /// @throws IllegalArgumentException naming the file and the field
+    public static Service readService(Path file) {
+        try {
+            Form form = JsonSettings.read(file, Form.class);
+            NodeConfig config = form.toConfig(directoryOf(file));
+            NodeConfigRules.check(config);
+            return new Service(config, Boolean.TRUE.equals(form.replacement()));
+        } catch (IllegalArgumentException cause) {
+            throw new IllegalArgumentException("Invalid node configuration " + file + ": " + cause.getMessage(), cause);
+        }
+    }
+
+    private static Path directoryOf(Path file) {
+        return Objects.requireNonNull(file.toAbsolutePath().getParent());
     }
 
     /// Writes the file as it is; the caller sees to its permissions, since it holds secrets.
@@ -67,7 +93,10 @@ public final class NodeConfigFile {
             @Nullable Long loginTimeoutMillis,
             @Nullable String peerHost,
             @Nullable String advertisedHost,
-            @Nullable TlsFiles peerTls) {
+            @Nullable TlsFiles peerTls,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Boolean replacement) {
 
         static Form of(NodeConfig config) {
             return new Form(
@@ -91,16 +120,17 @@ public final class NodeConfigFile {
                     config.timeouts().login().toMillis(),
                     config.network().peerHost(),
                     config.network().advertisedHost(),
-                    config.network().peerTls().orElse(null));
+                    config.network().peerTls().orElse(null),
+                    null);
         }
 
-        NodeConfig toConfig() {
+        NodeConfig toConfig(Path base) {
             return new NodeConfig(
                     node,
                     serverName,
                     clusterName,
                     secret,
-                    Path.of(directory),
+                    base.resolve(directory),
                     host,
                     ports,
                     members,
@@ -110,12 +140,16 @@ public final class NodeConfigFile {
                     access,
                     Optional.ofNullable(metadata),
                     allowedOrigins == null ? List.of() : allowedOrigins,
-                    Optional.ofNullable(tls),
+                    Optional.ofNullable(tls)
+                            .map(given -> new NodeConfig.Tls(
+                                    given.host(),
+                                    given.reachableHost(),
+                                    given.files().resolvedIn(base))),
                     timeouts(),
                     new NodeConfig.Network(
                             Objects.requireNonNullElse(peerHost, ""),
                             Objects.requireNonNullElse(advertisedHost, ""),
-                            Optional.ofNullable(peerTls)));
+                            Optional.ofNullable(peerTls).map(files -> files.resolvedIn(base))));
         }
 
         private NodeConfig.Timeouts timeouts() {

@@ -30,6 +30,26 @@ class NodeConfigFileTest {
     }
 
     @Test
+    void theFileOfAnEarlierSupervisorIsRead() throws Exception {
+        String json = """
+                {"node": 1, "serverName": "memphis-0", "clusterName": "stationmaster-1a", "secret": "s",
+                 "directory": "node-1", "host": "127.0.0.1",
+                 "ports": {"client": 6666, "websocket": 7770, "monitor": 8222, "cluster": 6222, "link": 7222},
+                 "members": [{"node": 1, "diskId": "aa", "host": "127.0.0.1", "clientPort": 6666, "clusterPort": 6222,
+                              "linkPort": 7222}],
+                 "sync": "ALWAYS", "syncIntervalMillis": 1000, "maxPayload": 8388608,
+                 "access": {"clusterUsers": true, "internalUser": "$sm", "internalPassword": "p", "token": "", "users": []},
+                 "metadata": {"jdbcUrl": "jdbc:postgresql://127.0.0.1:5432/sm", "user": "sm", "password": "x"},
+                 "allowedOrigins": [], "tls": null}""";
+        Path file = Files.writeString(folder.resolve("node-1.json"), json);
+        assertThat(NodeConfigFile.readService(file).config()).isEqualTo(NodeConfigFile.read(file));
+
+        Files.writeString(file, json.replace("127.0.0.1", "192.0.2.1"));
+        assertThat(NodeConfigFile.read(file).peerHost()).isEqualTo("192.0.2.1");
+        assertThatThrownBy(() -> NodeConfigFile.readService(file)).hasMessageContaining("peerTls is required");
+    }
+
+    @Test
     void aBrokenFileIsNamed() throws Exception {
         Path file = Files.writeString(folder.resolve("node-1.json"), "{\"node\":");
         assertThatThrownBy(() -> NodeConfigFile.read(file))

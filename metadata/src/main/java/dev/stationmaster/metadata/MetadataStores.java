@@ -54,8 +54,8 @@ public interface MetadataStores extends AutoCloseable {
         return PostgresStores.connected(config);
     }
 
-    /// Brings the database to the schema of this version. One process does this, the supervisor; all others only look
-    /// at [#status()]. Does nothing where nothing is missing.
+    /// Brings the database to the schema of this version. The supervisor does this, or else each gateway and each new
+    /// node; all others only look at [#status()]. Does nothing where nothing is missing.
     static void migrate(MetadataConfig config) {
         Migrations.run(config);
     }

@@ -9,6 +9,12 @@ public interface SettingsStore {
 
     void put(String key, String value);
 
+    /// Sets the value if the current one is `expected`, in one atomic step.
+    ///
+    /// @param expected empty if the key must not exist
+    /// @return whether it was set
+    boolean compareAndSet(String key, Optional<String> expected, String value);
+
     boolean remove(String key);
 
     Map<String, String> all();

@@ -14,7 +14,8 @@ public final class Launcher {
     private Launcher() {}
 
     public static void main(String[] words) {
-        if (words.length > 0 && List.of("up", "broker").contains(words[0])) {
+        boolean isService = words.length > 1 && List.of("node", "gateway").contains(words[0]) && words[1].equals("run");
+        if (isService || (words.length > 0 && List.of("up", "broker").contains(words[0]))) {
             ProcessLog.tellMore();
         }
         if (words.length > 0 && words[0].equals("up") && OperatingSystem.current() != OperatingSystem.WINDOWS) {

@@ -35,6 +35,8 @@ import tools.jackson.databind.json.JsonMapper;
             DoctorCommand.class,
             DiagnosticsCommand.class,
             NodeCommand.class,
+            GatewayCommand.class,
+            HostsCommand.class,
             BrokerCommand.class,
             StationCommand.class,
             GroupCommand.class,

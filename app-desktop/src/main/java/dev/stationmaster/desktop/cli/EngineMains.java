@@ -3,7 +3,6 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.nio.file.Path;
 import java.util.List;
 
 /// Programs of the engine, run in this process. They are named and not imported, as on a child's command line: what is
@@ -11,16 +10,11 @@ import java.util.List;
 /// the engine's face is its own matter.
 final class EngineMains {
     private static final String BROKER = "dev.stationmaster.engine.boot.BrokerMain";
-    private static final String NODE = "dev.stationmaster.engine.boot.NodeMain";
 
     private EngineMains() {}
 
     static int broker(List<String> words) throws Exception {
         return run(BROKER, words);
-    }
-
-    static int node(Path config) throws Exception {
-        return run(NODE, List.of("--config", config.toString()));
     }
 
     /// A program that fails ends the process itself, with its own exit code.

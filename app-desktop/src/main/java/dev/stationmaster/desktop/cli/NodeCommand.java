@@ -2,9 +2,8 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
+import dev.stationmaster.desktop.cluster.NodeService;
 import dev.stationmaster.gateway.SupervisorClient;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,15 +62,11 @@ final class NodeCommand extends CommandGroup {
     @Command(
             name = "run",
             mixinStandardHelpOptions = true,
-            description = "Run one node of a multi-machine cluster in the foreground.")
-    int run(
-            @Option(names = "--config", required = true, paramLabel = "FILE", description = "Node configuration file.")
-                    Path config)
-            throws Exception {
-        if (!Files.isReadable(config)) {
-            throw ClusterException.failed("SM-CONFIG", "Cannot read the configuration file " + config);
-        }
-        return EngineMains.node(config);
+            description =
+                    "Run one node of a multi-machine cluster in the foreground. It formats its data directory at the first start.")
+    int run(@Mixin ServiceOptions options) {
+        NodeService.run(options.config(), options.data());
+        return 0;
     }
 
     private static int act(Common common, int node, String action, String done) {

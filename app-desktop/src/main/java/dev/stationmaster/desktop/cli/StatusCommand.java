@@ -1,10 +1,15 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.HealthProbe;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
+import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,21 +21,40 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Show the state and health of the local cluster. Exits with 1 if it is not running.")
+        description = "Show the state and health of a cluster. Exits with 1 if it is not running.")
 final class StatusCommand implements Callable<Integer> {
     @Mixin
-    private final Common common = new Common();
+    private final Remote remote = new Remote();
 
     @Override
-    public Integer call() {
-        Optional<SupervisorStatus> status = LocalSupervisor.find(common.data())
-                .map(SupervisorClient::status)
-                .map(HealthProbe::assess);
+    public Integer call() throws InterruptedException {
+        return remote.owned().isPresent() ? showLocal(remote.owned().get()) : showRemote();
+    }
+
+    private int showRemote() throws InterruptedException {
+        try (ApiClient api = remote.connect()) {
+            ClusterView cluster = api.send(ClusterEndpoints.GET.call());
+            List<String> lines = new ArrayList<>(List.of(
+                    (cluster.name().isEmpty() ? "cluster" : cluster.name()) + ": " + cluster.state(),
+                    "  " + cluster.sentence()));
+            for (ClusterView.Node node : cluster.nodes()) {
+                lines.add("  node %d    %-10s  %s  %s"
+                        .formatted(node.id(), node.state(), node.client(), node.reason())
+                        .stripTrailing());
+            }
+            remote.report(cluster, lines);
+            return 0;
+        }
+    }
+
+    private int showLocal(DataDirectory data) {
+        Optional<SupervisorStatus> status =
+                LocalSupervisor.find(data).map(SupervisorClient::status).map(HealthProbe::assess);
         if (status.isEmpty()) {
-            common.report(Map.of("running", false), "No cluster is running in " + common.data() + ".");
+            remote.report(Map.of("running", false), "No cluster is running in " + data + ".");
             return 1;
         }
-        if (common.json()) {
+        if (remote.json()) {
             Output.stdout().printJson(status.get());
         } else {
             print(status.get(), Output.stdout());
@@ -61,7 +85,7 @@ final class StatusCommand implements Callable<Integer> {
         out.println("  release   " + release.running());
         if (!release.waiting().isEmpty()) {
             out.println("A different release is installed; restart to use " + release.waiting() + ".");
-            out.println("For a rolling restart, run: " + common.shellCommand(List.of("restart")));
+            out.println("For a rolling restart, run: " + remote.shellCommand("restart"));
         } else if (!release.supervisor().equals(release.running())) {
             out.println("The supervisor and the database stay on release " + release.supervisor()
                     + " until the cluster is stopped and started.");

@@ -15,6 +15,8 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
@@ -64,11 +66,39 @@ record Authority(Path folder, String cluster) {
         return folder.resolve(whose + "-key.pem");
     }
 
+    /// The CA that an earlier run created in the folder.
+    ///
+    /// @throws ClusterException if it is missing or about to expire
+    static Authority existing(Path folder, Instant now) {
+        return certify(folder, () -> {
+            X509Certificate ca = PemFiles.certificates(folder.resolve(CA + ".pem"))[0];
+            Authority authority =
+                    new Authority(folder, ca.getSubjectX500Principal().getName().replaceAll("^CN=| " + CA + "$", ""));
+            if (authority.isDue(CA, now)) {
+                throw new GeneralSecurityException(
+                        "the CA is only valid until " + ca.getNotAfter().toInstant());
+            }
+            return authority;
+        });
+    }
+
     /// Makes what is missing or ends soon, and the server's certificate also when it lacks one of the names.
     ///
     /// @param names of hosts, and addresses
     void provide(Set<String> names, Instant now) {
-        try {
+        provideWithoutServer(now);
+        certify(folder, () -> {
+            List<GeneralName> wanted = hostNames(names);
+            if (isDue(SERVER, now) || !namesOf(read(SERVER)).containsAll(wanted)) {
+                issue(SERVER, withNames(ofPurpose(KeyPurposeId.id_kp_serverAuth), wanted), now, SERVER_LIFE);
+            }
+            return this;
+        });
+    }
+
+    /// Creates the CA and the client's certificate, if they are missing or expire soon.
+    void provideWithoutServer(Instant now) {
+        certify(folder, () -> {
             Files.createDirectories(folder);
             if (isDue(CA, now)) {
                 Files.deleteIfExists(certificate(SERVER));
@@ -78,21 +108,57 @@ record Authority(Path folder, String cluster) {
             if (isDue(CLIENT, now)) {
                 issue(CLIENT, ofPurpose(KeyPurposeId.id_kp_clientAuth), now, LIFE);
             }
-            List<GeneralName> wanted = names.stream()
-                    .map(name -> new GeneralName(
-                            IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
-                    .distinct()
-                    .toList();
-            if (isDue(SERVER, now) || !serverNames().containsAll(wanted)) {
-                ExtensionsGenerator extensions = ofPurpose(KeyPurposeId.id_kp_serverAuth);
-                extensions.addExtension(
-                        Extension.subjectAlternativeName, false, new GeneralNames(wanted.toArray(GeneralName[]::new)));
-                issue(SERVER, extensions, now, SERVER_LIFE);
-            }
+            return this;
+        });
+    }
+
+    /// Returns the certificate and key of a node or gateway as PEM, valid for a server and for a client.
+    String issueHost(String whose, List<String> hosts, List<String> uris, Instant now) {
+        List<GeneralName> names = new ArrayList<>(hostNames(hosts));
+        uris.forEach(uri -> names.add(new GeneralName(GeneralName.uniformResourceIdentifier, uri)));
+        return certify(folder, () -> signHost(whose, names, now));
+    }
+
+    /// Like [#issueHost], for the names of an earlier certificate.
+    String renewHost(String whose, Path earlier, Instant now) {
+        return certify(folder, () -> signHost(whose, namesOf(PemFiles.certificates(earlier)[0]), now));
+    }
+
+    private String signHost(String whose, List<GeneralName> names, Instant now)
+            throws IOException, GeneralSecurityException, OperatorCreationException {
+        ExtensionsGenerator extensions = ofPurpose(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
+        Signed signed = sign(whose, withNames(extensions, names), now, SERVER_LIFE);
+        return signed.certificate() + signed.key();
+    }
+
+    private interface Step<T> {
+        T run() throws IOException, GeneralSecurityException, OperatorCreationException;
+    }
+
+    private static <T> T certify(Path folder, Step<T> step) {
+        try {
+            return step.run();
         } catch (IOException | GeneralSecurityException | OperatorCreationException cause) {
             throw ClusterException.failed(
                     "SM-TLS", "failed to create certificates in " + folder + ": " + cause.getMessage());
+        } catch (IllegalArgumentException unusable) {
+            throw ClusterException.failed("SM-TLS", String.valueOf(unusable.getMessage()));
         }
+    }
+
+    private static List<GeneralName> hostNames(Collection<String> hosts) {
+        return hosts.stream()
+                .map(name ->
+                        new GeneralName(IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
+                .distinct()
+                .toList();
+    }
+
+    private static ExtensionsGenerator withNames(ExtensionsGenerator extensions, List<GeneralName> names)
+            throws IOException {
+        extensions.addExtension(
+                Extension.subjectAlternativeName, false, new GeneralNames(names.toArray(GeneralName[]::new)));
+        return extensions;
     }
 
     private boolean isDue(String whose, Instant now) {
@@ -104,9 +170,9 @@ record Authority(Path folder, String cluster) {
         return PemFiles.certificates(certificate(whose))[0];
     }
 
-    private List<GeneralName> serverNames() throws GeneralSecurityException {
+    private static List<GeneralName> namesOf(X509Certificate certificate) throws GeneralSecurityException {
         GeneralNames names = GeneralNames.fromExtensions(
-                new JcaX509CertificateHolder(read(SERVER)).getExtensions(), Extension.subjectAlternativeName);
+                new JcaX509CertificateHolder(certificate).getExtensions(), Extension.subjectAlternativeName);
         return names == null ? List.of() : List.of(names.getNames());
     }
 
@@ -117,11 +183,11 @@ record Authority(Path folder, String cluster) {
         return extensions;
     }
 
-    private ExtensionsGenerator ofPurpose(KeyPurposeId purpose) throws IOException, GeneralSecurityException {
+    private ExtensionsGenerator ofPurpose(KeyPurposeId... purposes) throws IOException, GeneralSecurityException {
         ExtensionsGenerator extensions = new ExtensionsGenerator();
         extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
         extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-        extensions.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purpose));
+        extensions.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
         extensions.addExtension(
                 Extension.authorityKeyIdentifier,
                 false,
@@ -131,6 +197,17 @@ record Authority(Path folder, String cluster) {
 
     /// The certificate goes first and comes last, so that what was interrupted is repeated.
     private void issue(String whose, ExtensionsGenerator extensions, Instant now, Duration life)
+            throws IOException, GeneralSecurityException, OperatorCreationException {
+        Signed signed = sign(whose, extensions, now, life);
+        Files.deleteIfExists(certificate(whose));
+        JsonFile.writeText(key(whose), signed.key());
+        JsonFile.writeText(certificate(whose), signed.certificate());
+    }
+
+    /// Both as PEM.
+    private record Signed(String certificate, String key) {}
+
+    private Signed sign(String whose, ExtensionsGenerator extensions, Instant now, Duration life)
             throws IOException, GeneralSecurityException, OperatorCreationException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
@@ -154,10 +231,8 @@ record Authority(Path folder, String cluster) {
         PrivateKey issuerKey = whose.equals(CA) ? keys.getPrivate() : PemFiles.key(key(CA));
         byte[] signed = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuerKey))
                 .getEncoded();
-
-        Files.deleteIfExists(certificate(whose));
-        JsonFile.writeText(key(whose), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
-        JsonFile.writeText(certificate(whose), pem("CERTIFICATE", signed));
+        return new Signed(
+                pem("CERTIFICATE", signed), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
     }
 
     private X500Name name(String whose) {

@@ -10,6 +10,7 @@ public final class ClusterException extends RuntimeException {
     public static final int WRONG_USAGE = 2;
     public static final int PORT_TAKEN = 3;
     public static final int DATA_IN_USE = 4;
+    public static final int DISK_LOST = 5;
 
     private final String code;
     private final int exitCode;

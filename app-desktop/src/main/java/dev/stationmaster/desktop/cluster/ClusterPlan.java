@@ -28,7 +28,7 @@ record ClusterPlan(
         ProxySettings proxies,
         MetadataConfig database,
         Optional<ClusterTls> tls) {
-    private static final int MAX_PAYLOAD = 8 << 20;
+    static final int MAX_PAYLOAD = 8 << 20;
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(1);
 
     List<Integer> nodes() {

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/// Only a living supervisor holds it; the operating system releases it with the process.
+/// Only a living supervisor or service holds it; the operating system releases it with the process.
 final class DataLock implements AutoCloseable {
     private final FileChannel channel;
 
@@ -38,6 +40,26 @@ final class DataLock implements AutoCloseable {
                     ClusterException.FAILED,
                     "failed to lock " + data + ": " + DataDirectory.reason(cause),
                     cause);
+        }
+    }
+
+    /// Creates and locks the directory of a node or gateway that runs without a supervisor.
+    static DataLock takeForService(Path directory) {
+        try {
+            Files.createDirectories(directory);
+            FileChannel channel =
+                    FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (tryLock(channel) == null) {
+                channel.close();
+                throw new ClusterException(
+                        "SM-DATA-IN-USE",
+                        ClusterException.DATA_IN_USE,
+                        "the data directory " + directory + " is in use by another process");
+            }
+            return new DataLock(channel);
+        } catch (IOException cause) {
+            throw ClusterException.failed(
+                    "SM-DATA", "failed to lock " + directory + ": " + DataDirectory.reason(cause));
         }
     }
 

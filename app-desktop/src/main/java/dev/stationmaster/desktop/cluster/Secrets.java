@@ -76,8 +76,16 @@ record Secrets(
     }
 
     private static Secrets make(ClusterOptions options) {
-        return new Secrets(
+        return random(
                 options.password().orElse(ClusterOptions.DEFAULT_PASSWORD),
+                options.postgresUrl().orElse(""),
+                options.token().orElse(""));
+    }
+
+    /// New secrets around the given ones.
+    static Secrets random(String rootPassword, String postgresUrl, String connectionToken) {
+        return new Secrets(
+                rootPassword,
                 "$sm",
                 ClusterIdentity.randomHex(24),
                 ClusterIdentity.randomHex(24),
@@ -85,8 +93,8 @@ record Secrets(
                 ClusterIdentity.randomHex(32),
                 ClusterIdentity.randomHex(32),
                 ClusterIdentity.randomHex(32),
-                options.postgresUrl().orElse(""),
-                options.token().orElse(""));
+                postgresUrl,
+                connectionToken);
     }
 
     private Secrets with(String newRootPassword, String newPostgresUrl, String newToken) {

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.link;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.engine.contract.ConsumerCreation;
+import dev.stationmaster.engine.input.HostNames;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Patience;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
@@ -74,14 +75,23 @@ public final class StationClient implements AutoCloseable {
                             .map(client -> client.contains("://") ? client : "nats://" + client)
                             .toArray(String[]::new));
         }
-        // The brokers have the gateway's machine and certificate, so they are called by its name.
         return new Options.Builder()
                 .servers(view.clients().stream()
-                        .map(client -> "tls://" + own.api().getHost() + client.substring(client.lastIndexOf(':')))
+                        .map(client -> "tls://" + tlsAddress(client, view, own))
                         .toArray(String[]::new))
-                .hostnameResolveMode(Options.HostnameResolveMode.Unresolved)
+                // The mode that both resolves a name and keeps it for the certificate check.
+                .hostnameResolveMode(Options.HostnameResolveMode.HappyEyeballs)
                 .ignoreDiscoveredServers()
                 .sslContext(own.tls().clientContext());
+    }
+
+    /// A broker on the gateway's machine has the gateway's certificate, so it is called by the gateway's name.
+    private static String tlsAddress(String client, ConnectView view, Credentials own) {
+        int colon = client.lastIndexOf(':');
+        String host = client.substring(0, colon).replace("[", "").replace("]", "");
+        return HostNames.isLoopback(host) || host.equals(view.host())
+                ? own.api().getHost() + client.substring(colon)
+                : client;
     }
 
     /// To servers that may know no stations.

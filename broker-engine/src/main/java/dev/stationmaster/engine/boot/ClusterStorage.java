@@ -53,6 +53,11 @@ public final class ClusterStorage {
         DiskIdentity.write(directory, diskId, false);
     }
 
+    /// The ID that the directory was formatted with; `""` if it has none.
+    public static String diskId(Path directory) {
+        return DiskIdentity.stored(directory);
+    }
+
     /// Earlier releases did not record that a node has created its Raft state. Once one node has it, all are assumed
     /// to, so that an emptied one is not taken for a founding member.
     public void markFormed() throws IOException {

@@ -89,6 +89,11 @@ final class NodeDirectory {
 
     /// What the operator does about a node that has lost its state.
     String remedy() {
+        if (config.network().peerTls().isPresent()) {
+            return config.members().size() == 1
+                    ? "create a new cluster and restore a backup"
+                    : "run `stationmaster hosts replace " + config.node() + "`";
+        }
         return config.members().size() == 1
                 ? "restore a backup, or run `stationmaster recover`"
                 : "run `stationmaster node replace " + config.node() + "`";

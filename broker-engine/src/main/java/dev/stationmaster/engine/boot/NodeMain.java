@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// One node of a cluster as a process: `--config FILE`. Ends when its stdin ends, or on a signal.
+/// One node of a cluster as a process. A supervisor starts it with `--config FILE`, and it ends when its stdin ends or
+/// on
+/// a signal; supervisors of earlier releases rely on both.
 public final class NodeMain {
     public static void main(String[] arguments) {
         ProcessLog.tellMore();
@@ -16,11 +18,19 @@ public final class NodeMain {
         System.exit(program.run(() -> start(arguments), true));
     }
 
+    /// Runs the node as a service, which ignores stdin, and ends the process when it has stopped.
+    public static void serve(NodeConfig config) {
+        Program.json(System.out).serve(() -> start(config));
+    }
+
     private static Program.Running start(String[] arguments) throws Exception {
         if (arguments.length != 2 || !arguments[0].equals("--config")) {
             throw new StartFailure("SM-USAGE", "Usage: --config FILE", 2, null);
         }
-        NodeConfig file = NodeConfigFile.read(Path.of(arguments[1]));
+        return start(NodeConfigFile.read(Path.of(arguments[1])));
+    }
+
+    private static Program.Running start(NodeConfig file) throws Exception {
         NodeConfig config =
                 file.withTimeouts(TimeoutOverrides.from(System.getenv()).applyTo(file.timeouts()));
         NodeDirectory directory = new NodeDirectory(config);

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.storage.StorageException;
 import dev.stationmaster.metadata.ParentWatch;
 import java.io.PrintStream;
 import java.net.BindException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -36,6 +37,7 @@ final class Program {
     private final PrintStream out;
     private final PrintStream errors;
     private final boolean json;
+    private volatile boolean isReady;
 
     private Program(PrintStream out, PrintStream errors, boolean json) {
         this.out = out;
@@ -49,6 +51,24 @@ final class Program {
 
     static Program plain(PrintStream out, PrintStream errors) {
         return new Program(out, errors, false);
+    }
+
+    /// Runs as a service and ends the process. A signal is a request to stop, so the exit code is then 0 instead of the
+    /// JVM's 128 plus the signal, and 1 only if the stop hangs.
+    void serve(Start start) {
+        Thread main = Thread.currentThread();
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> {
+                            try {
+                                main.join(Duration.ofSeconds(STOP_SECONDS_MAX + 1));
+                            } catch (InterruptedException interrupted) {
+                                Thread.currentThread().interrupt();
+                            }
+                            Runtime.getRuntime().halt(isReady ? 1 : 0);
+                        },
+                        "exit"));
+        Runtime.getRuntime().halt(run(start, false));
     }
 
     /// Runs to the end; returns the exit code.
@@ -72,6 +92,7 @@ final class Program {
             ready.putAll(running.ready());
             ready.put("pid", ProcessHandle.current().pid());
             say(out, json ? JSON.writeValueAsString(ready) : plain(ready));
+            isReady = true;
             stop.await();
             log().info("Shutting down");
             running.node().close();

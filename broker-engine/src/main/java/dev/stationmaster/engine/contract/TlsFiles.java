@@ -29,6 +29,15 @@ public record TlsFiles(String certificate, String key, String trusted) {
                 .toList();
     }
 
+    /// The same files, with relative paths starting from `directory`.
+    public TlsFiles resolvedIn(Path directory) {
+        return new TlsFiles(resolve(directory, certificate), resolve(directory, key), resolve(directory, trusted));
+    }
+
+    private static String resolve(Path directory, String file) {
+        return file.isEmpty() ? "" : directory.resolve(file).toString();
+    }
+
     public Optional<Path> trustedPath() {
         return trusted.isEmpty() ? Optional.empty() : Optional.of(Path.of(trusted));
     }

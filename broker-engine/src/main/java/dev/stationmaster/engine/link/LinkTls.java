@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -19,6 +20,8 @@ import javax.net.ssl.TrustManager;
 /// in its certificate. Immutable.
 final class LinkTls {
     static final LinkTls NONE = new LinkTls(Optional.empty());
+
+    private static final int HANDSHAKE_SECONDS_MAX = 20;
 
     private final Optional<SSLContext> context;
 
@@ -33,8 +36,9 @@ final class LinkTls {
             engine.setUseClientMode(isOutgoing);
             engine.setNeedClientAuth(true);
             engine.setEnabledProtocols(new String[] {PeerTls.PROTOCOL});
-            pipeline.addBefore("codec", "tls", new SslHandler(engine))
-                    .addAfter("codec", "identity", new IdentityCheck(engine));
+            SslHandler handler = new SslHandler(engine);
+            handler.setHandshakeTimeout(HANDSHAKE_SECONDS_MAX, TimeUnit.SECONDS);
+            pipeline.addBefore("codec", "tls", handler).addAfter("codec", "identity", new IdentityCheck(handler));
         });
     }
 
@@ -52,10 +56,20 @@ final class LinkTls {
     }
 
     private static final class IdentityCheck extends ChannelInboundHandlerAdapter {
-        private final SSLEngine engine;
+        private final SslHandler tls;
 
-        IdentityCheck(SSLEngine engine) {
-            this.engine = engine;
+        IdentityCheck(SslHandler tls) {
+            this.tls = tls;
+        }
+
+        /// The link's own timeouts begin after the handshake, which is slow in a JVM that has just started.
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            tls.handshakeFuture().addListener(handshake -> {
+                if (handshake.isSuccess()) {
+                    context.fireChannelActive();
+                }
+            });
         }
 
         @Override
@@ -69,7 +83,7 @@ final class LinkTls {
         }
 
         private void requireCertificateOf(int claimed) throws SSLPeerUnverifiedException {
-            int certified = PeerTls.peerNode(engine.getSession());
+            int certified = PeerTls.peerNode(tls.engine().getSession());
             if (certified != claimed) {
                 throw new SSLPeerUnverifiedException(
                         "the peer claims to be node " + claimed + ", but its certificate is for node " + certified);

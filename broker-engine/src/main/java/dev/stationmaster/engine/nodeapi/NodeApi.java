@@ -113,8 +113,8 @@ public final class NodeApi {
     private ObjectNode own() {
         ObjectNode own = JSON.createObjectNode();
         own.put("id", config.node()).put("name", config.serverName());
-        own.put("client", config.clientHost() + ":" + config.ports().client());
-        own.put("websocket", config.clientHost() + ":" + config.ports().websocket());
+        own.put("client", clientHost() + ":" + config.ports().client());
+        own.put("websocket", clientHost() + ":" + config.ports().websocket());
         own.put("monitor", config.host() + ":" + config.ports().monitor());
         own.put("cluster", peerAddress(config.ports().cluster()));
         own.put("link", peerAddress(config.ports().link()));
@@ -142,6 +142,16 @@ public final class NodeApi {
         own.put("leads", partitions(held, true)).put("holds", partitions(held, false));
         own.set("groups", JSON.valueToTree(held.stream().map(NodeApi::form).toList()));
         return own;
+    }
+
+    /// A node that listens on all addresses reports the one that clients use.
+    private String clientHost() {
+        return config.members().stream()
+                .filter(member ->
+                        member.node() == config.node() && config.clientHost().equals("0.0.0.0"))
+                .map(config::advertisedHost)
+                .findFirst()
+                .orElse(config.clientHost());
     }
 
     private String peerAddress(int port) {

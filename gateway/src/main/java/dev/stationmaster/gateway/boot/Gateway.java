@@ -64,6 +64,7 @@ public final class Gateway implements AutoCloseable {
     private final MetadataStores metadata;
     private final SchemaShelf shelf;
     private final Passwords passwords;
+    private final PrimaryLease primary;
     private final Watching watching;
     private final Sessions sessions;
     private final KnownUsers users;
@@ -72,6 +73,8 @@ public final class Gateway implements AutoCloseable {
     private final OwnMetrics own;
     private final HttpServer http;
     private final ScheduledExecutorService sweeper;
+    private final ScheduledExecutorService coordinator = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("coordinator").factory());
     private final Addresses addresses;
     private List<Route> restRoutes = List.of();
     private ApiRouter apiRouter = new ApiRouter();
@@ -129,11 +132,13 @@ public final class Gateway implements AutoCloseable {
         this.brokers = brokers;
         this.metadata = metadata;
         this.shelf = new SchemaShelf(metadata.schemas());
+        this.primary = new PrimaryLease(metadata.settings(), System::nanoTime);
         this.watching = Watching.open(
                 Optional.ofNullable(config.dataDirectory()).map(Path::of),
                 brokers,
                 metadata,
-                new Seal(config.jwtSecret(), "notifications"));
+                new Seal(config.jwtSecret(), "notifications"),
+                primary::isHeld);
         this.sessions = new Sessions(brokers, clock);
         this.users = new KnownUsers(metadata.users(), sessions::close);
         this.passwords = new Passwords(users, config.connectionToken(), clock);
@@ -158,10 +163,19 @@ public final class Gateway implements AutoCloseable {
             throw e;
         }
         // Not before: their first rounds would take the processor from the start.
+        if (config.supervisorSocket() == null) {
+            coordinator.scheduleWithFixedDelay(this::coordinate, 0, 2, TimeUnit.SECONDS);
+        }
         watching.start();
         jobs.start();
         sweeper.scheduleWithFixedDelay(sessions::sweep, 30, 30, TimeUnit.SECONDS);
         sweeper.scheduleWithFixedDelay(users::maybeLook, 0, 500, TimeUnit.MILLISECONDS);
+    }
+
+    /// Without a supervisor, other gateways may run.
+    private void coordinate() {
+        primary.renew();
+        shelf.forgetIfChanged();
     }
 
     private Addresses open(GatewayConfig config, RestSettings settings, Clock clock) throws IOException {
@@ -209,7 +223,7 @@ public final class Gateway implements AutoCloseable {
                         OwnMetrics.MANAGEMENT, management, management.routes().router(), own, false),
                 tls(secured));
         ports.api = apiPort.port();
-        Feed feed = new Feed(brokers.internal(), management::get, clock);
+        Feed feed = new Feed(brokers.internal(), management::get, clock, primary::isHeld);
         sweeper.scheduleWithFixedDelay(feed::maybeStart, 0, 250, TimeUnit.MILLISECONDS);
         return new Addresses(restPort.url(), apiPort.url(), exporterPort.url() + "/metrics");
     }
@@ -272,6 +286,7 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         sweeper.shutdownNow();
+        coordinator.shutdown();
         own.close();
         http.close();
         jobs.close();
@@ -279,6 +294,7 @@ public final class Gateway implements AutoCloseable {
         sessions.close();
         passwords.close();
         watching.close();
+        primary.close();
         brokers.close();
         metadata.close();
     }

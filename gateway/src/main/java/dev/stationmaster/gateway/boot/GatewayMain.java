@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Entry of the gateway's process: `GatewayMain --config FILE`.
 public final class GatewayMain {
@@ -20,12 +21,22 @@ public final class GatewayMain {
     private GatewayMain() {}
 
     public static void main(String[] args) {
+        System.exit(GatewayProcess.run(args, System.getenv(), System.in, prepare()));
+    }
+
+    /// Runs the gateway as a service, which ignores stdin, and returns the exit code.
+    public static int serve(GatewayConfig config) {
+        return GatewayProcess.run(() -> config, System.getenv(), Optional.empty(), prepare());
+    }
+
+    /// Returns the stream for the ready line.
+    private static PrintStream prepare() {
         PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         // Only the ready line may stand on stdout, whatever a library prints.
         System.setOut(System.err);
         ProcessLog.tellMore();
         Thread.ofPlatform().daemon().name("load-ahead").start(GatewayMain::loadAhead);
-        System.exit(GatewayProcess.run(args, System.getenv(), System.in, out));
+        return out;
     }
 
     /// Has the libraries load on a second processor, in the order in which the start will want them.

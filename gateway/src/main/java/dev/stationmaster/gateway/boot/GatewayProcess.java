@@ -17,8 +17,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,13 +41,19 @@ final class GatewayProcess {
         if (args.length != 2 || !args[0].equals("--config")) {
             return fail(out, 2, "SM-USAGE", "usage: GatewayMain --config FILE");
         }
+        return run(() -> GatewayConfig.read(Path.of(args[1])), variables, Optional.of(in), out);
+    }
+
+    /// @param in the supervisor's pipe; empty for a service, which only a signal stops
+    static int run(
+            Supplier<GatewayConfig> source, Map<String, String> variables, Optional<InputStream> in, PrintStream out) {
         GatewayConfig config;
         RestSettings settings;
         MetricsSettings metrics;
         List<String> warnings;
         try {
             Environment environment = new Environment(variables);
-            config = GatewayConfig.read(Path.of(args[1])).with(environment);
+            config = source.get().with(environment);
             settings = RestSettings.of(environment);
             warnings = WithoutEffect.of(environment, config, settings);
             environment.check();
@@ -91,11 +99,11 @@ final class GatewayProcess {
         out.println(Json.mapper().writeValueAsString(ready));
     }
 
-    private static void awaitEnd(InputStream in, CountDownLatch end) {
-        ParentWatch.start(in, () -> {
+    private static void awaitEnd(Optional<InputStream> in, CountDownLatch end) {
+        in.ifPresent(pipe -> ParentWatch.start(pipe, () -> {
             log.info("Standard input was closed; shutting down");
             end.countDown();
-        });
+        }));
         try {
             end.await();
         } catch (InterruptedException _) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +35,13 @@ record Watching(
 
     /// @param dataDirectory of the cluster; without one, history and events end with this process
     /// @param seal for addresses that hold secrets
-    static Watching open(Optional<Path> dataDirectory, Brokers brokers, MetadataStores metadata, Seal seal)
+    /// @param isPrimary whether this gateway sends the notifications
+    static Watching open(
+            Optional<Path> dataDirectory,
+            Brokers brokers,
+            MetadataStores metadata,
+            Seal seal,
+            BooleanSupplier isPrimary)
             throws IOException {
         Path folder = dataDirectory.isPresent()
                 ? Files.createDirectories(dataDirectory.get().resolve("gateway"))
@@ -47,7 +54,7 @@ record Watching(
                 watch,
                 rows,
                 new Recordings(brokers.internal(), watch, new RecordingSettings(metadata.settings())),
-                new Notifier(metadata, events, watch::look, seal, folder),
+                new Notifier(metadata, events, watch::look, seal, folder, isPrimary),
                 history,
                 events,
                 dataDirectory.isPresent() ? Optional.empty() : Optional.of(folder));

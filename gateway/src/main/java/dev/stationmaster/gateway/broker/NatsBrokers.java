@@ -163,6 +163,11 @@ public final class NatsBrokers implements Brokers {
                 .ignoreDiscoveredServers()
                 .connectionName(name)
                 .sslContext(tls.orElse(null))
+                // A certificate is for the host name, which jnats would otherwise replace with its addresses.
+                .hostnameResolveMode(
+                        tls.isPresent()
+                                ? Options.HostnameResolveMode.HappyEyeballs
+                                : Options.HostnameResolveMode.ResolveToAll)
                 .connectionTimeout(Duration.ofSeconds(tls.isPresent() ? 10 : 2))
                 .reconnectWait(Duration.ofMillis(500))
                 .reconnectJitter(Duration.ofMillis(200))

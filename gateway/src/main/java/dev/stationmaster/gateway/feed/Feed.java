@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -25,6 +26,7 @@ public final class Feed {
     private final FeedKeys keys;
     private final Executor executor;
     private final LongSupplier nanos;
+    private final BooleanSupplier isPrimary;
 
     /// Both guarded by `this`.
     private final Map<TopicId, FeedTopic> topics = new HashMap<>();
@@ -34,15 +36,17 @@ public final class Feed {
     private record TopicId(String user, String key) {}
 
     /// @param link the product's own connection; the feed ends when it is closed
-    public Feed(BrokerLink link, ApiReader api, Clock clock) {
-        this(link, new FeedKeys(api, clock), Thread.ofVirtual().name("feed")::start, System::nanoTime);
+    /// @param isPrimary whether this gateway publishes; with several, only one does
+    public Feed(BrokerLink link, ApiReader api, Clock clock, BooleanSupplier isPrimary) {
+        this(link, new FeedKeys(api, clock), Thread.ofVirtual().name("feed")::start, System::nanoTime, isPrimary);
     }
 
-    Feed(BrokerLink link, FeedKeys keys, Executor executor, LongSupplier nanos) {
+    Feed(BrokerLink link, FeedKeys keys, Executor executor, LongSupplier nanos, BooleanSupplier isPrimary) {
         this.link = link;
         this.keys = keys;
         this.executor = executor;
         this.nanos = nanos;
+        this.isPrimary = isPrimary;
     }
 
     /// Starts the feed if the link is up. Call it periodically; the link keeps the subscription across reconnects.
@@ -64,6 +68,7 @@ public final class Feed {
 
     synchronized void update(List<FeedSubscription> subscriptions) {
         Map<TopicId, Set<String>> subjects = subscriptions.stream()
+                .filter(_ -> isPrimary.getAsBoolean())
                 .collect(Collectors.groupingBy(
                         subscription -> new TopicId(subscription.user(), subscription.key()),
                         Collectors.mapping(FeedSubscription::subject, Collectors.toSet())));

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -52,6 +53,8 @@ public final class Notifier implements AutoCloseable {
     private final SlackIntegration slack;
     private final Supplier<Picture> pictures;
     private final LongSupplier clock;
+    private final BooleanSupplier isPrimary;
+    private final StandbyNotices standby = new StandbyNotices();
     private final Webhook webhook;
     private final StateFile<Kept> file;
     private final Thread thread;
@@ -69,8 +72,15 @@ public final class Notifier implements AutoCloseable {
     /// @param seal for the addresses
     /// @param pictures the cluster now
     /// @param directory where it is kept what was told
-    public Notifier(MetadataStores metadata, Events events, Supplier<Picture> pictures, Seal seal, Path directory) {
-        this(metadata, events, pictures, seal, directory, new Webhook(PATIENCE), System::currentTimeMillis);
+    /// @param isPrimary whether this gateway sends; with several, only one does
+    public Notifier(
+            MetadataStores metadata,
+            Events events,
+            Supplier<Picture> pictures,
+            Seal seal,
+            Path directory,
+            BooleanSupplier isPrimary) {
+        this(metadata, events, pictures, seal, directory, new Webhook(PATIENCE), System::currentTimeMillis, isPrimary);
     }
 
     Notifier(
@@ -80,7 +90,9 @@ public final class Notifier implements AutoCloseable {
             Seal seal,
             Path directory,
             Webhook webhook,
-            LongSupplier clock) {
+            LongSupplier clock,
+            BooleanSupplier isPrimary) {
+        this.isPrimary = isPrimary;
         this.targets = new Targets(metadata.settings(), seal);
         this.letters = new Letters(metadata.deadLetters());
         this.happenings = new Happenings(events);
@@ -133,7 +145,7 @@ public final class Notifier implements AutoCloseable {
     void checkSlack() throws InterruptedException {
         Optional<NotificationsView.Target> status = slackStatus();
         try {
-            if (status.isPresent()) {
+            if (status.isPresent() && isPrimary.getAsBoolean()) {
                 slack.checkHealth(status.get().failure());
             }
         } catch (MetadataException e) {
@@ -157,9 +169,14 @@ public final class Notifier implements AutoCloseable {
         } else {
             disconnections.reset();
         }
+        if (!isPrimary.getAsBoolean()) {
+            standby.keep(news, clock.getAsLong());
+            tell(List.of(), Optional.empty());
+            return;
+        }
         Picture picture = pictures.get();
         boolean isFresh = picture.isKnown() && picture.ageMillis() >= 0 && picture.ageMillis() < FRESH_MILLIS;
-        tell(news, isFresh ? Optional.of(Lags.of(picture)) : Optional.empty());
+        tell(standby.drain(news), isFresh ? Optional.of(Lags.of(picture)) : Optional.empty());
     }
 
     private static void trying(String what, Runnable look) {

@@ -24,6 +24,7 @@ public final class SchemaShelf implements MessageSchemas {
 
     private final SchemaStore store;
     private final Map<Key, Read> schemas = new ConcurrentHashMap<>();
+    private long checkedVersion;
 
     public SchemaShelf(SchemaStore store) {
         this.store = store;
@@ -94,6 +95,19 @@ public final class SchemaShelf implements MessageSchemas {
                     Refusal.Kind.UNAVAILABLE,
                     "SM-SCHEMA-UNAVAILABLE",
                     "Failed to load schema " + key.name + ": the metadata database is unavailable; retry shortly");
+        }
+    }
+
+    /// For changes through another gateway. Called periodically, by one thread.
+    public void forgetIfChanged() {
+        try {
+            long version = store.version();
+            if (version != checkedVersion) {
+                checkedVersion = version;
+                forget();
+            }
+        } catch (MetadataException _) {
+            // No schema can change while the database is unavailable.
         }
     }
 

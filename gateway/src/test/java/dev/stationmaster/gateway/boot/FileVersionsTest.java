@@ -131,7 +131,11 @@ class FileVersionsTest {
         Path file = Files.write(directory.resolve(name), newer);
 
         assertThatThrownBy(() -> Watching.open(
-                        Optional.of(data), new FakeBrokers(), MetadataStores.inMemory(), new Seal("secret", "test")))
+                        Optional.of(data),
+                        new FakeBrokers(),
+                        MetadataStores.inMemory(),
+                        new Seal("secret", "test"),
+                        () -> true))
                 .isInstanceOf(NewerFormatException.class)
                 .hasMessageStartingWith(file + " has format version 2, but this release supports up to version 1");
         assertThat(file).hasBinaryContent(newer);

@@ -71,7 +71,7 @@ class FeedTest {
 
     @Test
     void aKeyWithoutSubscribersIsNoLongerQueried() {
-        Feed feed = new Feed(null, keys, Runnable::run, () -> nanos);
+        Feed feed = new Feed(null, keys, Runnable::run, () -> nanos, () -> true);
         feed.update(List.of(
                 new FeedSubscription("ann", "c1", STATIONS, "memphis-0"),
                 new FeedSubscription("ann", "c2", STATIONS, "memphis-1")));

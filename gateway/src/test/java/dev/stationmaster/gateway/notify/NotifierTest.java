@@ -53,6 +53,7 @@ class NotifierTest {
     private final MetadataStores metadata = MetadataStores.inMemory();
     private final AtomicLong clock = new AtomicLong(NOON.toEpochMilli());
     private long sequence;
+    private boolean isPrimary = true;
     private ChatServer chat;
     private Events events;
     private Notifier notifier;
@@ -74,7 +75,8 @@ class NotifierTest {
                 new Seal("secret", "notifications"),
                 directory,
                 new Webhook(Duration.ofSeconds(60)),
-                clock::get);
+                clock::get,
+                () -> isPrimary);
     }
 
     @AfterEach
@@ -159,6 +161,22 @@ class NotifierTest {
                 "1 message rejected by the schema in orders: amount must be number",
                 "Node 3 does not answer",
                 "orders: nothing is stored");
+    }
+
+    @Test
+    void aStandbyGatewaySendsOnlyTheRecentNoticesWhenItTakesOver() {
+        add("chat", chat.url("/"));
+        isPrimary = false;
+        events.tell(new NewEvent(1, EventKind.NODE_DOWN, "Node 2 is down", EventView.About.node(2)));
+        look();
+        clock.addAndGet(60_000);
+        events.tell(new NewEvent(1, EventKind.NODE_DOWN, "Node 3 is down", EventView.About.node(3)));
+        look();
+
+        isPrimary = true;
+        look();
+
+        awaitTexts("Node 3 is down");
     }
 
     @Test

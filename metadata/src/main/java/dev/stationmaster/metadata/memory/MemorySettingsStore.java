@@ -20,6 +20,15 @@ final class MemorySettingsStore implements SettingsStore {
     }
 
     @Override
+    public synchronized boolean compareAndSet(String key, Optional<String> expected, String value) {
+        boolean matches = get(key).equals(expected);
+        if (matches) {
+            settings.put(key, value);
+        }
+        return matches;
+    }
+
+    @Override
     public synchronized boolean remove(String key) {
         return settings.remove(key) != null;
     }

@@ -30,6 +30,18 @@ final class PostgresSettingsStore implements SettingsStore {
     }
 
     @Override
+    public boolean compareAndSet(String key, Optional<String> expected, String value) {
+        return database.call(handle -> {
+            var update = expected.isPresent()
+                    ? handle.createUpdate("update settings set value = :value where key = :key and value = :expected")
+                            .bind("expected", expected.get())
+                    : handle.createUpdate(
+                            "insert into settings (key, value) values (:key, :value) on conflict do nothing");
+            return update.bind("key", key).bind("value", value).execute() > 0;
+        });
+    }
+
+    @Override
     public boolean remove(String key) {
         return database.call(handle -> handle.createUpdate("delete from settings where key = :key")
                         .bind("key", key)

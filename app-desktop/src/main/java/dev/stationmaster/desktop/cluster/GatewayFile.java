@@ -1,0 +1,84 @@
+package dev.stationmaster.desktop.cluster;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.engine.input.HostNames;
+import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.gateway.GatewayConfig;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// `gateway.json`, the configuration of a gateway without a supervisor; `docs/deployment.md` describes the fields.
+record GatewayFile(
+        String host,
+        GatewayConfig.Ports ports,
+        List<String> brokers,
+        List<String> monitors,
+        String directory,
+        GatewayConfig.Metadata metadata,
+        String internalUser,
+        String internalPassword,
+        String jwtSecret,
+        String refreshJwtSecret,
+        String rootPasswordHash,
+        @Nullable Tls tls,
+        @Nullable String connectionToken,
+        @Nullable List<String> allowedOrigins,
+        @Nullable List<String> trustedProxies) {
+    private static final String ADDRESS = "[^\\s/]+:\\d{1,5}";
+
+    /// @param listeners for the gateway's own ports
+    /// @param brokers for its connections to the nodes
+    record Tls(TlsFiles listeners, TlsFiles brokers) {}
+
+    /// @param base directory that relative paths start from
+    /// @throws InvalidInputException or [GatewayConfig.InvalidConfigException], naming the field that is wrong
+    GatewayConfig toConfig(Path base, Path data) {
+        HostNames.check("host", host);
+        requireAll("brokers", brokers, "nats://" + ADDRESS, "nats://host:port");
+        requireAll("monitors", monitors, ADDRESS, "host:port");
+        if (!metadata.jdbcUrl().startsWith("jdbc:postgresql://")) {
+            throw new InvalidInputException("metadata.jdbcUrl must start with jdbc:postgresql://");
+        }
+        if (!rootPasswordHash.matches("\\$2[aby]\\$\\d\\d\\$.{53}")) {
+            throw new InvalidInputException("rootPasswordHash must be a bcrypt hash");
+        }
+        return new GatewayConfig(
+                host,
+                ports,
+                brokers,
+                monitors,
+                internalUser,
+                internalPassword,
+                metadata,
+                null,
+                data.toString(),
+                jwtSecret,
+                refreshJwtSecret,
+                requireNonNullElse(allowedOrigins, List.of()),
+                requireNonNullElse(connectionToken, ""),
+                tls == null
+                        ? null
+                        : new GatewayConfig.Tls(
+                                tls.listeners.resolvedIn(base),
+                                tls.brokers.resolvedIn(base),
+                                new TlsFiles("", "", "ca.pem")),
+                requireNonNullElse(trustedProxies, List.of()));
+    }
+
+    private static void requireAll(String field, List<String> values, String pattern, String expected) {
+        for (String value : values) {
+            if (!value.matches(pattern)) {
+                throw new InvalidInputException(
+                        "each of " + field + " must be " + expected + ", but one is '" + value + "'");
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "GatewayFile[brokers=" + brokers + "]";
+    }
+}
