@@ -34,6 +34,7 @@
     <brotli.version>0.1.2</brotli.version>
     <commonmark.version>0.33.0</commonmark.version>
     <controlsfx.version>11.2.4</controlsfx.version>
+    <credential-secure-storage.version>1.0.3</credential-secure-storage.version>
     <embedded-postgres-binaries.version>18.6.0</embedded-postgres-binaries.version>
     <errorprone.version>2.52.0</errorprone.version>
     <flyway.version>13.12.0</flyway.version>
@@ -47,6 +48,7 @@
     <java-jwt.version>4.6.2</java-jwt.version>
     <jdbi.version>3.54.0</jdbi.version>
     <jmh.version>1.37</jmh.version>
+    <jna.version>5.18.1</jna.version>
     <jnats.version>2.26.2</jnats.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -118,6 +120,7 @@
         </exclusions>
       </dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>com.microsoft</groupId><artifactId>credential-secure-storage</artifactId><version>${credential-secure-storage.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${aircompressor.version}</version></dependency>
@@ -142,6 +145,7 @@
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-lts8on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-lts8on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna-platform</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>org.brotli</groupId><artifactId>dec</artifactId><version>${brotli.version}</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId><version>${controlsfx.version}</version></dependency>

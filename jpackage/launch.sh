@@ -6,9 +6,9 @@ case ${1:-} in
   up) memory="-Xms12m -Xmx96m" ;;
   # Its own work must not be what it measures.
   bench) memory="-Xmx1g" ;;
-  ?*) memory="-Xms12m -Xmx256m" ;;
   # Left to itself the heap begins with a share of the machine's memory, and all of its young part becomes resident.
-  *) memory="-Xms128m -Xmx512m" ;;
+  '' | --data* | --api*) memory="-Xms128m -Xmx512m" ;;
+  *) memory="-Xms12m -Xmx256m" ;;
 esac
 # Without a supervisor, this JVM is the node or the gateway.
 case "${1:-} ${2:-}" in

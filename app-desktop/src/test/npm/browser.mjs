@@ -24,7 +24,7 @@ function program() {
   return found;
 }
 
-export const launch = () => chromium.launch({ executablePath: program(), args: ['--disable-gpu'] });
+export const launch = (args = []) => chromium.launch({ executablePath: program(), args: ['--disable-gpu', ...args] });
 
 /** Patience of every wait, also on a machine that is slow now. */
 export const PATIENCE = Number(process.env.PATIENCE ?? 180_000);

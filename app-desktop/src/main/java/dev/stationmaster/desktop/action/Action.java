@@ -51,7 +51,7 @@ public enum Action {
     NOTIFY_REMOVE(Glyph.CROSS, Guard.NONE, null, "notify rm {0} --yes"),
     SCHEMA_ACTIVATE(Glyph.CHECK, Guard.NONE, null, "schema activate {0} {1}"),
     SCHEMA_ATTACH(Glyph.PLUS, Guard.NONE, null, "schema attach {1} {0} {2*}"),
-    SCHEMA_DETACH(Glyph.CROSS, Guard.NONE, null, "schema detach {0}"),
+    SCHEMA_DETACH(Glyph.CROSS, Guard.UNDO, null, "schema detach {0}"),
     SCHEMA_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "schema rm {0} --yes"),
     USER_ADD(Glyph.PLUS, Guard.NONE, KeyCode.N, "user add {0}"),
     PERSON_ADD(Glyph.PLUS, Guard.NONE, null, "user add {0} --kind=management"),
@@ -119,6 +119,12 @@ public enum Action {
                 || this == NODE_STOP
                 || this == NODE_KILL
                 || this == NODE_REPLACE;
+    }
+
+    /// Whether the console can do it only for a local cluster. The gateway relays the commands for single nodes.
+    public boolean needsDataDirectory() {
+        return isLocal()
+                && !List.of(NODE_START, NODE_STOP, NODE_KILL, NODE_REPLACE).contains(this);
     }
 
     /// Whether it is offered to somebody. The gateway has the last word, and knows more where the stations are not

@@ -1,20 +1,16 @@
 package dev.stationmaster.desktop.boot;
 
+import dev.stationmaster.desktop.cli.ConsoleOptions;
 import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.preferences.Preferences;
-import dev.stationmaster.desktop.shell.Session;
+import dev.stationmaster.desktop.remote.SystemPasswordStore;
 import dev.stationmaster.desktop.task.FxTaskRunner;
-import dev.stationmaster.desktop.theme.Theme;
-import dev.stationmaster.desktop.theme.Tone;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import javafx.application.Application;
-import javafx.application.ColorScheme;
 import javafx.application.Platform;
-import javafx.scene.Scene;
 import javafx.scene.image.Image;
 import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +23,7 @@ public final class ConsoleApp extends Application {
     private static final Duration BEAT = Duration.ofSeconds(1);
 
     private @Nullable FxTaskRunner runner;
+    private @Nullable ConsoleWindow window;
     private @Nullable OnlyConsole only;
     private boolean first = true;
 
@@ -34,8 +31,10 @@ public final class ConsoleApp extends Application {
     public void init() {
         Path folder = Preferences.usualFile().resolveSibling("run");
         try {
-            Optional<OnlyConsole> claimed =
-                    OnlyConsole.claim(folder, System.getenv().getOrDefault("DISPLAY", ""));
+            Optional<OnlyConsole> claimed = OnlyConsole.claim(
+                    folder,
+                    System.getenv().getOrDefault("DISPLAY", ""),
+                    getParameters().getRaw());
             first = claimed.isPresent();
             only = claimed.orElse(null);
         } catch (IOException unknown) {
@@ -50,30 +49,45 @@ public final class ConsoleApp extends Application {
             Platform.exit();
             return;
         }
-        Preferences preferences = Preferences.read(Preferences.usualFile());
-        Theme theme = new Theme(firstTone(preferences));
-        Theme.SIZES.stream()
-                .filter(size -> size.toString().equals(preferences.get("size", "")))
-                .forEach(theme.sizeProperty()::set);
-        FxTaskRunner tasks = new FxTaskRunner();
-        runner = tasks;
-        ConsoleRooms rooms = new ConsoleRooms(
-                SupervisedCluster.ofThisUser(), new Session(), theme, tasks, preferences, Clock.systemUTC());
-        Scene scene = new Scene(rooms.shell(), 1280, 800);
-        theme.dress(scene);
+        FxTaskRunner timer = new FxTaskRunner();
+        runner = timer;
+        ConsoleWindow content = new ConsoleWindow(
+                SupervisedCluster.ofThisUser(),
+                Preferences.read(Preferences.usualFile()),
+                new SystemPasswordStore(),
+                Platform.getPreferences().colorSchemeProperty(),
+                1280,
+                800);
+        window = content;
+        Thread.UncaughtExceptionHandler errors = (thread, error) -> {
+            LOG.error("Uncaught exception in thread {}", thread.getName(), error);
+            timer.later(() -> content.showError(error));
+        };
+        Thread.setDefaultUncaughtExceptionHandler(errors);
         stage.setTitle("Stationmaster");
         stage.getIcons().addAll(icon(48), icon(256));
         stage.setMinWidth(960);
         stage.setMinHeight(640);
-        stage.setScene(scene);
+        stage.setScene(content.scene());
+        stage.setOnCloseRequest(event -> {
+            event.consume();
+            content.requestClose(stage::close);
+        });
         stage.show();
         if (only != null) {
-            only.onCall(() -> tasks.later(() -> toFront(stage)));
+            only.onCall(arguments -> timer.later(() -> {
+                toFront(stage);
+                ConsoleOptions.parse(arguments).ifPresent(content::open);
+            }));
         }
-        rooms.open(getParameters().getRaw());
-        tasks.every(BEAT, () -> {
-            if (!stage.isIconified()) {
-                rooms.tick();
+        content.start(ConsoleOptions.parse(getParameters().getRaw()));
+        timer.every(BEAT, () -> {
+            try {
+                if (!stage.isIconified()) {
+                    content.tick();
+                }
+            } catch (RuntimeException error) {
+                errors.uncaughtException(Thread.currentThread(), error);
             }
         });
     }
@@ -96,17 +110,11 @@ public final class ConsoleApp extends Application {
         if (only != null) {
             only.close();
         }
+        if (window != null) {
+            window.close();
+        }
         if (runner != null) {
             runner.close();
         }
-    }
-
-    private static Tone firstTone(Preferences preferences) {
-        String kept = preferences.get("tone", "");
-        if (kept.equals(Tone.LIGHT.name())) {
-            return Tone.LIGHT;
-        }
-        boolean light = Platform.getPreferences().getColorScheme() == ColorScheme.LIGHT;
-        return kept.isEmpty() && light ? Tone.LIGHT : Tone.DARK;
     }
 }

@@ -41,6 +41,7 @@ import dev.stationmaster.desktop.feature.stations.StationsModel;
 import dev.stationmaster.desktop.feature.stations.StationsScreen;
 import dev.stationmaster.desktop.feature.users.UsersModel;
 import dev.stationmaster.desktop.feature.users.UsersScreen;
+import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
@@ -49,9 +50,12 @@ import dev.stationmaster.desktop.link.LocalTroubleshooting;
 import dev.stationmaster.desktop.link.TroubleshootingLink;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.ViewState;
+import dev.stationmaster.desktop.masking.FieldMask;
 import dev.stationmaster.desktop.place.Navigator;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.preferences.ClusterPreferences;
 import dev.stationmaster.desktop.preferences.Preferences;
+import dev.stationmaster.desktop.remote.KnownCluster;
 import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.DeadLetterCalls;
 import dev.stationmaster.desktop.shell.Desk;
@@ -65,15 +69,13 @@ import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.traffic.SampleTraffic;
-import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.contract.ClusterView;
-import java.net.URI;
+import dev.stationmaster.gateway.contract.Rights;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,7 @@ public final class ConsoleRooms {
     private final ShellView shell;
     private FirstRunModel firstRun;
     private LocalCluster.@Nullable Running running;
+    private @Nullable HttpConsoleLink ownLink;
     private boolean isLooking;
 
     public ConsoleRooms(
@@ -103,9 +106,6 @@ public final class ConsoleRooms {
             Clock clock) {
         this.local = local;
         this.clock = clock;
-        if (!session.connected() || session.local()) {
-            session.setDataDirectory(Optional.of(local.defaultData()));
-        }
         this.desk = new Desk(
                 session,
                 new Navigator(session.connected() ? new Place.Cluster() : new Place.FirstRun()),
@@ -147,43 +147,82 @@ public final class ConsoleRooms {
         return firstRun;
     }
 
-    /// Opens where it makes sense: at the cluster of the arguments, at the one that runs here, else at first run.
-    ///
-    /// @param arguments `--api URL --user NAME --password WORD` for a cluster elsewhere
-    public void open(List<String> arguments) {
-        int api = arguments.indexOf("--api");
-        if (api >= 0) {
-            String url = after(arguments, "--api", "");
-            String user = after(arguments, "--user", "root");
-            TlsFiles tls = new TlsFiles(
-                    after(arguments, "--tls-cert", ""),
-                    after(arguments, "--tls-key", ""),
-                    after(arguments, "--tls-ca", ""));
-            Credentials credentials =
-                    new Credentials(URI.create(url), user, after(arguments, "--password", "memphis"), tls);
-            List<String> words = new ArrayList<>(List.of("--api", url, "--user", user));
-            Stream.of("--tls-ca", "--tls-cert", "--tls-key")
-                    .filter(arguments::contains)
-                    .forEach(name -> words.addAll(List.of(name, after(arguments, name, ""))));
-            desk.session().setDataDirectory(Optional.empty());
-            desk.session().connect(new HttpConsoleLink(credentials), words);
-            desk.navigator().go(new Place.Cluster());
-            stations.refresh();
-            shell.tick();
-            return;
-        }
+    /// Opens the local cluster of a data directory: connects if it is running, and otherwise offers to start it.
+    public void open(Path data) {
+        firstRun.dataProperty().set(data);
         desk.session().discoveryProperty().set(Session.Discovery.SEARCHING);
         discover();
+    }
+
+    /// Opens a remote cluster whose login has been checked.
+    void open(KnownCluster.Remote cluster, String password, Rights rights) {
+        desk.session().setDataDirectory(Optional.empty());
+        desk.session().rightsProperty().set(rights);
+        desk.dialogs().setRemoteHost(cluster.api().getHost());
+        connect(cluster.credentials(password), cluster.options());
+        applyPreferences();
+        stations.refresh();
+        goToLastPlace();
+        shell.tick();
+    }
+
+    /// Version, sync mode and uptime of the cluster; empty while they are unknown.
+    String about() {
+        return shellModel
+                .state()
+                .best()
+                .filter(_ -> desk.session().connected())
+                .map(view -> t("shell.about", view.version(), view.sync(), Figures.span(view.uptimeMillis())))
+                .orElse("");
+    }
+
+    /// Ends all tasks and connections. The cluster keeps running.
+    void close() {
+        shell.close();
+        desk.runner().close();
+        closeLink();
+    }
+
+    private void connect(Credentials credentials, List<String> commandOptions) {
+        HttpConsoleLink next = new HttpConsoleLink(credentials);
+        desk.session().connect(next, commandOptions);
+        closeLink();
+        ownLink = next;
+    }
+
+    private void closeLink() {
+        if (ownLink != null) {
+            ownLink.close();
+        }
+    }
+
+    private void select(Path data) {
+        desk.session().setDataDirectory(Optional.of(data));
+        desk.session()
+                .setPreferenceName(
+                        data.equals(local.defaultData()) ? ClusterPreferences.DEFAULT_CLUSTER : "data:" + data);
+        applyPreferences();
+    }
+
+    private void applyPreferences() {
+        Figures.setZone(desk.clusterPreferences().zone());
+        desk.session().setMask(new FieldMask(desk.clusterPreferences().maskedFields()));
+    }
+
+    private void goToLastPlace() {
+        desk.navigator().go(Place.of(desk.clusterPreferences().place()).orElseGet(Place.Cluster::new));
     }
 
     /// Connects to the local cluster if one is running, unless the user starts one in the meantime.
     private void discover() {
         isLooking = true;
+        Path data = localData();
         ObjectProperty<Session.Discovery> discovery = desk.session().discoveryProperty();
         desk.runner()
-                .run(BackgroundTask.quiet("find the cluster", progress -> local.running(local.defaultData()))
+                .run(BackgroundTask.quiet("find the cluster", progress -> local.running(data))
                         .onSuccess(found -> {
-                            found.filter(_ -> isChoosing()).ifPresent(this::adopt);
+                            found.filter(_ -> isChoosing() && data.equals(localData()))
+                                    .ifPresent(this::adopt);
                             discovery.set(Session.Discovery.DONE);
                         })
                         .onFailure(failure -> {
@@ -201,12 +240,7 @@ public final class ConsoleRooms {
 
     private void adopt(LocalCluster.Running cluster) {
         attach(cluster);
-        desk.navigator().go(Place.of(desk.preferences().get("place", "")).orElseGet(Place.Cluster::new));
-    }
-
-    private static String after(List<String> arguments, String name, String otherwise) {
-        int at = arguments.indexOf(name);
-        return at >= 0 && at + 1 < arguments.size() ? arguments.get(at + 1) : otherwise;
+        goToLastPlace();
     }
 
     private Screen schemas(String name, Lifetime life) {
@@ -262,8 +296,7 @@ public final class ConsoleRooms {
                         clock.millis());
             case Place.Users() ->
                 new UsersScreen(desk, life, new UsersModel(desk.session()::link, desk.runner(), clock));
-            case Place.Settings() ->
-                new SettingsScreen(desk, local.defaultData(), Preferences.usualFile(), notifying(life));
+            case Place.Settings() -> new SettingsScreen(desk, notifying(life));
         };
     }
 
@@ -337,7 +370,7 @@ public final class ConsoleRooms {
 
     /// Ends the local cluster; the console stays and offers to start it again.
     private Path localData() {
-        return running == null ? local.defaultData() : running.data();
+        return desk.session().dataDirectory().orElseGet(local::defaultData);
     }
 
     private void stopCluster() {
@@ -395,17 +428,21 @@ public final class ConsoleRooms {
     }
 
     private FirstRunModel newFirstRun() {
-        return new FirstRunModel(local, desk.runner(), clock, this::attach);
+        FirstRunModel model = new FirstRunModel(local, desk.runner(), clock, this::attach);
+        if (!desk.session().remote()) {
+            model.dataProperty().set(localData());
+            model.dataProperty().subscribe(this::select);
+        }
+        return model;
     }
 
     private void attach(LocalCluster.Running cluster) {
         running = cluster;
-        desk.session().setDataDirectory(Optional.of(cluster.data()));
+        select(cluster.data());
         boolean isUsual = cluster.data().equals(local.defaultData());
-        desk.session()
-                .connect(
-                        new HttpConsoleLink(cluster.credentials()),
-                        isUsual ? List.of() : List.of("--data", cluster.data().toString()));
+        connect(
+                cluster.credentials(),
+                isUsual ? List.of() : List.of("--data", cluster.data().toString()));
         shellModel.refresh();
         stations.refresh();
     }

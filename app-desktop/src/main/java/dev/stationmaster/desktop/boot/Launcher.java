@@ -1,6 +1,9 @@
 package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cli.CommandLineMain;
+import dev.stationmaster.desktop.cli.ConsoleOptions;
+import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.remote.ConsoleRequest;
 import dev.stationmaster.metadata.OperatingSystem;
 import dev.stationmaster.metadata.ProcessLog;
 import java.io.PrintStream;
@@ -8,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/// The program. Without a word it is the console, with words the command line, on which no class of JavaFX is
+/// The program. Without a subcommand it is the console, otherwise the command line, on which no class of JavaFX is
 /// loaded.
 public final class Launcher {
     private Launcher() {}
@@ -26,13 +29,24 @@ public final class Launcher {
             // What programs read is UTF-8; what people read is in the encoding of their terminal.
             System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
         }
-        int code = words.length == 0 ? console() : CommandLineMain.run(words, System.out, System.err);
+        int code = ConsoleOptions.opensConsole(words)
+                ? console(List.of(words))
+                : CommandLineMain.run(words, System.out, System.err);
         System.exit(code);
     }
 
-    private static int console() {
+    private static int console(List<String> arguments) {
+        List<String> normalized;
         try {
-            ConsoleMain.main(new String[0]);
+            normalized = ConsoleOptions.parse(arguments)
+                    .map(ConsoleRequest::arguments)
+                    .orElse(List.of());
+        } catch (ClusterException usage) {
+            System.err.println("stationmaster: " + usage.text());
+            return usage.exitCode();
+        }
+        try {
+            ConsoleMain.main(normalized.toArray(String[]::new));
             return 0;
         } catch (RuntimeException | LinkageError cause) {
             LoggerFactory.getLogger(Launcher.class).debug("Failed to open the console", cause);

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cli.CommandLineMain;
+import dev.stationmaster.desktop.cluster.ClusterOptions;
 import java.util.concurrent.TimeUnit;
 
 /// A bare broker, a short command and the console in one process, without a display and for a moment only. The build
@@ -17,7 +18,7 @@ public final class Rehearsal {
         Thread.ofPlatform().daemon().start(() -> run("broker", "--port", "0", "--store", words[1]));
         Thread.ofPlatform().daemon().start(Rehearsal::endLater);
         run("station", "ls", "--api", api);
-        ConsoleMain.main(new String[] {"--api", api});
+        ConsoleMain.main(new String[] {"--api", api, "--password", ClusterOptions.DEFAULT_PASSWORD});
     }
 
     private static void run(String... words) {

@@ -24,7 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
         name = "stationmaster",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
-        description = "A message broker with durable, replicated stations. Run without arguments to open the console.",
+        description =
+                "A message broker with durable, replicated stations. Run without arguments to open the console, or with only --data DIR or --api URL to open it on that cluster.",
         subcommands = {
             UpCommand.class,
             DownCommand.class,

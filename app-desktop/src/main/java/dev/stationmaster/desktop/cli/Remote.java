@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.link.SupervisedCluster;
+import dev.stationmaster.desktop.remote.KnownCluster;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import java.net.URI;
@@ -98,6 +99,26 @@ final class Remote {
         return password == null ? "" : password;
     }
 
+    KnownCluster cluster() {
+        if (api == null) {
+            return new KnownCluster.Local(common.data().root());
+        }
+        String url = api;
+        return new KnownCluster.Remote(
+                KnownCluster.Remote.parseAddress(url).orElseThrow(() -> invalidAddress(url)),
+                user().orElse("root"),
+                tlsFiles());
+    }
+
+    private TlsFiles tlsFiles() {
+        return new TlsFiles(certificate, key.isEmpty() ? certificate : key, authorities);
+    }
+
+    private static ClusterException invalidAddress(String url) {
+        return ClusterException.wrongUsage(
+                "Invalid --api '" + url + "': expected http://host:port or https://host:port");
+    }
+
     /// The cluster of `--api`, or the one that runs on `--data`.
     ApiClient connect() {
         return new ApiClient(credentials());
@@ -112,13 +133,7 @@ final class Remote {
     }
 
     private Credentials credentials() {
-        Credentials known = api == null
-                ? local()
-                : new Credentials(
-                        address(api),
-                        "root",
-                        "",
-                        new TlsFiles(certificate, key.isEmpty() ? certificate : key, authorities));
+        Credentials known = api == null ? local() : new Credentials(address(api), "root", "", tlsFiles());
         String name = user == null ? known.user() : user;
         String word = password != null ? password : name.equals(known.user()) ? known.password() : "";
         if (word.isEmpty()) {
@@ -145,8 +160,7 @@ final class Remote {
 
     private static URI address(String url) {
         if (!url.matches("https?://[^/\\s]+/*")) {
-            throw ClusterException.wrongUsage(
-                    "Invalid --api '" + url + "': expected http://host:port or https://host:port");
+            throw invalidAddress(url);
         }
         return URI.create(url);
     }

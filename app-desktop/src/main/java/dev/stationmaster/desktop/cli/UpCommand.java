@@ -49,6 +49,14 @@ final class UpCommand implements Callable<Integer> {
                     + "share a quarter of the machine's memory, 384m to 2g each (default: auto).")
     private @Nullable String nodeMemory;
 
+    @Option(
+            names = "--disk-limit",
+            paramLabel = "SIZE",
+            description =
+                    "Maximum size of the messages stored on each node, such as 10GB; saved for later starts. A node "
+                            + "at its limit rejects new messages (default: none).")
+    private @Nullable String diskLimit;
+
     @Option(names = "--host", paramLabel = "ADDRESS", description = "Address to listen on (default: ${DEFAULT-VALUE}).")
     private String host = ClusterOptions.LOOPBACK;
 
@@ -225,7 +233,8 @@ final class UpCommand implements Callable<Integer> {
                 given(token, "STATIONMASTER_TOKEN"),
                 new TlsChoice(tls, whole(certificate), whole(key), whole(authorities)),
                 Optional.ofNullable(nodeMemory),
-                Optional.ofNullable(trustedProxies).map(given -> given.equals(List.of("none")) ? List.of() : given));
+                Optional.ofNullable(trustedProxies).map(given -> given.equals(List.of("none")) ? List.of() : given),
+                Optional.ofNullable(diskLimit));
     }
 
     /// The next start may be from another folder.

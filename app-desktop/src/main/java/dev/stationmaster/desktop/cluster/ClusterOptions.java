@@ -17,6 +17,7 @@ import java.util.Optional;
 /// @param token connection token, `""` for none; empty: the stored one
 /// @param nodeMemory heap of each node, such as `2g`, or `auto`; empty: the stored one
 /// @param trustedProxies addresses and CIDR ranges of reverse proxies; empty: the stored ones
+/// @param diskLimit of each node, such as `10GB`, or `none`; empty: the stored one
 public record ClusterOptions(
         DataDirectory data,
         Optional<Integer> nodes,
@@ -30,7 +31,8 @@ public record ClusterOptions(
         Optional<String> token,
         TlsChoice tls,
         Optional<String> nodeMemory,
-        Optional<List<String>> trustedProxies) {
+        Optional<List<String>> trustedProxies,
+        Optional<String> diskLimit) {
     public static final String LOOPBACK = "127.0.0.1";
     public static final String DEFAULT_PASSWORD = PasswordRule.DEFAULT;
 
@@ -55,6 +57,7 @@ public record ClusterOptions(
             throw ClusterException.wrongUsage("--token must be at most 256 printable ASCII characters, without spaces");
         }
         nodeMemory.ifPresent(size -> NodeMemory.parse(size, NodeMemory.machineMebibytes()));
+        diskLimit.ifPresent(NodeLimits::parseDisk);
         if (host.isBlank()) {
             throw ClusterException.wrongUsage("--host must not be empty");
         }
@@ -89,6 +92,7 @@ public record ClusterOptions(
                 List.of(),
                 Optional.empty(),
                 TlsChoice.UNSAID,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

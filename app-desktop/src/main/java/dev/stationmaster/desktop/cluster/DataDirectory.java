@@ -132,6 +132,10 @@ public record DataDirectory(Path root) {
         return root.resolve("proxies.json");
     }
 
+    Path diskLimitFile() {
+        return root.resolve("disk-limit.json");
+    }
+
     Path memoryFile() {
         return root.resolve("memory.json");
     }

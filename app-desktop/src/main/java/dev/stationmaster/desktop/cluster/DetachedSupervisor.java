@@ -133,6 +133,7 @@ public final class DetachedSupervisor {
         options.nodes().ifPresent(nodes -> words.addAll(List.of("--nodes", String.valueOf(nodes))));
         options.sync().ifPresent(sync -> words.addAll(List.of("--sync", sync)));
         options.nodeMemory().ifPresent(size -> words.addAll(List.of("--node-memory", size)));
+        options.diskLimit().ifPresent(size -> words.addAll(List.of("--disk-limit", size)));
         options.allowedOrigins().forEach(origin -> words.addAll(List.of("--allow-origin", origin)));
         options.trustedProxies()
                 .ifPresent(proxies ->

@@ -19,12 +19,10 @@ final class JavaCommand {
 
     private JavaCommand() {}
 
-    static List<String> node(List<Path> classPath, String mainClass, long heapMebibytes) {
-        return java(
-                classPath,
-                mainClass,
-                "node.aot",
-                withUserOptions("-Xms96m", "-Xmx" + heapMebibytes + "m", "-XX:MaxDirectMemorySize=256m"));
+    static List<String> node(List<Path> classPath, String mainClass, long heapMebibytes, List<String> properties) {
+        List<String> options = new ArrayList<>(properties);
+        options.addAll(List.of("-Xms96m", "-Xmx" + heapMebibytes + "m", "-XX:MaxDirectMemorySize=256m"));
+        return java(classPath, mainClass, "node.aot", withUserOptions(options.toArray(String[]::new)));
     }
 
     static List<String> gateway(List<Path> classPath, String mainClass) {

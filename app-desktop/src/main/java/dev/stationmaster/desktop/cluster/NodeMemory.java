@@ -22,10 +22,12 @@ final class NodeMemory {
 
     private final String node;
     private final long machineMebibytes;
+    private long configuredMebibytes;
     private long mebibytes;
 
     NodeMemory(String node, long mebibytes, long machineMebibytes) {
         this.node = node;
+        this.configuredMebibytes = mebibytes;
         this.mebibytes = mebibytes;
         this.machineMebibytes = machineMebibytes;
     }
@@ -63,6 +65,15 @@ final class NodeMemory {
                 .map(Kept::nodeMebibytes)
                 .filter(kept -> kept >= MEBIBYTES_MIN)
                 .orElse(Math.clamp(machineMebibytes / 4 / nodes, DEFAULT_MEBIBYTES_MIN, DEFAULT_MEBIBYTES_MAX));
+    }
+
+    /// Applies a stored size that has changed since the node last started.
+    void reload(DataDirectory data, int nodes) {
+        long stored = chooseMebibytes(data, Optional.empty(), nodes, machineMebibytes);
+        if (stored != configuredMebibytes) {
+            configuredMebibytes = stored;
+            mebibytes = stored;
+        }
     }
 
     long mebibytes() {

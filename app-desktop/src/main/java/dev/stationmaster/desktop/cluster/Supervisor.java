@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.cluster;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
@@ -250,6 +252,7 @@ public final class Supervisor {
     private Map<Integer, Supervised> supervisedNodes(ClusterPlan plan, NodeDisks disks, Releases releases) {
         Map<Integer, Supervised> nodes = new LinkedHashMap<>();
         long machine = NodeMemory.machineMebibytes();
+        options.diskLimit().ifPresent(size -> NodeLimits.writeDisk(plan.data(), size));
         long heap = NodeMemory.chooseMebibytes(
                 plan.data(), options.nodeMemory(), plan.nodes().size(), machine);
         for (int node : plan.nodes()) {
@@ -258,8 +261,12 @@ public final class Supervisor {
                     RestartPolicy.ofNode(() -> DiskReserve.isTouched(plan.data().node(node)));
             NodeMemory memory = new NodeMemory(name, heap, machine);
             nodes.put(node, supervised(name, policy, memory::tryGrow, () -> {
-                List<String> command =
-                        JavaCommand.node(releases.classPath(name), programs.nodeMain(), memory.mebibytes());
+                memory.reload(plan.data(), plan.nodes().size());
+                List<String> command = JavaCommand.node(
+                        releases.classPath(name),
+                        programs.nodeMain(),
+                        memory.mebibytes(),
+                        NodeLimits.nodeOptions(plan.data()));
                 command.addAll(List.of(
                         "--config", plan.writeNodeConfig(node, disks.ids()).toString()));
                 return command;

@@ -2,9 +2,9 @@ package dev.stationmaster.desktop.control;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.theme.Fonts;
 import dev.stationmaster.desktop.theme.Palette;
-import java.time.ZoneId;
 import java.util.List;
 import javafx.geometry.Rectangle2D;
 import javafx.geometry.VPos;
@@ -159,7 +159,7 @@ final class ChartFrame {
         style(graphics, palette, "muted", Fonts.mono(10), TextAlignment.CENTER);
         graphics.setStroke(palette.get("border-strong"));
         int countMax = Math.max(3, (int) (plot.getWidth() / TICK_SPACING));
-        for (TimeAxis.Tick tick : axis.ticks(countMax, ZoneId.systemDefault())) {
+        for (TimeAxis.Tick tick : axis.ticks(countMax, Figures.zone())) {
             double x = x(tick.atMillis());
             graphics.strokeLine(snap(x), plot.getMaxY(), snap(x), plot.getMaxY() + 4);
             if (hasTimeLabels) {

@@ -20,14 +20,14 @@ import java.util.zip.InflaterInputStream;
 ///
 /// @param bytes the payload itself where it is not packed
 /// @param problem where and why it ends early, `""` when it does not
-record Unpacked(Packing packing, byte[] bytes, String problem) {
+public record Unpacked(Packing packing, byte[] bytes, String problem) {
     /// More is not unpacked: a few bytes can hold gigabytes.
     static final int BYTES_MAX = 16 << 20;
 
     private static final int STEP = 64;
 
     /// How a payload is packed; gzip and zstd are told by their first bytes.
-    enum Packing {
+    public enum Packing {
         NONE,
         GZIP,
         ZSTD,
@@ -35,7 +35,7 @@ record Unpacked(Packing packing, byte[] bytes, String problem) {
     }
 
     /// @param isHead whether the payload goes on behind these bytes; then an early end is none of its faults
-    static Unpacked of(byte[] stored, boolean isHead) {
+    public static Unpacked of(byte[] stored, boolean isHead) {
         Packing packing = packing(stored);
         if (packing == Packing.NONE) {
             return new Unpacked(packing, stored, "");

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,19 @@ public final class Figures {
 
     private static final Pattern GROUPED_DIGITS = Pattern.compile("−?\\d{1,3}(?:" + THOUSANDS + "\\d{3})*");
 
+    private static volatile Optional<ZoneId> chosenZone = Optional.empty();
+
     private Figures() {}
+
+    /// The zone in which the console shows and parses times.
+    public static ZoneId zone() {
+        return chosenZone.orElseGet(ZoneId::systemDefault);
+    }
+
+    /// @param zone empty for the system's
+    public static void setZone(Optional<ZoneId> zone) {
+        chosenZone = zone;
+    }
 
     /// Whether a text is a number or time with at most a unit and a word or two, such as `lag 2 314`.
     public static boolean isFigure(String text) {
@@ -130,7 +143,7 @@ public final class Figures {
     }
 
     private static boolean isToday(long epochMillis, Clock clock) {
-        ZoneId zone = ZoneId.systemDefault();
+        ZoneId zone = zone();
         return LocalDate.ofInstant(Instant.ofEpochMilli(epochMillis), zone)
                 .equals(LocalDate.ofInstant(clock.instant(), zone));
     }
@@ -157,7 +170,7 @@ public final class Figures {
     private static String at(long epochMillis, DateTimeFormatter format) {
         return epochMillis <= 0
                 ? UNKNOWN
-                : format.format(Instant.ofEpochMilli(epochMillis).atZone(ZoneId.systemDefault()));
+                : format.format(Instant.ofEpochMilli(epochMillis).atZone(zone()));
     }
 
     private static String trimmed(String number) {

@@ -55,6 +55,10 @@ public final class Preferences {
         return folder.resolve("console.properties");
     }
 
+    public Path file() {
+        return file;
+    }
+
     public String get(String key, String otherwise) {
         return values.getProperty(key, otherwise);
     }

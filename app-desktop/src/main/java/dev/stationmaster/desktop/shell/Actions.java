@@ -81,7 +81,7 @@ public final class Actions {
 
     /// Whether the user may do it; without `on`, to anything at all.
     public boolean isOpen(Action action, String... on) {
-        return action.isOpenTo(session.rights(), List.of(on));
+        return action.isOpenTo(session.rights(), List.of(on)) && !(session.remote() && action.needsDataDirectory());
     }
 
     boolean isPossible(Deed deed) {
@@ -89,7 +89,7 @@ public final class Actions {
     }
 
     private boolean isOpen(Deed deed) {
-        return deed.action().isOpenTo(session.rights(), deed.on());
+        return isOpen(deed.action(), deed.on().toArray(String[]::new));
     }
 
     private static <T extends Node> T withheld(T node) {
@@ -132,7 +132,8 @@ public final class Actions {
         Action action = deed.action();
         Object[] on = deed.on().toArray();
         switch (action.guard()) {
-            case NONE, UNDO -> deed.run().run();
+            case NONE -> deed.run().run();
+            case UNDO -> dialogs.confirmIfRemote(deed.label(), action.text(".button", on), deed.run());
             case CONFIRM ->
                 dialogs.confirm(action.text(".ask", on), deed.consequence(), action.text(".verb", on), deed.run());
             case TYPE_NAME ->

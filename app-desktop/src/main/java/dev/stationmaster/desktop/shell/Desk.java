@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.shell;
 
 import dev.stationmaster.desktop.place.Navigator;
+import dev.stationmaster.desktop.preferences.ClusterPreferences;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
@@ -14,6 +15,10 @@ public record Desk(
         Theme theme,
         FxTaskRunner runner,
         Preferences preferences) {
+
+    public ClusterPreferences clusterPreferences() {
+        return new ClusterPreferences(preferences, session.keptAs());
+    }
 
     /// Makes buttons and menus of what can be done.
     public Actions actions() {

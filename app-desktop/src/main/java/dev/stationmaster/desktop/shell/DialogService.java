@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class DialogService {
     private final StackPane layer = new StackPane();
     private @Nullable Node focusBefore;
+    private String remoteHost = "";
 
     public DialogService() {
         layer.getStyleClass().add("dialog-layer");
@@ -30,6 +31,20 @@ public final class DialogService {
                 event.consume();
             }
         });
+    }
+
+    /// Makes every confirmation one level stricter, and names the host in it.
+    public void setRemoteHost(String host) {
+        remoteHost = host;
+    }
+
+    /// For an action that can be undone: runs it at once on a local cluster, and asks first on a remote one.
+    void confirmIfRemote(String title, String verb, Runnable action) {
+        if (remoteHost.isEmpty()) {
+            action.run();
+        } else {
+            ask(title, t("remote.confirm.undo", remoteHost), verb, action);
+        }
     }
 
     public Region node() {
@@ -70,6 +85,15 @@ public final class DialogService {
 
     /// Asks before something that cannot be undone; the button bears the verb, the focus is on Cancel.
     public void confirm(String title, String consequence, String verb, Runnable action) {
+        if (remoteHost.isEmpty()) {
+            ask(title, consequence, verb, action);
+        } else {
+            askTyped(title, consequence, remoteHost, verb, action);
+        }
+    }
+
+    /// Asks in the same way for a local and a remote cluster.
+    public void ask(String title, String consequence, String verb, Runnable action) {
         Button cancel = Labels.button("dialog-cancel", t("cancel"), this::close);
         Button act = Labels.button(
                 "dialog-act",
@@ -84,6 +108,10 @@ public final class DialogService {
 
     /// Asks for the name of what is to be destroyed; the button works only once it is typed, Enter does nothing.
     public void confirmTyped(String title, String consequence, String name, String verb, Runnable action) {
+        askTyped(title, consequence, remoteHost.isEmpty() ? name : remoteHost + "/" + name, verb, action);
+    }
+
+    private void askTyped(String title, String consequence, String name, String verb, Runnable action) {
         TextField typed = new TextField();
         typed.setId("dialog-typed");
         typed.setPromptText(name);
@@ -100,6 +128,10 @@ public final class DialogService {
         act.disableProperty().bind(typed.textProperty().isNotEqualTo(name));
         VBox body = new VBox(
                 10, Labels.paragraph(consequence, "dialog-text"), Labels.text(t("dialog.type", name), "muted"), typed);
+        if (!remoteHost.isEmpty()) {
+            body.getChildren()
+                    .addFirst(Labels.paragraph(t("remote.confirm", remoteHost), "dialog-text", "tone-text-warn"));
+        }
         show(title, body, typed, cancel, act);
     }
 }

@@ -72,6 +72,10 @@ final class PaletteCommands {
                 Glyph.TONE,
                 t("act.tone"),
                 () -> desk.theme().toneProperty().set(desk.theme().tone().other())));
+        all.add(act(
+                Glyph.CLUSTER,
+                t("clusters.switch"),
+                () -> desk.dialogs().node().fireEvent(new ClusterEvent(ClusterEvent.SHOW_LIST))));
         all.add(act(Glyph.LIVE, t("act.refresh"), refresh));
         return all;
     }

@@ -1,10 +1,14 @@
 package dev.stationmaster.desktop.shell;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.desktop.masking.FieldMask;
+import dev.stationmaster.desktop.masking.MaskedViews;
+import dev.stationmaster.desktop.preferences.ClusterPreferences;
 import dev.stationmaster.gateway.contract.Rights;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -22,12 +26,17 @@ public final class Session {
         DONE
     }
 
+    private static final Pattern LOOPBACK = Pattern.compile("127\\.|localhost|\\[::1]");
+
     private final ObjectProperty<Discovery> discovery = new SimpleObjectProperty<>(Discovery.DONE);
     private final ReadOnlyObjectWrapper<Optional<ConsoleLink>> link = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final BooleanProperty live = new SimpleBooleanProperty(true);
     private final ObjectProperty<Rights> rights = new SimpleObjectProperty<>(Rights.ROOT);
     private List<String> commandOptions = List.of();
     private Optional<Path> dataDirectory = Optional.empty();
+    private String preferenceName = ClusterPreferences.DEFAULT_CLUSTER;
+    private Optional<ConsoleLink> unmasked = Optional.empty();
+    private FieldMask mask = FieldMask.NONE;
 
     public ReadOnlyObjectProperty<Optional<ConsoleLink>> linkProperty() {
         return link.getReadOnlyProperty();
@@ -66,19 +75,37 @@ public final class Session {
         dataDirectory = directory;
     }
 
-    /// Whether the cluster is on this computer.
-    public boolean local() {
-        return link.get()
-                .map(ConsoleLink::address)
-                .filter(address ->
-                        address.startsWith("127.") || address.startsWith("localhost") || address.startsWith("[::1]"))
-                .isPresent();
+    /// Sets the name under which this cluster's preferences are stored.
+    public void setPreferenceName(String name) {
+        preferenceName = name;
     }
 
-    /// What is kept for this cluster is kept under this name. Clusters of this computer share it, as their ports
-    /// change.
+    /// Whether the console is connected to a cluster of this computer by its data directory.
+    public boolean local() {
+        return connected() && !remote();
+    }
+
+    /// Whether the cluster was opened by address. A loopback address counts too, as it may be a tunnel.
+    public boolean remote() {
+        return commandOptions.contains("--api")
+                || (dataDirectory.isEmpty()
+                        && connected()
+                        && !LOOPBACK.matcher(link().address()).lookingAt());
+    }
+
+    /// The cluster's name in preference keys: its address if it is remote.
     public String keptAs() {
-        return local() || !connected() ? "local" : link().address();
+        return remote() && connected() ? link().address() : preferenceName;
+    }
+
+    /// The mask that [#link] applies to messages and dead letters.
+    public FieldMask mask() {
+        return mask;
+    }
+
+    public void setMask(FieldMask next) {
+        mask = next;
+        link.set(unmasked.map(plain -> MaskedViews.wrap(plain, mask)));
     }
 
     public boolean connected() {
@@ -96,11 +123,13 @@ public final class Session {
 
     public void connect(ConsoleLink next, List<String> nextOptions) {
         commandOptions = List.copyOf(nextOptions);
-        link.set(Optional.of(next));
+        unmasked = Optional.of(next);
+        link.set(Optional.of(MaskedViews.wrap(next, mask)));
         discovery.set(Discovery.DONE);
     }
 
     public void disconnect() {
+        unmasked = Optional.empty();
         link.set(Optional.empty());
     }
 }

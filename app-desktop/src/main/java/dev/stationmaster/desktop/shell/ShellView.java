@@ -31,6 +31,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// The main window's content: title, sidebar, the screen of the place we are at, status; and the layers above.
@@ -75,7 +76,7 @@ public final class ShellView extends StackPane {
         center.setTop(pausedBanner());
         // In the order of Tab.
         BorderPane frame = new BorderPane();
-        frame.setTop(new TitleBar(desk, model, palette::open));
+        frame.setTop(new VBox(new TitleBar(desk, model, palette::open), new RemoteStripe(desk.session(), model)));
         frame.setLeft(new SideBar(desk, model));
         frame.setCenter(center);
         frame.setBottom(new StatusBar(desk, model, this::openTasks));
@@ -109,6 +110,11 @@ public final class ShellView extends StackPane {
                 && desk.session().liveProperty().get()) {
             screen.live().forEach(LiveModel::refresh);
         }
+    }
+
+    /// Ends the subscriptions of the open screen.
+    public void close() {
+        life.end();
     }
 
     /// The screen that is seen now.
@@ -156,7 +162,7 @@ public final class ShellView extends StackPane {
 
     private void remember(Place place) {
         if (desk.session().connected()) {
-            desk.preferences().put("place", place.address());
+            desk.clusterPreferences().setPlace(place.address());
         }
     }
 

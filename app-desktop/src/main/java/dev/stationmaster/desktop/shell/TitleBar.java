@@ -7,21 +7,22 @@ import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
-import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.live.ViewState;
-import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.preferences.ClusterPreferences;
 import dev.stationmaster.desktop.theme.Tone;
 import dev.stationmaster.gateway.contract.ClusterView;
+import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.Button;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
-import org.controlsfx.control.PopOver;
 
 /// The top of the window: brand, which cluster, the way to search, live or paused, light or dark.
 final class TitleBar extends HBox {
+    private static final int NAME_LENGTH_MAX = 24;
+
     private final Desk desk;
     private final Button badge = new Button();
     private final Drawing badgeDrawing = new Drawing();
@@ -35,7 +36,7 @@ final class TitleBar extends HBox {
         brand.getStyleClass().add("brand");
         badge.setId("cluster-badge");
         badge.getStyleClass().addAll("round", "cluster-badge");
-        badge.setOnAction(event -> about());
+        badge.setOnAction(_ -> fireEvent(new ClusterEvent(ClusterEvent.SHOW_LIST)));
         Button search = new Button();
         search.setId("palette-open");
         search.getStyleClass().add("search-field");
@@ -110,13 +111,21 @@ final class TitleBar extends HBox {
         }
         return state.best()
                 .filter(view -> !view.nodes().isEmpty())
-                .map(view -> t(
-                        "shell.badge",
-                        desk.session().local()
-                                ? t("shell.local")
-                                : desk.session().link().address(),
-                        view.nodes().size()))
+                .map(view -> t("shell.badge", shortName(), view.nodes().size()))
                 .orElse(t("shell.connecting"));
+    }
+
+    /// The stripe below has the whole address of a remote cluster.
+    private String shortName() {
+        Session session = desk.session();
+        if (session.keptAs().equals(ClusterPreferences.DEFAULT_CLUSTER)) {
+            return t("shell.local");
+        }
+        String name = VisibleText.line(session.dataDirectory()
+                .map(Path::getFileName)
+                .map(Path::toString)
+                .orElseGet(session::keptAs));
+        return name.length() <= NAME_LENGTH_MAX ? name : name.substring(0, NAME_LENGTH_MAX) + "…";
     }
 
     private String tone() {
@@ -132,28 +141,5 @@ final class TitleBar extends HBox {
             case ViewState.Empty<ClusterView>(var _, var _) -> "faint";
             case ViewState.Loading<ClusterView>() -> "faint";
         };
-    }
-
-    private void about() {
-        if (!desk.session().connected()) {
-            desk.navigator().go(new Place.FirstRun());
-            return;
-        }
-        VBox box = new VBox(6);
-        box.getStyleClass().add("pop-content");
-        box.getChildren().add(Labels.text(clusterName(), "strong"));
-        box.getChildren().add(Labels.text(desk.session().link().address(), "mono", "muted"));
-        state.best().ifPresent(view -> box.getChildren().add(Labels.text(view.name(), "mono", "muted")));
-        state.best()
-                .ifPresent(view -> box.getChildren()
-                        .add(Labels.text(
-                                t("shell.about", view.version(), view.sync(), Figures.span(view.uptimeMillis())),
-                                "muted")));
-        PopOver pop = new PopOver(box);
-        pop.setArrowLocation(PopOver.ArrowLocation.TOP_LEFT);
-        pop.setDetachable(false);
-        pop.setAnimated(false);
-        pop.getRoot().getStylesheets().setAll(getScene().getStylesheets());
-        pop.show(badge);
     }
 }

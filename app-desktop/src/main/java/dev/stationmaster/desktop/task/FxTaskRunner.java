@@ -43,6 +43,9 @@ public final class FxTaskRunner implements TaskRunner, AutoCloseable {
 
     @Override
     public void run(BackgroundTask<?> task) {
+        if (clock.isShutdown()) {
+            return;
+        }
         if (task.visible()) {
             later(() -> shown.add(task));
         }
@@ -66,7 +69,11 @@ public final class FxTaskRunner implements TaskRunner, AutoCloseable {
 
     @Override
     public void later(Runnable action) {
-        Platform.runLater(action);
+        Platform.runLater(() -> {
+            if (!clock.isShutdown()) {
+                action.run();
+            }
+        });
     }
 
     /// Calls an action on the FX thread again and again; a call is skipped while the one before is still waiting.
@@ -77,9 +84,6 @@ public final class FxTaskRunner implements TaskRunner, AutoCloseable {
                     if (waiting.compareAndSet(false, true)) {
                         later(() -> {
                             waiting.set(false);
-                            if (clock.isShutdown()) {
-                                return;
-                            }
                             try {
                                 action.run();
                             } catch (RuntimeException failure) {
@@ -95,9 +99,12 @@ public final class FxTaskRunner implements TaskRunner, AutoCloseable {
 
     /// Calls an action on the FX thread once, after a while.
     public void after(Duration delay, Runnable action) {
-        clock.schedule(() -> later(action), delay.toMillis(), TimeUnit.MILLISECONDS);
+        if (!clock.isShutdown()) {
+            clock.schedule(() -> later(action), delay.toMillis(), TimeUnit.MILLISECONDS);
+        }
     }
 
+    /// Interrupts the running tasks. No callback is called, and no task started, after this.
     @Override
     public void close() {
         clock.shutdownNow();

@@ -128,7 +128,8 @@ final class Programs {
 
     /// @return percent of one core
     private static double idle(Path folder, String api, boolean isMinimised) throws Exception {
-        try (Started console = console(folder, List.of("-Dminimised=" + isMinimised), "--api", api)) {
+        try (Started console =
+                console(folder, List.of("-Dminimised=" + isMinimised), "--api", api, "--password", "memphis")) {
             TimeUnit.MILLISECONDS.sleep(SETTLED.toMillis());
             Duration before = used(console.process());
             TimeUnit.MILLISECONDS.sleep(IDLE.toMillis());

@@ -44,6 +44,7 @@ class ClusterTlsTest {
                 token,
                 tls,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -68,7 +68,10 @@ class NodeMemoryTest {
         Supervised.Program program = new Supervised.Program(
                 "node-1",
                 () -> JavaCommand.node(
-                        Installation.ofThisProcess().classPath(), LargeNodeMain.class.getName(), memory.mebibytes()),
+                        Installation.ofThisProcess().classPath(),
+                        LargeNodeMain.class.getName(),
+                        memory.mebibytes(),
+                        List.of()),
                 // In no folder, so that nothing is written while the test's own is deleted.
                 new BoundedLog(directory.resolve("none/log")),
                 RestartPolicy.ofNode(() -> false),

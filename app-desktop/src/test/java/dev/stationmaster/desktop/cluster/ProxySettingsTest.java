@@ -29,7 +29,8 @@ class ProxySettingsTest {
                         Optional.empty(),
                         TlsChoice.UNSAID,
                         Optional.empty(),
-                        proxies))
+                        proxies,
+                        Optional.empty()))
                 .trustedProxies();
     }
 

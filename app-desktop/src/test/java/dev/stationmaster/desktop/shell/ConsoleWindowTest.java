@@ -137,7 +137,7 @@ class ConsoleWindowTest extends WindowTest {
     @Test
     void aClusterThatWasStoppedFromElsewhereIsOfferedToBeStarted(FxRobot robot) {
         cluster.isRunning = true;
-        robot.interact(() -> rooms.open(List.of()));
+        robot.interact(() -> rooms.open(rooms.firstRun().dataProperty().get()));
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> rooms.desk().session().link() != link);
         cluster.isRunning = false;

@@ -252,7 +252,7 @@ class EveryScreenTest extends WindowTest {
                 .contains("act-connect")
                 .allMatch(
                         id -> id.matches(
-                                "logs-.*|doctor-.*|state-.*|word-.*|copy-command|messages-columns|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
+                                "logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|messages-columns|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
                                         + "|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 

@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 import dev.stationmaster.desktop.boot.ConsoleRooms;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.LocalCluster;
+import dev.stationmaster.desktop.link.LocalCluster.Plan;
+import dev.stationmaster.desktop.link.LocalCluster.Running;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.preview.PreviewCluster;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
+import dev.stationmaster.gateway.contract.JourneyView.Step;
 import dev.stationmaster.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -87,7 +90,7 @@ class StartupWindowTest {
 
     @Test
     void noClusterIsReportedOnlyAfterASuccessfulSearch(FxRobot robot) {
-        robot.interact(() -> rooms.open(List.of()));
+        robot.interact(() -> rooms.open(rooms.firstRun().dataProperty().get()));
         assertThat(texts(robot))
                 .contains("Connecting to your cluster…")
                 .doesNotContain("no cluster running", "no cluster", "Start cluster");

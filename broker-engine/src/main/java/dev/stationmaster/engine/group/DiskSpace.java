@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.group;
 
+import dev.stationmaster.engine.DiskLimit;
 import dev.stationmaster.engine.DiskReserve;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -15,15 +16,21 @@ final class DiskSpace {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Path directory;
+    private final DiskUsage usage;
     private long lookedTicks;
     /// Whether the last look failed, which is said once.
     private boolean silent;
 
     private volatile boolean full;
+    private volatile boolean atLimit;
     private volatile long spareBytes;
 
     DiskSpace(Path directory) {
         this.directory = directory;
+        this.usage = new DiskUsage(
+                directory.resolve("streams"),
+                DiskLimit.bytes(),
+                task -> Thread.ofVirtual().name("disk-usage").start(task));
         look(System.nanoTime());
     }
 
@@ -31,14 +38,19 @@ final class DiskSpace {
     ///
     /// @return whether that changed the answer
     boolean changed(long ticks) {
-        boolean before = full;
+        boolean before = isFull();
         if (ticks - lookedTicks >= LOOK_NANOS) {
             look(ticks);
         }
-        return before != full;
+        return before != isFull();
     }
 
+    /// Whether the volume is full or the [DiskLimit] is reached.
     boolean isFull() {
+        return full || atLimit;
+    }
+
+    boolean isVolumeFull() {
         return full;
     }
 
@@ -49,6 +61,7 @@ final class DiskSpace {
 
     private void look(long ticks) {
         lookedTicks = ticks;
+        atLimit = usage.isAtLimit(ticks);
         long free = directory.toFile().getUsableSpace();
         long keptBytes = DiskReserve.bytes(directory);
         boolean now = free < keptBytes;

@@ -494,7 +494,9 @@ public final class NodeGroups implements GroupHost {
 
         @Override
         public boolean isDiskFull() {
-            return room.isFull(config.node());
+            // The disk limit must not keep a replica from recovering.
+            DiskSpace disk = diskSpace;
+            return disk != null && disk.isVolumeFull();
         }
 
         @Override

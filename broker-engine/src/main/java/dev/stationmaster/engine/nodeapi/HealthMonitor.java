@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.nodeapi;
 
+import dev.stationmaster.engine.DiskLimit;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
 import dev.stationmaster.engine.contract.NodeHealth.Replica;
@@ -72,7 +73,8 @@ public final class HealthMonitor {
             }
         }
         if (groups.isDiskFull(node)) {
-            problems.add(new Finding(Finding.DISK_FULL, "its disk is full, so it rejects new messages"));
+            String cause = DiskLimit.bytes() > 0 ? "its disk limit is reached or its disk is full" : "its disk is full";
+            problems.add(new Finding(Finding.DISK_FULL, cause + ", so it rejects new messages"));
         }
         otherProblems.get().forEach(problems::add);
         problems.sort(Comparator.comparingInt(problem -> SEVERITY.indexOf(problem.kind())));

@@ -14,6 +14,7 @@ import dev.stationmaster.desktop.link.LocalCluster.Step;
 import dev.stationmaster.desktop.link.MachineCheck;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.shell.ClusterEvent;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import java.io.File;
@@ -114,7 +115,12 @@ public final class FirstRunScreen implements Screen {
 
     private void choosing() {
         Button start = Labels.button("act-start", t("first.start"), model::start, "main", "big");
-        start.setDefaultButton(true);
+        life.follow(desk.dialogs().node().visibleProperty(), isCovered -> start.setDefaultButton(!isCovered));
+        Button other = Labels.button(
+                "act-other-cluster",
+                t("first.other"),
+                () -> root.fireEvent(new ClusterEvent(ClusterEvent.SHOW_LIST)),
+                "link");
         start.disableProperty()
                 .bind(model.portsProperty()
                         .isEqualTo(FirstRunModel.Ports.TAKEN)
@@ -133,8 +139,12 @@ public final class FirstRunScreen implements Screen {
                         section(t("first.data"), folder(), disk),
                         section(t("first.ports"), startsOnEnter(portBox(), start)),
                         why,
-                        Labels.row(14, start, Labels.text(t("first.hint"), "key-value")));
-        Platform.runLater(start::requestFocus);
+                        Labels.row(14, start, Labels.text(t("first.hint"), "key-value"), Labels.spring(), other));
+        Platform.runLater(() -> {
+            if (!desk.dialogs().open()) {
+                start.requestFocus();
+            }
+        });
     }
 
     /// A focused toggle button or check box would consume Enter before the default button gets it.

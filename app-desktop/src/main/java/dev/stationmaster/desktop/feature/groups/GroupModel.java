@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.groups;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
@@ -14,7 +15,6 @@ import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -98,9 +98,7 @@ public final class GroupModel extends LiveModel<GroupView> {
     private long parseTime(String text) {
         try {
             return Math.max(
-                    0,
-                    Instants.parse(text, ZoneId.systemDefault(), clock().instant())
-                            .toEpochMilli());
+                    0, Instants.parse(text, Figures.zone(), clock().instant()).toEpochMilli());
         } catch (InvalidInputException _) {
             return -1;
         }

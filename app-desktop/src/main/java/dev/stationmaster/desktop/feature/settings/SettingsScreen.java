@@ -4,61 +4,60 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
-import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
+import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
-import java.nio.file.Path;
 import java.util.List;
 import javafx.application.ColorScheme;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
 
-/// What the user can choose: the look; and where things are kept.
+/// What the user can choose: the settings of this cluster and the look; and where things are kept.
 public final class SettingsScreen implements Screen {
     private final Desk desk;
     private final VBox root;
 
     /// @param notifying lets the user be told elsewhere of what needs him
-    public SettingsScreen(Desk desk, Path data, Path preferencesFile, Deed notifying) {
+    public SettingsScreen(Desk desk, Deed notifying) {
         this.desk = desk;
         PageHead head = new PageHead(t("nav.settings"), List.of(new PageHead.Crumb(t("nav.settings"), () -> {})));
         Card look = Card.titled(t("settings.look"));
-        look.getChildren().add(line(t("settings.theme"), t("settings.theme.detail"), tones()));
-        look.getChildren().add(line(t("settings.size"), t("settings.size.detail"), sizes()));
+        look.getChildren().add(new SettingRow(t("settings.theme"), t("settings.theme.detail"), tones()));
+        look.getChildren().add(new SettingRow(t("settings.size"), t("settings.size.detail"), sizes()));
         Card kept = Card.titled(t("settings.kept"));
+        desk.session()
+                .dataDirectory()
+                .ifPresent(data -> kept.getChildren().add(new SettingRow(t("settings.data"), data.toString())));
         kept.getChildren()
                 .addAll(
-                        line(t("settings.data"), data.toString(), Labels.text("")),
-                        line(t("settings.preferences"), preferencesFile.toString(), Labels.text("")),
-                        line(t("settings.quiet"), t("settings.quiet.detail"), Labels.text("")));
+                        new SettingRow(
+                                t("settings.preferences"),
+                                desk.preferences().file().toString()),
+                        new SettingRow(t("settings.quiet"), t("settings.quiet.detail")));
         Card told = Card.titled(t("settings.notify"));
         told.getChildren()
-                .add(line(
+                .add(new SettingRow(
                         t("notify.title"),
                         t("settings.notify.detail"),
                         desk.actions().button(notifying)));
-        root = new VBox(12, head, look, told, kept);
+        PlainScroll page = new PlainScroll(new VBox(12, new ClusterSettingsCard(desk).node(), look, told, kept));
+        VBox.setVgrow(page, Priority.ALWAYS);
+        root = new VBox(12, head, page);
         root.setId("screen-settings");
     }
 
     @Override
     public Region node() {
         return root;
-    }
-
-    private static Node line(String title, String detail, Node control) {
-        VBox words = new VBox(2, Labels.text(title, "strong"), Labels.text(detail, "key-value"));
-        var row = Labels.row(12, words, Labels.spring(), control);
-        row.getStyleClass().add("setting-row");
-        return row;
     }
 
     private Node tones() {

@@ -1,9 +1,9 @@
 package dev.stationmaster.desktop.feature.station;
 
+import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
-import java.time.ZoneId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ final class FieldColumns {
     /// Reads the values of a field from a message; empty if the name is not valid.
     static Optional<Function<Message, String>> reader(String field) {
         try {
-            MessageFilter exists = MessageFilter.parse(field + " exists", ZoneId.systemDefault());
+            MessageFilter exists = MessageFilter.parse(field + " exists", Figures.zone());
             return Optional.of(message -> message.truncated() && exists.readsPayload()
                     ? "…"
                     : String.join(

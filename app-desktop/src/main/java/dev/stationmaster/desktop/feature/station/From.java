@@ -2,12 +2,12 @@ package dev.stationmaster.desktop.feature.station;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.engine.input.Instants;
 import dev.stationmaster.engine.input.InvalidInputException;
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.time.ZoneId;
 
 /// Where reading begins: what a person chooses and types, and how the cluster is asked (`seq:1812`).
 enum From {
@@ -52,15 +52,13 @@ enum From {
             case SEQUENCE -> asked.substring(word.length());
             case TIME ->
                 LocalDateTime.ofInstant(
-                                Instant.ofEpochMilli(Long.parseLong(asked.substring(word.length()))),
-                                ZoneId.systemDefault())
+                                Instant.ofEpochMilli(Long.parseLong(asked.substring(word.length()))), Figures.zone())
                         .toString()
                         .replace('T', ' ');
         };
     }
 
     private static long millis(String typed) {
-        return Math.max(
-                0, Instants.parse(typed, ZoneId.systemDefault(), Instant.now()).toEpochMilli());
+        return Math.max(0, Instants.parse(typed, Figures.zone(), Instant.now()).toEpochMilli());
     }
 }

@@ -215,7 +215,7 @@ final class MessagesPane {
         List<String> wanted = model.queryProperty().get().isSearch()
                 ? search.filter().map(MessageFilter::bodyFields).orElse(List.of())
                 : List.of();
-        ZoneId zone = ZoneId.systemDefault();
+        ZoneId zone = Figures.zone();
         long todayMillis = LocalDate.now(zone).atStartOfDay(zone).toInstant().toEpochMilli();
         boolean hasOlder = view.messages().stream().anyMatch(message -> message.storedMillis() < todayMillis);
         if (!wanted.equals(fields) || hasOlder != showsDays) {

@@ -18,6 +18,7 @@ final class SavedMessages {
     private static final int LENGTH_MAX = 16 * 1024;
 
     private static final int COUNT_MAX = 20;
+    private static final int FORMAT_VERSION = 1;
     private static final Logger LOG = LoggerFactory.getLogger(SavedMessages.class);
 
     private final Preferences preferences;
@@ -74,8 +75,12 @@ final class SavedMessages {
 
     private List<MessageDraft> read(String key) {
         try {
-            return Json.mapper()
-                    .readTree(preferences.get(key, "[]"))
+            JsonNode stored = Json.mapper().readTree(preferences.get(key, "[]"));
+            if (isNewer(stored)) {
+                return List.of();
+            }
+            // Before the format had a version, it was the bare array.
+            return (stored.isArray() ? stored : stored.path("messages"))
                     .valueStream()
                     .filter(element -> !element.isNull())
                     .map(SavedMessages::message)
@@ -94,6 +99,24 @@ final class SavedMessages {
     }
 
     private void write(String key, List<MessageDraft> messages) {
-        preferences.put(key, Json.mapper().writeValueAsString(messages));
+        if (holdsNewerFormat(key)) {
+            LOG.warn("Not changing preference {}, which a newer release has written", key);
+        } else {
+            preferences.put(key, Json.mapper().writeValueAsString(new Stored(FORMAT_VERSION, messages)));
+        }
     }
+
+    private boolean holdsNewerFormat(String key) {
+        try {
+            return isNewer(Json.mapper().readTree(preferences.get(key, "[]")));
+        } catch (JacksonException _) {
+            return false;
+        }
+    }
+
+    private static boolean isNewer(JsonNode stored) {
+        return stored.path("formatVersion").asInt(0) > FORMAT_VERSION;
+    }
+
+    record Stored(int formatVersion, List<MessageDraft> messages) {}
 }

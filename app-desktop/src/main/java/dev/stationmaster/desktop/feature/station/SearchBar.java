@@ -15,7 +15,6 @@ import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -178,7 +177,7 @@ final class SearchBar {
     }
 
     private MessageFilter parsed() {
-        return MessageFilter.parse(field.getText(), ZoneId.systemDefault(), isStream);
+        return MessageFilter.parse(field.getText(), Figures.zone(), isStream);
     }
 
     private boolean isBlank() {

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.masking.FieldMask;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.traffic.MessageDraft;
@@ -64,6 +65,10 @@ final class SendMessage {
                 .removeIf(
                         name -> name.equalsIgnoreCase("Nats-Msg-Id") || (!isStream && name.equalsIgnoreCase("msg-id")));
         String text = new String(Base64.getDecoder().decode(message.payload()), StandardCharsets.UTF_8);
+        if (text.contains(FieldMask.MARK) || headers.containsValue(FieldMask.MARK)) {
+            desk.notices().warn(t("station.again.masked"));
+            return;
+        }
         MessageDraft draft =
                 new MessageDraft(text, headers, "", "", isStream ? 0 : message.partition(), message.subject());
         new SendDialog(desk, life, saved, fields(draft), _ -> {}, this::send)

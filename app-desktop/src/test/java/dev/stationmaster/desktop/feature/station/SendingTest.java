@@ -110,6 +110,23 @@ class SendingTest {
     }
 
     @Test
+    void anUnversionedListIsUpgradedAndANewerFormatIsLeftAlone(@TempDir Path folder) {
+        String key = "messages.kept.local.orders";
+        Preferences preferences = Preferences.read(folder.resolve("preferences"));
+        SavedMessages saved = new SavedMessages(preferences, new Session(), "orders");
+        preferences.put(key, "[{\"text\":\"x\",\"headers\":{\"a\":\"1\"},\"key\":\"k\",\"partition\":2}]");
+        saved.keep(MessageDraft.of("new"));
+        assertThat(saved.kept())
+                .containsExactly(MessageDraft.of("new"), new MessageDraft("x", Map.of("a", "1"), "k", "", 2, ""));
+        assertThat(preferences.get(key, "")).startsWith("{\"formatVersion\":1,");
+        String newer = "{\"formatVersion\":2,\"messages\":[\"y\"]}";
+        preferences.put(key, newer);
+        saved.keep(MessageDraft.of("new"));
+        assertThat(saved.kept()).isEmpty();
+        assertThat(preferences.get(key, "")).isEqualTo(newer);
+    }
+
+    @Test
     void headersAreTypedOnePerLine() {
         assertThat(HeaderLines.parse("url: http://a:1\n\nempty:"))
                 .isEqualTo(new HeaderLines(Map.of("url", "http://a:1", "empty", ""), ""));

@@ -1,0 +1,49 @@
+package dev.stationmaster.desktop.cli;
+
+import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.remote.ConsoleRequest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/// The options of `stationmaster --data DIR` and `stationmaster --api URL`, which open the console.
+@Command(name = "stationmaster")
+public final class ConsoleOptions {
+    @Mixin
+    private final Remote remote = new Remote();
+
+    private ConsoleOptions() {}
+
+    public static boolean opensConsole(String[] arguments) {
+        return arguments.length == 0 || arguments[0].matches("--(data|api)(=.*)?");
+    }
+
+    /// Returns empty if there are no arguments.
+    ///
+    /// @throws ClusterException if the arguments are not valid
+    public static Optional<ConsoleRequest> parse(List<String> arguments) {
+        if (arguments.isEmpty()) {
+            return Optional.empty();
+        }
+        ConsoleOptions options = new ConsoleOptions();
+        CommandLine.ParseResult result;
+        try {
+            result = new CommandLine(options)
+                    .setExpandAtFiles(false)
+                    .registerConverter(Path.class, new PathWord())
+                    .parseArgs(arguments.toArray(String[]::new));
+        } catch (CommandLine.UnmatchedArgumentException unmatched) {
+            throw ClusterException.wrongUsage("Unexpected argument '"
+                    + unmatched.getUnmatched().getFirst() + "'. To run a subcommand, put it before the options");
+        } catch (CommandLine.ParameterException invalid) {
+            throw ClusterException.wrongUsage(String.valueOf(invalid.getMessage()));
+        }
+        if (result.hasMatchedOption("--data") && result.matchedOptions().size() > 1) {
+            throw ClusterException.wrongUsage("--data cannot be combined with other options when it opens the console");
+        }
+        return Optional.of(new ConsoleRequest(options.remote.cluster(), options.remote.password()));
+    }
+}

@@ -1,0 +1,203 @@
+package dev.stationmaster.desktop.masking;
+
+import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.gateway.contract.DeadLettersView;
+import dev.stationmaster.gateway.contract.JourneyView;
+import dev.stationmaster.gateway.contract.LetterComparison;
+import dev.stationmaster.gateway.contract.MendPreview;
+import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.PayloadFields;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Applies a [FieldMask] to the responses that carry payloads or headers. Exports are not masked.
+public final class MaskedViews {
+    private final FieldMask mask;
+
+    private MaskedViews(FieldMask mask) {
+        this.mask = mask;
+    }
+
+    /// Returns a link whose responses are masked, so that no screen receives the masked values.
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
+    public static ConsoleLink wrap(ConsoleLink link, FieldMask mask) {
+        if (mask.isEmpty()) {
+            return link;
+        }
+        MaskedViews views = new MaskedViews(mask);
+        return (ConsoleLink) Proxy.newProxyInstance(
+                ConsoleLink.class.getClassLoader(), new Class<?>[] {ConsoleLink.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("equals")) {
+                        return proxy == arguments[0];
+                    }
+                    try {
+                        return views.response(method.invoke(link, arguments));
+                    } catch (InvocationTargetException failure) {
+                        throw Objects.requireNonNull(failure.getCause());
+                    }
+                });
+    }
+
+    private @Nullable Object response(@Nullable Object response) {
+        return switch (response) {
+            case MessagesView view ->
+                new MessagesView(
+                        view.messages().stream().map(this::message).toList(),
+                        view.next(),
+                        view.searched(),
+                        view.ends(),
+                        view.missing());
+            case MessagesView.Message message -> message(message);
+            case JourneyView view ->
+                new JourneyView(
+                        message(view.message()),
+                        view.leader(),
+                        view.recordedSinceMillis(),
+                        view.groups(),
+                        view.deleted());
+            case DeadLettersView view ->
+                new DeadLettersView(
+                        view.deadLetters().stream()
+                                .map(letter -> letter(letter, null))
+                                .toList(),
+                        view.causes(),
+                        view.total(),
+                        view.next(),
+                        view.keptHours());
+            case DeadLettersView.Whole whole ->
+                new DeadLettersView.Whole(
+                        letter(whole.letter(), whole.fields()),
+                        headers(whole.headers()),
+                        whole.deliveries(),
+                        fields(whole.fields()));
+            case LetterComparison comparison -> comparison(comparison);
+            case MendPreview preview ->
+                new MendPreview(preview.samples().stream().map(this::sample).toList());
+            case PayloadFields fields -> fields(fields);
+            case null, default -> response;
+        };
+    }
+
+    private MessagesView.Message message(MessagesView.Message message) {
+        return new MessagesView.Message(
+                message.partition(),
+                message.sequence(),
+                message.storedMillis(),
+                message.producer(),
+                message.size(),
+                headers(message.headers()),
+                payload(message.payload(), message.fields()),
+                message.truncated(),
+                message.delivery(),
+                message.subject(),
+                fields(message.fields()));
+    }
+
+    private DeadLettersView.DeadLetter letter(DeadLettersView.DeadLetter letter, @Nullable PayloadFields fields) {
+        Map<String, String> headers = new LinkedHashMap<>(letter.headers());
+        headers.replaceAll((name, value) -> mask.covers(name) ? FieldMask.MARK : value);
+        return new DeadLettersView.DeadLetter(
+                letter.id(),
+                letter.station(),
+                letter.partition(),
+                letter.sequence(),
+                letter.groups(),
+                letter.kind(),
+                letter.reason(),
+                letter.deliveries(),
+                letter.producer(),
+                letter.size(),
+                headers,
+                payload(letter.payload(), fields),
+                letter.firstMillis(),
+                letter.lastMillis(),
+                letter.expiresMillis(),
+                letter.resent(),
+                letter.resentMillis(),
+                letter.lives(),
+                letter.partitionKnown());
+    }
+
+    private LetterComparison comparison(LetterComparison comparison) {
+        LetterComparison.Good good = comparison.good();
+        return new LetterComparison(
+                comparison.id(),
+                payload(comparison.payload(), null),
+                good == null
+                        ? null
+                        : new LetterComparison.Good(
+                                good.partition(), good.sequence(), good.storedMillis(), payload(good.payload(), null)),
+                comparison.fields().stream()
+                        .map(field -> new LetterComparison.Field(
+                                field.mark(),
+                                field.path(),
+                                value(field.path(), field.value()),
+                                field.type(),
+                                value(field.path(), field.good()),
+                                field.expected()))
+                        .toList(),
+                // A suggested edit may quote a value.
+                comparison.edits().stream().filter(edit -> !mask.occursIn(edit)).toList(),
+                comparison.offers().stream()
+                        .filter(edit -> !mask.occursIn(edit))
+                        .toList());
+    }
+
+    private @Nullable String value(String path, @Nullable String json) {
+        if (json == null) {
+            return null;
+        }
+        return mask.occursIn(path) ? FieldMask.MARK : mask.json(json);
+    }
+
+    private MendPreview.Sample sample(MendPreview.Sample sample) {
+        String before = payload(sample.before(), null);
+        String after = sample.after() == null ? null : payload(sample.after(), null);
+        if (before.equals(after) && !sample.before().equals(sample.after())) {
+            // An edit of a masked value must still count as a change.
+            String text = new String(Base64.getDecoder().decode(before), StandardCharsets.UTF_8);
+            after = encode(text.replace(FieldMask.MARK, FieldMask.MARK + "•"));
+        }
+        return new MendPreview.Sample(sample.id(), before, after, sample.reason(), sample.stuck(), sample.idle());
+    }
+
+    private List<MessagesView.Header> headers(List<MessagesView.Header> headers) {
+        return headers.stream()
+                .map(header ->
+                        mask.covers(header.name()) ? new MessagesView.Header(header.name(), FieldMask.MARK) : header)
+                .toList();
+    }
+
+    /// The bytes of a Protobuf or Avro message are replaced by its masked fields.
+    private String payload(String base64, @Nullable PayloadFields fields) {
+        String json = fields == null ? null : fields.json();
+        if (json != null && !mask.json(json).equals(json)) {
+            return encode(mask.json(json));
+        }
+        return Base64.getEncoder()
+                .encodeToString(mask.payload(Base64.getDecoder().decode(base64)));
+    }
+
+    private @Nullable PayloadFields fields(@Nullable PayloadFields fields) {
+        return fields == null || fields.json() == null
+                ? fields
+                : new PayloadFields(
+                        fields.schema(),
+                        fields.version(),
+                        fields.messages(),
+                        mask.json(fields.json()),
+                        fields.problem(),
+                        fields.position());
+    }
+
+    private static String encode(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

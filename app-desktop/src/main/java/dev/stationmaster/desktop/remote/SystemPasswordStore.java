@@ -1,0 +1,55 @@
+package dev.stationmaster.desktop.remote;
+
+import com.microsoft.credentialstorage.SecretStore;
+import com.microsoft.credentialstorage.StorageProvider;
+import com.microsoft.credentialstorage.model.StoredCredential;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The Windows Credential Manager, the macOS Keychain or the Secret Service of a Linux desktop. Never uses a file.
+public final class SystemPasswordStore implements PasswordStore {
+    private static final Logger LOG = LoggerFactory.getLogger(SystemPasswordStore.class);
+    private static final String PREFIX = "Stationmaster:";
+
+    @Override
+    public boolean isAvailable() {
+        return call(_ -> true).isPresent();
+    }
+
+    @Override
+    public Optional<String> read(String account) {
+        return call(store -> Optional.ofNullable(store.get(PREFIX + account)))
+                .flatMap(Function.identity())
+                .map(credential -> new String(credential.getPassword()));
+    }
+
+    /// Reads the password back, because a store may alter or drop it without reporting an error.
+    @Override
+    public boolean tryWrite(String account, String password) {
+        return call(store -> store.add(PREFIX + account, new StoredCredential(account, password.toCharArray())))
+                        .orElse(false)
+                && read(account).equals(Optional.of(password));
+    }
+
+    @Override
+    public void delete(String account) {
+        var _ = call(store -> store.delete(PREFIX + account));
+    }
+
+    /// Returns empty if the system has no usable store.
+    private static <T> Optional<T> call(Function<SecretStore<StoredCredential>, T> operation) {
+        try {
+            return Optional.ofNullable(
+                            StorageProvider.getCredentialStorage(true, StorageProvider.SecureOption.REQUIRED))
+                    .map(operation);
+        } catch (RuntimeException | Error failure) {
+            // The library reports I/O failures and missing native libraries as errors.
+            LOG.warn(
+                    "Failed to use the system's credential store: {}",
+                    failure.getClass().getName());
+            return Optional.empty();
+        }
+    }
+}

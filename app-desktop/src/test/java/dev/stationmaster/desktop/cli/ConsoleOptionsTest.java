@@ -1,0 +1,43 @@
+package dev.stationmaster.desktop.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.stationmaster.desktop.remote.ConsoleRequest;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConsoleOptionsTest {
+    @Test
+    void aRequestSurvivesTheHandoverToTheOpenConsole() {
+        ConsoleRequest request = ConsoleOptions.parse(List.of(
+                        "--api", "Broker.example", "--user", "ada", "--password", "--x y", "--tls-ca", "ca.pem"))
+                .orElseThrow();
+        assertThat(request.arguments())
+                .containsExactly(
+                        "--api",
+                        "https://broker.example:9000",
+                        "--user",
+                        "ada",
+                        "--tls-ca",
+                        Path.of("ca.pem").toAbsolutePath().toString(),
+                        "--password",
+                        "--x y");
+        assertThat(ConsoleOptions.parse(request.arguments()).orElseThrow().arguments())
+                .isEqualTo(request.arguments());
+        assertThat(request.toString()).doesNotContain("--x y");
+    }
+
+    @Test
+    void invalidArgumentsAreNamed() {
+        assertThatThrownBy(() -> ConsoleOptions.parse(List.of("--data", "a", "status")))
+                .hasMessageContaining("'status'");
+        assertThatThrownBy(() -> ConsoleOptions.parse(List.of("--data", "a", "--api", "b")))
+                .hasMessageContaining("cannot be combined");
+        for (String address : List.of("ftp://a", "https://a/path", "https://u:p@a", "a:70000", "mailto:a://")) {
+            assertThatThrownBy(() -> ConsoleOptions.parse(List.of("--api", address)))
+                    .hasMessageContaining("Invalid --api");
+        }
+    }
+}
