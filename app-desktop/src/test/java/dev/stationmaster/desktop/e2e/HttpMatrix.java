@@ -20,7 +20,7 @@ import org.awaitility.Awaitility;
 final class HttpMatrix {
     private static final Pattern WORD = Pattern.compile("\\$([a-z0-9]+)");
     private static final Map<String, Integer> STATUS =
-            Map.of("yes", 200, "less", 200, "no", 403, "out", 401, "404", 404, "406", 406);
+            Map.of("yes", 200, "less", 200, "no", 403, "out", 401, "400", 400, "404", 404, "406", 406);
     /// What the `{names}` of routes are tried with; any other is 1.
     private static final List<Map.Entry<String, String>> PARTS = List.of(
             Map.entry("stations/{name}", "stations/$station"),
