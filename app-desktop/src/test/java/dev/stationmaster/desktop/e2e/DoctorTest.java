@@ -46,7 +46,7 @@ class DoctorTest {
 
     /// Only the wall clock of the processes that are started with it.
     private static final String TEN_MINUTES_BEHIND =
-            "LD_PRELOAD=%s FAKETIME=-10m FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 NO_FAKE_STAT=1 ";
+            "FAKETIME=-10m FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 NO_FAKE_STAT=1 ";
 
     private final Path data = Product.newData("doctor");
     private final List<ProcessHandle> frozen = new ArrayList<>();
@@ -79,7 +79,7 @@ class DoctorTest {
                     "Port " + holder.getLocalPort(),
                     "(pid " + ProcessHandle.current().pid() + ")");
             // This start seeds the next trouble.
-            remedy(ports, "export " + TEN_MINUTES_BEHIND.formatted(faketime.get()) + "; ");
+            remedy(ports, "export " + TEN_MINUTES_BEHIND + "LD_PRELOAD=" + faketime.get() + "; ");
             expect("ports", "ok");
         }
 
