@@ -28,6 +28,7 @@ class EngineArchitectureTest {
             "boot",
             "config",
             "nodeapi",
+            "scaling",
             "monitor",
             "leaf",
             "link",

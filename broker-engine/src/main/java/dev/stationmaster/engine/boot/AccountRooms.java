@@ -132,9 +132,7 @@ final class AccountRooms implements AutoCloseable {
         this.office = new DeadLetterWriter(directory, router, deadLetters, config.node());
         this.recordingBudget = RecordingBudget.ofHeap(deadLetters.isPresent());
         this.followerReports = new FollowerReports(config.node(), Ticker.system());
-        this.facts = isAlone()
-                ? ClusterFacts.NONE
-                : new NodeFacts(config.clusterName(), this::groups, directory, neighbours.names(), followerReports);
+        this.facts = new NodeFacts(config.clusterName(), this::groups, directory, neighbours.names(), followerReports);
         duties.add(NameRepair.duty(this::metaMachine, this::names));
         this.logs = config.isBare()
                 ? GroupLogs.bare(config, parts.metrics())
@@ -157,7 +155,7 @@ final class AccountRooms implements AutoCloseable {
         this.moveList = new MoveList(directory, groups, loads, mover, config.node());
         this.moves = new MoveRequests(
                 directory,
-                () -> new Placement(config.members().size(), groups.groups()),
+                () -> Placement.of(groups.layout()),
                 groups,
                 loads,
                 moveList,
@@ -166,7 +164,7 @@ final class AccountRooms implements AutoCloseable {
                         ? config.serverName()
                         : neighbours.names().apply(node));
         this.names = new NameChanges(
-                new Placement(config.members().size(), groups.groups()),
+                () -> Placement.of(groups.layout()),
                 this::proposeMeta,
                 groups.features(),
                 groups,
@@ -184,7 +182,7 @@ final class AccountRooms implements AutoCloseable {
     }
 
     private boolean isAlone() {
-        return config.members().size() == 1;
+        return groups.nodes().size() == 1;
     }
 
     /// A routed broker takes clients before its cluster is formed; their first streams wait for the feature level.
@@ -272,7 +270,7 @@ final class AccountRooms implements AutoCloseable {
                         new StreamRestorer(router, names, groups, inquiries, events),
                         config.directory().resolve("restore")),
                 new ApiAudit(router, events, config.serverName(), changes),
-                !isAlone(),
+                () -> !isAlone(),
                 home.limits(),
                 terms.room(),
                 terms.domain());

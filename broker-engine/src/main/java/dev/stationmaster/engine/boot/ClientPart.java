@@ -20,6 +20,7 @@ import dev.stationmaster.engine.session.StallWatch;
 import dev.stationmaster.engine.stationapi.ClientRoster;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.time.WallClock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ final class ClientPart {
     private static final Logger log = LoggerFactory.getLogger(ClientPart.class);
 
     private static final long LOOK_MILLIS = 10;
+    private static final Duration EVICTION_GRACE = Duration.ofMillis(250);
 
     private final NodeConfig config;
     private final Authenticator authenticator;
@@ -147,9 +149,12 @@ final class ClientPart {
         started.add("monitoring", server);
     }
 
-    /// Tells clients of the fixed members of a cluster.
-    void announceMembers() {
-        announce(config.clusterName(), addresses(true), addresses(false));
+    /// Tells clients of the members of a cluster; again whenever they change.
+    void announceMembers(List<NodeConfig.Member> members) {
+        announce(config.clusterName(), addresses(members, true), addresses(members, false));
+        if (webSocketDiscovery != null) {
+            return;
+        }
         config.members().stream()
                 .filter(member -> member.node() == config.node())
                 .forEach(own -> announceWebSocket(config.advertisedHost(own)));
@@ -181,8 +186,8 @@ final class ClientPart {
         return open;
     }
 
-    private List<String> addresses(boolean own) {
-        return config.members().stream()
+    private List<String> addresses(List<NodeConfig.Member> members, boolean own) {
+        return members.stream()
                 .filter(member -> (member.node() == config.node()) == own)
                 .map(config::clientAddress)
                 .toList();
@@ -230,6 +235,16 @@ final class ClientPart {
                         LOOK_MILLIS,
                         LOOK_MILLIS,
                         TimeUnit.MILLISECONDS);
+    }
+
+    /// Sends clients elsewhere at once, because this node leaves the cluster. Does not wait for them.
+    void evict() {
+        Optional.ofNullable(webSocketDiscovery).ifPresent(WebSocketDiscovery::withdraw);
+        bound().server().lameDuck(EVICTION_GRACE, EVICTION_GRACE.multipliedBy(2));
+    }
+
+    int connections() {
+        return sessions.sessions().size();
     }
 
     /// Users have changed: ends the connections of those who are no longer let in.

@@ -2,11 +2,14 @@ package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.group.GroupLayout;
+import dev.stationmaster.engine.group.ScalePhase;
+import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.replication.GroupId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +22,7 @@ public final class ClusterStorage {
     private static final String NO_HOST = "127.0.0.1";
 
     private final List<NodeDirectory> nodes;
+    private final Topology topology;
     private final GroupLayout layout;
 
     /// @param directories of node 1, 2, …
@@ -27,11 +31,9 @@ public final class ClusterStorage {
         List<NodeConfig.Member> members = IntStream.rangeClosed(1, directories.size())
                 .mapToObj(node -> new NodeConfig.Member(node, diskIds.get(node - 1), NO_HOST, 0, 0, 0))
                 .toList();
-        this.layout =
-                new GroupLayout(members.stream().map(NodeConfig.Member::node).toList());
         // Only names and the directory matter here; addresses always come from a running node's configuration.
-        this.nodes = members.stream()
-                .map(member -> new NodeDirectory(new NodeConfig(
+        List<NodeConfig> configs = members.stream()
+                .map(member -> new NodeConfig(
                         member.node(),
                         "",
                         clusterName,
@@ -44,8 +46,36 @@ public final class ClusterStorage {
                         Duration.ZERO,
                         0,
                         new NodeConfig.Access(false, "", "", "", List.of()),
-                        Optional.empty())))
+                        Optional.empty()))
                 .toList();
+        Topology latest = configs.stream()
+                .flatMap(config -> storedTopology(config).stream())
+                .max(Comparator.comparingLong(Topology::epoch))
+                .orElseGet(() -> Topology.founding(members));
+        this.topology = latest;
+        this.layout = latest.layout();
+        this.nodes = configs.stream()
+                .map(config -> new NodeDirectory(config, () -> latest))
+                .toList();
+    }
+
+    /// Empty if the directory does not tell the size of this cluster.
+    private static Optional<Topology> storedTopology(NodeConfig config) {
+        try {
+            return TopologyFile.read(config.directory())
+                    .filter(stored -> stored.phase() != ScalePhase.WAITING)
+                    .filter(_ -> !new NodeDirectory(config).isOfAnotherCluster());
+        } catch (StartFailure _) {
+            // The node reports the file at its own start.
+            return Optional.empty();
+        }
+    }
+
+    /// Formats the directory of a node that joins a running cluster. It opens no group and accepts no client until the
+    /// cluster is scaled to include it.
+    public static void formatJoining(Path directory, String diskId) throws IOException {
+        TopologyFile.write(directory, Topology.waiting(List.of()));
+        DiskIdentity.write(directory, diskId, true);
     }
 
     /// Formats the directory of a founding member, which creates its Raft state at its first start.
@@ -78,7 +108,7 @@ public final class ClusterStorage {
                 .filter(group -> {
                     List<Integer> members = layout.members(group);
                     long voters = members.stream()
-                            .filter(member -> member != node && running.contains(member))
+                            .filter(member -> member <= nodes.size() && member != node && running.contains(member))
                             .filter(member -> node(member).raft(group).isVoter())
                             .count();
                     return voters <= members.size() / 2;
@@ -109,6 +139,13 @@ public final class ClusterStorage {
         if (!directory.hasSpaceBesideReplaced()) {
             directory.deleteReplaced();
         }
+        finishFormatting(directory);
+    }
+
+    /// Gives a replaced or recovered directory the cluster's topology and its new disk ID.
+    void finishFormatting(NodeDirectory directory) throws IOException {
+        boolean isMember = topology.nodes().contains(directory.node());
+        TopologyFile.write(directory.root(), isMember ? topology : Topology.waiting(List.of()));
         DiskIdentity.write(directory.root(), directory.diskId(), true);
     }
 

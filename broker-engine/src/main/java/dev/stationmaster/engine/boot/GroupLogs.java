@@ -26,8 +26,12 @@ public final class GroupLogs implements ReplicatedLogs {
     private volatile DiskIds diskIds = DiskIds.UNKNOWN;
     private volatile @Nullable RatisLogs raft;
 
+    /// Guarded by `this`.
+    private List<NodeConfig.Member> nodes;
+
     private GroupLogs(NodeConfig config, Set<GroupId> alwaysRaft, NodeMetrics metrics) {
         this.config = config;
+        this.nodes = config.members();
         this.alwaysRaft = alwaysRaft;
         this.local = new LocalLogs(config, metrics);
         this.metrics = metrics;
@@ -52,6 +56,15 @@ public final class GroupLogs implements ReplicatedLogs {
     }
 
     @Override
+    public synchronized void setNodes(List<NodeConfig.Member> members) {
+        nodes = members;
+        RatisLogs running = raft;
+        if (running != null) {
+            running.setNodes(members);
+        }
+    }
+
+    @Override
     public void start() {
         local.start();
     }
@@ -67,6 +80,7 @@ public final class GroupLogs implements ReplicatedLogs {
         if (running == null) {
             running = new RatisLogs(config, metrics);
             running.lookUpDisksWith(diskIds);
+            running.setNodes(nodes);
             running.start();
             raft = running;
         }

@@ -108,12 +108,19 @@ final class Node implements AutoCloseable {
     }
 
     private void startFixed() throws InterruptedException {
-        boolean several = config.members().size() > 1;
         StreamPart streams = openStreams(config, Optional.empty(), started);
+        boolean several = streams.nodes().size() > 1;
         clients.start(streams.sink(), streams.roster(), streams.report(), several ? config.clusterName() : "");
         streams.serveRoot(clients.systemRequests());
+        Optional<NodeTopology> topology = streams.topology();
+        if (topology.isPresent()) {
+            ClientAdmission admission = new ClientAdmission(config, topology.get(), streams, clients);
+            started.add("client admission", admission);
+            admission.start();
+            return;
+        }
         if (several) {
-            clients.announceMembers();
+            clients.announceMembers(config.members());
         }
         streams.awaitCluster();
         clients.serve();

@@ -3,12 +3,16 @@ package dev.stationmaster.engine.boot;
 import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.group.GroupLayout;
+import dev.stationmaster.engine.group.ScalePhase;
+import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.image.UnsupportedFormatException;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.ratis.RaftFiles;
 import dev.stationmaster.engine.storage.CheckpointFile;
 import dev.stationmaster.engine.storage.FileTrees;
+import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.storage.StagedFiles;
 import dev.stationmaster.engine.storage.WholeFile;
 import java.io.IOException;
@@ -19,20 +23,32 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The directory of one node of a cluster, with the state of each group that the node is a member of.
 final class NodeDirectory {
+    /// Those of a cluster of any size.
+    private static final List<GroupId> ALL_GROUPS = new GroupLayout(List.of(1, 2, 3, 4, 5)).groups();
+
     private final NodeConfig config;
     private final Path root;
-    private final GroupLayout layout;
+    private final Supplier<Topology> topology;
 
     NodeDirectory(NodeConfig config) {
+        this(config, () -> TopologyFile.read(config.directory()).orElseGet(() -> Topology.founding(config.members())));
+    }
+
+    /// @param topology used instead of the directory's own
+    NodeDirectory(NodeConfig config, Supplier<Topology> topology) {
         this.config = config;
         this.root = config.directory();
-        this.layout = new GroupLayout(
-                config.members().stream().map(NodeConfig.Member::node).toList());
+        this.topology = topology;
+    }
+
+    private GroupLayout layout() {
+        return topology.get().layout();
     }
 
     int node() {
@@ -58,9 +74,82 @@ final class NodeDirectory {
     void prepareStart() {
         DiskIdentity.check(root, diskId(), remedy());
         try {
+            Topology stored = readTopology();
+            if (stored.departs(node()) && stored.phase() == ScalePhase.DISCONNECTING) {
+                throw new StartFailure(
+                        "SM-NODE-REMOVED",
+                        "Node " + node() + " was removed when the cluster was scaled down to " + stored.to()
+                                + "; delete its data directory " + root);
+            }
             createOrRequireRaftState();
+            if (TopologyFile.read(root).isEmpty()) {
+                TopologyFile.write(root, stored);
+            }
+            deleteDroppedGroups();
         } catch (IOException e) {
             throw new StartFailure("SM-DATA", "Failed to write to " + root + ": " + e, e);
+        }
+    }
+
+    private Topology readTopology() {
+        try {
+            return topology.get();
+        } catch (StartFailure unreadable) {
+            throw unreadable.code().equals("SM-DATA")
+                    ? new StartFailure("SM-DATA", unreadable.getMessage() + "; " + remedy(), unreadable)
+                    : unreadable;
+        }
+    }
+
+    /// Creates the state of the replicas that `next` adds to this node, then stores `next`.
+    ///
+    /// @throws IOException also if a replica is missing that the node should have had before
+    void prepare(Topology current, Topology next) throws IOException {
+        GroupLayout layout = next.layout();
+        List<GroupId> held = current.layout().groupsOf(node());
+        boolean opensReplicas = next.phase() == ScalePhase.CONNECTING || next.phase() == ScalePhase.OPENING_GROUPS;
+        for (GroupId group : layout.groupsOf(node())) {
+            if (held.contains(group) || raft(group).exist()) {
+                continue;
+            }
+            if (!opensReplicas) {
+                throw new IOException("the state of Raft group " + group + " is missing; " + remedy());
+            }
+            Files.createDirectories(streams(group));
+            if (layout.replicas(group).joining().contains(node())) {
+                raft(group).createJoining();
+            } else if (!group.equals(ownGroup())) {
+                raft(group).create();
+            }
+        }
+        TopologyFile.write(root, next);
+    }
+
+    /// Deletes the files of groups in which a scaled cluster no longer has a replica on this node. They must be closed.
+    void deleteDroppedGroups() throws IOException {
+        Topology stored = topology.get();
+        if (stored.epoch() == 0) {
+            return;
+        }
+        List<GroupId> held = stored.layout().groupsOf(node());
+        for (GroupId group : ALL_GROUPS) {
+            if (!held.contains(group)) {
+                StagedFiles snapshot = new StagedFiles(streams(group));
+                snapshot.finishInstallation();
+                snapshot.discard();
+                PinnedFiles.releaseAll(streams(group));
+                deleteDurably(streams(group));
+                deleteDurably(raft(group).directory());
+                deleteDurably(root.resolve("log").resolve(group.name()));
+            }
+        }
+    }
+
+    /// A group of the same name may be created later, and must not find these files after a power cut.
+    private static void deleteDurably(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            FileTrees.delete(directory);
+            new FlushTarget(Objects.requireNonNull(directory.getParent())).flush();
         }
     }
 
@@ -82,7 +171,7 @@ final class NodeDirectory {
         if (!DiskIdentity.formed(root).orElse(false)) {
             DiskIdentity.write(root, diskId(), true);
         }
-        if (formed && !Files.exists(streams(ownGroup()))) {
+        if (formed && holdsOwnGroup() && !Files.exists(streams(ownGroup()))) {
             markStreamsLost(List.of(ownGroup()));
         }
     }
@@ -101,7 +190,7 @@ final class NodeDirectory {
 
     /// The meta group and the groups of several nodes.
     List<GroupId> raftGroups() {
-        return layout.groupsOf(config.node()).stream()
+        return layout().groupsOf(config.node()).stream()
                 .filter(group -> !group.equals(ownGroup()))
                 .toList();
     }
@@ -109,6 +198,11 @@ final class NodeDirectory {
     /// The group of the streams whose only replica is on this node.
     GroupId ownGroup() {
         return new GroupId("r1-" + config.node());
+    }
+
+    /// False on a node that has just joined or is about to depart.
+    boolean holdsOwnGroup() {
+        return layout().groupsOf(node()).contains(ownGroup());
     }
 
     RaftFiles raft(GroupId group) {
@@ -132,7 +226,7 @@ final class NodeDirectory {
     /// The Raft directories of another cluster.
     private List<Path> foreignGroups() throws IOException {
         Set<Path> known =
-                layout.groups().stream().map(group -> raft(group).directory()).collect(Collectors.toSet());
+                ALL_GROUPS.stream().map(group -> raft(group).directory()).collect(Collectors.toSet());
         return list(RaftFiles.root(config)).stream()
                 .filter(found -> !known.contains(found))
                 .toList();
@@ -223,7 +317,7 @@ final class NodeDirectory {
             return List.of();
         }
         List<String> names = Files.readAllLines(lostStreamsFile(), StandardCharsets.ISO_8859_1);
-        return layout.groups().stream()
+        return layout().groups().stream()
                 .filter(group -> names.contains(group.name()))
                 .toList();
     }

@@ -15,12 +15,21 @@ import java.util.function.Supplier;
 
 /// The cluster as the infos of this node's streams show it.
 record NodeFacts(
-        String name,
+        String clusterName,
         Supplier<NodeGroups> groups,
         Directory directory,
         IntFunction<String> names,
         FollowerReports reports)
         implements ClusterFacts {
+    @Override
+    public String name() {
+        return isAlone() ? "" : clusterName;
+    }
+
+    private boolean isAlone() {
+        return groups.get().nodes().size() == 1;
+    }
+
     @Override
     public List<Replica> replicas(GroupId group) {
         Status status = groups.get().logStatus(group);
@@ -43,7 +52,7 @@ record NodeFacts(
 
     @Override
     public List<String> alternates(String stream) {
-        return directory.alternates(stream);
+        return isAlone() ? List.of() : directory.alternates(stream);
     }
 
     @Override

@@ -45,12 +45,11 @@ public final class QuorumRecovery {
     /// @param preferred the source of groups that lost their quorum, where it has data; 0 for the most recent
     public static QuorumRecovery plan(ClusterStorage storage, int preferred) {
         List<GroupPlan> groups = storage.layout().groups().stream()
-                .filter(group -> storage.nodes().stream()
-                        .noneMatch(node -> node.ownGroup().equals(group)))
+                .filter(group -> !group.name().startsWith("r1-"))
                 .map(group -> plan(storage, group, preferred))
                 .toList();
         List<Integer> emptied = storage.nodes().stream()
-                .filter(node -> !node.hasOwnGroup())
+                .filter(node -> node.holdsOwnGroup() && !node.hasOwnGroup())
                 .map(NodeDirectory::node)
                 .toList();
         return new QuorumRecovery(groups, emptied);
@@ -85,7 +84,7 @@ public final class QuorumRecovery {
             }
         }
         for (NodeDirectory node : storage.nodes()) {
-            DiskIdentity.write(node.root(), node.diskId(), true);
+            storage.finishFormatting(node);
         }
     }
 
@@ -104,7 +103,9 @@ public final class QuorumRecovery {
     }
 
     private static GroupPlan plan(ClusterStorage storage, GroupId group, int preferred) {
-        List<Integer> members = storage.layout().members(group);
+        List<Integer> members = storage.layout().replicas(group).holders().stream()
+                .filter(node -> node <= storage.nodes().size())
+                .toList();
         List<Replica> replicas = members.stream()
                 .flatMap(member -> read(storage.node(member), group).stream())
                 .toList();

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.deadletter.Resend;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.NodeGroups;
+import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.jsapi.ClientChanges;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.NoJetStream;
@@ -24,6 +25,7 @@ import dev.stationmaster.engine.meta.MetaDirectory;
 import dev.stationmaster.engine.meta.RowSweep;
 import dev.stationmaster.engine.meta.SchemaCopier;
 import dev.stationmaster.engine.meta.StreamRecreation;
+import dev.stationmaster.engine.meta.TopologyStore;
 import dev.stationmaster.engine.meta.UserCopier;
 import dev.stationmaster.engine.monitor.SystemRequests;
 import dev.stationmaster.engine.nodeapi.AccountStreams;
@@ -37,6 +39,7 @@ import dev.stationmaster.engine.nodeapi.NodeApi;
 import dev.stationmaster.engine.nodeapi.RaftPage;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.StreamSink;
+import dev.stationmaster.engine.scaling.ScaleApi;
 import dev.stationmaster.engine.stationapi.ClientRoster;
 import dev.stationmaster.engine.stationapi.LostNodes;
 import dev.stationmaster.engine.stationapi.ResentAcks;
@@ -88,6 +91,10 @@ final class StreamPart {
     private final Optional<ResentAcks> acks;
     private final HealthMonitor health;
     private final GroupReport report;
+
+    /// Empty where the nodes are fixed: in a bare broker.
+    private final Optional<NodeTopology> topology;
+
     private final CopyProblems copyProblems = new CopyProblems();
 
     /// Opens the streams; they are closed with what is in `started`.
@@ -122,7 +129,8 @@ final class StreamPart {
             NodeParts parts,
             Optional<RouteCluster> routes,
             Optional<MetadataStores> stores,
-            Steps started) {
+            Steps started)
+            throws InterruptedException {
         this.config = config;
         this.directory = directory;
         this.parts = parts;
@@ -143,6 +151,9 @@ final class StreamPart {
                 parts,
                 new AccountRooms.Neighbours(links, applied, links::onAppliedHere, names),
                 stores.map(MetadataStores::deadLetters));
+        Topology stored = TopologyFile.read(config.directory()).orElse(null);
+        this.topology =
+                stored == null ? Optional.empty() : Optional.of(new NodeTopology(config, stored, groups(), links));
         this.roster = stores.map(open -> new ClientRoster(open, config.node()));
         this.acks = stores.map(open -> new ResentAcks(directory, open.deadLetters(), open.consumers()));
         this.health = new HealthMonitor(config.node(), groups(), this::problems, Ticker.system());
@@ -165,7 +176,23 @@ final class StreamPart {
     }
 
     private boolean isAlone() {
-        return config.members().size() == 1;
+        return nodes().size() == 1;
+    }
+
+    /// The nodes of the cluster as they are now.
+    List<NodeConfig.Member> nodes() {
+        return groups().nodes();
+    }
+
+    private List<Integer> otherNodes() {
+        return nodes().stream()
+                .map(NodeConfig.Member::node)
+                .filter(node -> node != config.node())
+                .toList();
+    }
+
+    Optional<NodeTopology> topology() {
+        return topology;
     }
 
     private void addDuties() {
@@ -174,18 +201,27 @@ final class StreamPart {
             first.addDuty(SchemaCopier.duty(open, directory, first::names, copyProblems));
             first.addDuty(RowSweep.duty(open, Instant::now));
         });
-        if (!isAlone()) {
+        if (!isAlone() || topology.isPresent()) {
             first.addDuty(LeaderBalancer.duty(groups(), this::mayLead, this::handOver, Ticker.system()));
             stores.ifPresent(open -> first.addDuty(LostNodes.duty(open, this::lostNodes)));
-            roster.ifPresent(open -> parts.timer().scheduleWithFixedDelay(open::confirm, 5, 5, TimeUnit.SECONDS));
+            roster.ifPresent(open -> parts.timer().scheduleWithFixedDelay(() -> confirm(open), 5, 5, TimeUnit.SECONDS));
+        }
+        topology.ifPresent(local -> {
+            ScaleApi scaling =
+                    new ScaleApi(config.node(), groups(), new TopologyStore(directory, groups()), local, first.moves());
+            first.addDuty(scaling.duty());
+            scaling.serve(parts.board());
+        });
+    }
+
+    private void confirm(ClientRoster clients) {
+        if (!isAlone()) {
+            clients.confirm();
         }
     }
 
     private List<Integer> lostNodes() {
-        return config.members().stream()
-                .map(NodeConfig.Member::node)
-                .filter(node -> node != config.node() && !links.isUp(node))
-                .toList();
+        return otherNodes().stream().filter(node -> !links.isUp(node)).toList();
     }
 
     private boolean mayLead(int node) {
@@ -317,6 +353,10 @@ final class StreamPart {
     private void startLink() throws InterruptedException {
         if (routes.isPresent()) {
             links.join(config.node(), this::groups, applied);
+        } else if (topology.isPresent()) {
+            topology.get().start();
+            started.add("link", links);
+            started.add("topology", topology.get());
         } else if (!isAlone()) {
             links.start();
             started.add("link", links);
@@ -379,26 +419,26 @@ final class StreamPart {
 
     /// Lets root send `$SYS.REQ.SERVER` requests to all members.
     void serveRoot(SystemRequests requests) {
-        requests.serveRoot(
-                groups().peers(),
-                config.members().stream()
-                        .map(NodeConfig.Member::node)
-                        .filter(node -> node != config.node())
-                        .toList());
+        requests.serveRoot(groups().peers(), this::otherNodes);
     }
 
     GroupReport report() {
         return report;
     }
 
-    /// Until the meta group has a leader whose news are here, users included.
+    /// Whether the meta group has a leader and the users are here.
+    boolean isReady() {
+        boolean users = !config.access().clusterUsers() || directory.usersVersion() > 0;
+        return users && first.isReady() && others.stream().allMatch(AccountRooms::isReady);
+    }
+
+    /// Until [#isReady], within a time limit.
     void awaitCluster() throws InterruptedException {
         CountDownLatch ready = new CountDownLatch(1);
         var looking = parts.timer()
                 .scheduleWithFixedDelay(
                         () -> {
-                            boolean users = !config.access().clusterUsers() || directory.usersVersion() > 0;
-                            if (users && first.isReady() && others.stream().allMatch(AccountRooms::isReady)) {
+                            if (isReady()) {
                                 ready.countDown();
                             }
                         },

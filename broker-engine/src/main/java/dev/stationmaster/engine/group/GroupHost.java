@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.group;
 
+import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.replication.GroupId;
@@ -28,13 +29,19 @@ public interface GroupHost extends GroupClient, AutoCloseable {
     /// Sends a request to [GroupMachine#onReplicaRequest] of a replica on any node, this one included.
     CompletableFuture<byte[]> askReplica(GroupId group, int node, byte[] request);
 
+    /// The nodes of the cluster with their addresses, including those that join or depart.
+    List<NodeConfig.Member> nodes();
+
+    /// Whether this node's replica of the group is new and catches up, because the cluster is being scaled.
+    boolean isJoining(GroupId group);
+
     /// Groups of the whole cluster.
     List<GroupId> groups();
 
     /// This node's replicas as they are now.
     List<GroupStatus> status();
 
-    /// Numbers of the nodes that hold a replica of the group, ascending.
+    /// Numbers of the nodes that hold a replica of the group, ascending; empty if there is no such group.
     List<Integer> members(GroupId group);
 
     /// As [#propose] with a command that is encoded already: kind and version first.

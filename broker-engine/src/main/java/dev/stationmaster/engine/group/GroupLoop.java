@@ -309,8 +309,9 @@ final class GroupLoop implements LogReplica, GroupScope {
     @Override
     public void handOver(int to, Consumer<Boolean> done) {
         ReplicatedLog own = log;
-        if (groupOfOne || own == null) {
-            done.accept(groupOfOne);
+        boolean alone = groupOfOne || (group.equals(GroupId.META) && peers().isEmpty());
+        if (alone || own == null) {
+            done.accept(alone);
             return;
         }
         runtime.background().accept("hand over " + group, () -> {

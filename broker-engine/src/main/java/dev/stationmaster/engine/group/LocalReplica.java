@@ -26,7 +26,6 @@ final class LocalReplica implements ReplicaRecovery.Replica {
 
     private final GroupId id;
     private final NodeConfig config;
-    private final List<Integer> members;
     private final GroupMachine.Factory factory;
     private final ReplicatedLogs logs;
     private final PeerRpc peers;
@@ -52,12 +51,16 @@ final class LocalReplica implements ReplicaRecovery.Replica {
         int leader();
 
         boolean isDiskFull();
+
+        GroupReplicas replicas();
+
+        /// Whether the cluster has no other node.
+        boolean isOnlyNode();
     }
 
     LocalReplica(
             GroupId id,
             NodeConfig config,
-            List<Integer> members,
             GroupMachine.Factory factory,
             ReplicatedLogs logs,
             PeerRpc peers,
@@ -65,7 +68,6 @@ final class LocalReplica implements ReplicaRecovery.Replica {
             Host host) {
         this.id = id;
         this.config = config;
-        this.members = members;
         this.factory = factory;
         this.logs = logs;
         this.peers = peers;
@@ -109,10 +111,26 @@ final class LocalReplica implements ReplicaRecovery.Replica {
     }
 
     void onSnapshotNeeded(String reason) {
-        if (members.size() > 1 && health.onSnapshotNeeded(reason)) {
+        if (!host.peers().isEmpty() && health.onSnapshotNeeded(reason)) {
             LOG.warn("[group {}] this replica needs a snapshot: {}", id, reason);
             recovery.start();
         }
+    }
+
+    /// Hands the group's current members to the log.
+    synchronized void updateMembers() {
+        ReplicatedLog open = log;
+        if (open != null) {
+            GroupReplicas replicas = host.replicas();
+            open.setMembers(replicas.members(), replicas.leaving());
+        }
+    }
+
+    /// Closes the replica for good, without a checkpoint. Afterwards nothing uses its files.
+    void remove() throws InterruptedException {
+        recovery.closeAndWait();
+        broken = "the replica was removed";
+        shutDown(broken);
     }
 
     /// Periodic work. Called from one thread.
@@ -141,7 +159,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
         try {
             open();
         } catch (UnrestorableReplicaException e) {
-            if (config.members().size() == 1) {
+            if (host.isOnlyNode()) {
                 throw e;
             }
             LOG.error("[group {}] this replica cannot be restored: {}", id, e.getMessage());
@@ -168,8 +186,11 @@ final class LocalReplica implements ReplicaRecovery.Replica {
         } catch (IOException e) {
             throw new ReplicationException("cannot create directory " + directory, e);
         }
+        GroupReplicas replicas = host.replicas();
+        // The meta group gains members while it runs.
+        boolean groupOfOne = replicas.holders().size() == 1 && !id.equals(GroupId.META);
         GroupLoop opened = new GroupLoop(
-                id, config.node(), members.size() == 1, directory, factory, checkpointer, host, GroupRuntime.SYSTEM);
+                id, config.node(), groupOfOne, directory, factory, checkpointer, host, GroupRuntime.SYSTEM);
         try {
             opened.restore();
         } catch (RuntimeException e) {
@@ -179,8 +200,9 @@ final class LocalReplica implements ReplicaRecovery.Replica {
         loop = opened;
         peers.register(method(id), (_, request) -> opened.answerReplica(request));
         try {
-            ReplicatedLog openedLog = logs.open(id, members, opened);
+            ReplicatedLog openedLog = logs.open(id, replicas.members(), opened);
             log = openedLog;
+            updateMembers();
             opened.attach(openedLog);
         } catch (LogGapException e) {
             throw unrestorable(e);

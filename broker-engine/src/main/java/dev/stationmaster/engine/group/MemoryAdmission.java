@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ public final class MemoryAdmission {
     private record Report(int node, MemoryStatus status, long ticks) {}
 
     private final NodeConfig config;
+    private final Supplier<List<NodeConfig.Member>> nodes;
     private final PeerRpc peers;
     private final Ticker ticker;
     private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
@@ -43,8 +45,9 @@ public final class MemoryAdmission {
 
     private long reportedTicks;
 
-    MemoryAdmission(NodeConfig config, PeerRpc peers, Ticker ticker) {
+    MemoryAdmission(NodeConfig config, Supplier<List<NodeConfig.Member>> nodes, PeerRpc peers, Ticker ticker) {
         this.config = config;
+        this.nodes = nodes;
         this.peers = peers;
         this.ticker = ticker;
         peers.register(METHOD, this::onReport);
@@ -138,7 +141,7 @@ public final class MemoryAdmission {
         }
         reported = own.pressure();
         reportedTicks = now;
-        for (NodeConfig.Member member : config.members()) {
+        for (NodeConfig.Member member : nodes.get()) {
             if (member.node() != config.node()) {
                 // A report that is lost is repeated, or expires.
                 var _ = peers.call(member.node(), METHOD, own.toBytes());

@@ -1,10 +1,8 @@
 package dev.stationmaster.engine.group;
 
-import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
-import dev.stationmaster.engine.metrics.NodeMeter;
 import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.origin.BatchReply;
@@ -17,7 +15,6 @@ import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
 import dev.stationmaster.engine.time.Ticker;
-import dev.stationmaster.engine.time.WallClock;
 import dev.stationmaster.engine.worker.TimedStep;
 import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
@@ -32,16 +29,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The Raft groups of a node: those that it holds a replica of, and its origin sessions to all of the cluster.
 public final class NodeGroups implements GroupHost {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeGroups.class);
-
     /// What may wait in the origins before commands are refused; publishers are slowed long before.
     private static final long WAITING_BYTES_MAX = 128L << 20;
 
@@ -55,20 +47,20 @@ public final class NodeGroups implements GroupHost {
 
     private static final Duration CLOSE_LOOPS_MAX = Duration.ofSeconds(2);
 
-    /// Between two tries to hand a group's leadership to a node with room on its disk.
-    private static final long LEAVE_NANOS = 5_000_000_000L;
-
     private final NodeConfig config;
     private final NodeMetrics metrics;
-    private final LogLimits logLimits;
     private final ReplicatedLogs logs;
-    private final BatchTransport transport;
     private final PeerRpc peers;
     private final MemoryAdmission memory;
     private final FeatureLevel features = new FeatureLevel();
     private final PeerDamage peerDamage;
-    private final GroupLayout layout;
-    private final Map<GroupId, Group> groups = new LinkedHashMap<>();
+    private final GroupServices services;
+    private volatile List<NodeConfig.Member> nodes;
+    private volatile GroupLayout layout;
+
+    /// Replaced as a whole when the cluster is scaled.
+    private volatile Map<GroupId, HostedGroup> groups = Map.of();
+
     private final OriginPump pump = new OriginPump(Ticker.system());
     private final Checkpointer checkpointer = new Checkpointer();
     private final AtomicLong waitingBytes = new AtomicLong();
@@ -85,9 +77,6 @@ public final class NodeGroups implements GroupHost {
     private final List<Consumer<Boolean>> diskListeners = new CopyOnWriteArrayList<>();
 
     private final List<LeaderListener> leaderListeners = new CopyOnWriteArrayList<>();
-    private final GroupMachine.Factory metaMachine;
-    private final GroupMachine.Factory dataMachine;
-    private final BiConsumer<GroupId, String> onBroken;
 
     /// @param transport how origins reach leaders on other nodes; [BatchTransport#NONE] for a node by itself
     /// @param metaMachine makes the machine of the group `meta`
@@ -125,18 +114,113 @@ public final class NodeGroups implements GroupHost {
             NodeMetrics metrics) {
         this.config = config;
         this.metrics = metrics;
-        this.logLimits = logLimits;
         this.logs = logs;
-        this.transport = transport;
+        this.nodes = config.members();
         this.peers = new PeerRpc(transport);
-        this.memory = new MemoryAdmission(config, peers, Ticker.system());
+        this.memory = new MemoryAdmission(config, this::nodes, peers, Ticker.system());
         this.peerDamage = new PeerDamage(peers, Ticker.system(), this::damagedGroups);
-        this.metaMachine = metaMachine;
-        this.dataMachine = dataMachine;
-        this.onBroken = onBroken;
+        this.services = new GroupServices(
+                config,
+                this::nodes,
+                metrics,
+                logLimits,
+                logs,
+                transport,
+                peers,
+                memory,
+                features,
+                peerDamage,
+                pump,
+                checkpointer,
+                waitingBytes,
+                room,
+                () -> diskSpace,
+                metaMachine,
+                dataMachine,
+                (group, term, leader) -> leaderListeners.forEach(listener -> listener.onLeader(group, term, leader)),
+                onBroken);
         this.layout = new GroupLayout(
                 config.members().stream().map(NodeConfig.Member::node).toList());
-        layout.groups().forEach(group -> groups.put(group, new Group(group)));
+        this.groups = groupsOf(layout);
+    }
+
+    /// Keeps the groups that exist already.
+    private Map<GroupId, HostedGroup> groupsOf(GroupLayout next) {
+        Map<GroupId, HostedGroup> result = new LinkedHashMap<>();
+        for (GroupId id : next.groups()) {
+            HostedGroup known = groups.get(id);
+            result.put(id, known != null ? known : new HostedGroup(id, next.replicas(id), services));
+        }
+        return result;
+    }
+
+    /// Sets the cluster's nodes and groups. After [#start] it also opens and closes this node's replicas, and blocks
+    /// for that; the Raft state of a new replica must exist. Called by one thread at a time.
+    public void reconfigure(List<NodeConfig.Member> members, GroupLayout next) throws InterruptedException {
+        List<GroupId> own = next.groupsOf(config.node());
+        Map<GroupId, HostedGroup> before = groups;
+        for (HostedGroup group : before.values()) {
+            if (!own.contains(group.id())) {
+                group.closeReplica();
+            }
+        }
+        List<Integer> remaining = members.stream().map(NodeConfig.Member::node).toList();
+        nodes.stream()
+                .map(NodeConfig.Member::node)
+                .filter(node -> !remaining.contains(node))
+                .forEach(node -> room.set(node, false));
+        nodes = List.copyOf(members);
+        logs.setNodes(members);
+        groups = groupsOf(next);
+        groups.forEach((id, group) -> group.setReplicas(next.replicas(id)));
+        layout = next;
+        pump.replaceOrigins(origins());
+        if (diskSpace != null) {
+            own.forEach(this::openWhileRunning);
+        }
+    }
+
+    /// A replica that fails to open is retried like one that has stopped.
+    private void openWhileRunning(GroupId id) {
+        HostedGroup group = group(id);
+        try {
+            group.openReplica();
+        } catch (RuntimeException e) {
+            group.onBroken(id, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private List<Origin> origins() {
+        return groups.values().stream().map(HostedGroup::origin).toList();
+    }
+
+    @Override
+    public List<NodeConfig.Member> nodes() {
+        return nodes;
+    }
+
+    @Override
+    public boolean isJoining(GroupId group) {
+        HostedGroup known = groups.get(group);
+        return known != null && known.replicas().joining().contains(config.node());
+    }
+
+    public GroupLayout layout() {
+        return layout;
+    }
+
+    /// The groups in which this node's replica is not open yet, or has not applied the layout's members.
+    public List<GroupId> changingGroups() {
+        return groups.values().stream()
+                .filter(HostedGroup::isChanging)
+                .map(HostedGroup::id)
+                .toList();
+    }
+
+    /// The voters of a group as this node's replica knows them; empty if it has none.
+    public List<Integer> voters(GroupId id) {
+        ReplicatedLog own = group(id).replica().log();
+        return own == null ? List.of() : own.voters().nodes();
     }
 
     @Override
@@ -144,19 +228,19 @@ public final class NodeGroups implements GroupHost {
         DiskSpace disk = new DiskSpace(config.directory());
         diskSpace = disk;
         onDisk(config.node(), disk.isFull());
-        logs.lookUpDisksWith(DiskIdExchange.serve(config, peers));
+        logs.lookUpDisksWith(DiskIdExchange.serve(config, peers, () -> members(GroupId.META)));
         logs.start();
         checkpointer.start();
         for (GroupId group : layout.groupsOf(config.node())) {
-            group(group).replica.start();
+            group(group).openReplica();
         }
-        pump.start(groups.values().stream().map(group -> group.origin).toList(), this::turn);
+        pump.start(origins(), this::turn);
     }
 
     /// The threads that the groups cannot do without, beside their loops.
     public Stream<Worker> workers() {
         Stream<Worker> proposers = groups.values().stream()
-                .flatMap(group -> Stream.ofNullable(group.replica.loop()))
+                .flatMap(group -> Stream.ofNullable(group.replica().loop()))
                 .flatMap(GroupLoop::workers);
         return Stream.of(Stream.of(pump.worker(), checkpointer.worker()), logs.workers().stream(), proposers)
                 .flatMap(Function.identity());
@@ -164,13 +248,14 @@ public final class NodeGroups implements GroupHost {
 
     @Override
     public void close() {
-        groups.values().forEach(group -> group.replica.stopRecovery());
+        groups.values().forEach(group -> group.replica().stopRecovery());
         handLeadershipsOver();
         pump.stop();
-        groups.values().forEach(group -> group.replica.abandonHeldEntries());
+        groups.values().forEach(group -> group.replica().abandonHeldEntries());
         TimedStep.run("closing the logs", CLOSE_LOGS_MAX, logs::close);
         List<TimedStep> loops = groups.values().stream()
-                .map(group -> TimedStep.start("closing group " + group.id, () -> group.replica.close(CLOSE_LOOPS_MAX)))
+                .map(group -> TimedStep.start(
+                        "closing group " + group.id(), () -> group.replica().close(CLOSE_LOOPS_MAX)))
                 .toList();
         loops.forEach(loop -> loop.await(CLOSE_LOOPS_MAX));
         checkpointer.close();
@@ -192,8 +277,7 @@ public final class NodeGroups implements GroupHost {
 
     @Override
     public CompletableFuture<byte[]> askReplica(GroupId group, int node, byte[] request) {
-        String method = LocalReplica.method(group);
-        return node == config.node() ? peers.onCall(node, method, request) : peers.call(node, method, request);
+        return services.askReplica(group, node, request);
     }
 
     /// Whether a node is known to have a damaged or stopped replica of a replicated group. The answer for another node
@@ -204,9 +288,10 @@ public final class NodeGroups implements GroupHost {
 
     private List<GroupId> damagedGroups() {
         return groups.values().stream()
-                .filter(group -> (group.replica.health().isDamaged() || group.replica.isStopped())
-                        && !group.peers().isEmpty())
-                .map(group -> group.id)
+                .filter(group ->
+                        (group.replica().health().isDamaged() || group.replica().isStopped())
+                                && !group.peers().isEmpty())
+                .map(group -> group.id())
                 .toList();
     }
 
@@ -217,26 +302,29 @@ public final class NodeGroups implements GroupHost {
 
     @Override
     public List<Integer> members(GroupId group) {
-        return layout.members(group);
+        HostedGroup known = groups.get(group);
+        return known == null ? List.of() : known.members();
     }
 
     @Override
     public List<GroupStatus> status() {
         return groups.values().stream()
-                .map(Group::status)
+                .map(HostedGroup::status)
                 .filter(java.util.Objects::nonNull)
                 .toList();
     }
 
     /// Where the replicas of a group are that this node has a part in.
     public ReplicatedLog.Status logStatus(GroupId group) {
-        ReplicatedLog own = group(group).replica.log();
+        HostedGroup known = groups.get(group);
+        ReplicatedLog own = known == null ? null : known.replica().log();
         return own == null ? new ReplicatedLog.Status(0, 0, -1, -1, -1, List.of()) : own.status();
     }
 
     @Override
     public int leader(GroupId group) {
-        return group(group).leader();
+        HostedGroup known = groups.get(group);
+        return known == null ? 0 : known.leader();
     }
 
     @Override
@@ -248,8 +336,8 @@ public final class NodeGroups implements GroupHost {
     ///
     /// @param lasting false when the command may be lost in a power cut: a message of a memory stream
     public void propose(GroupId group, PartitionCommand command, boolean lasting, OutcomeHandler handler) {
-        Origin origin = group(group).origin;
-        if (isFull(handler)) {
+        Origin origin = originOrRefuse(group, handler);
+        if (origin == null) {
             return;
         }
         if (!LargeCommands.needsParts(command)) {
@@ -266,17 +354,24 @@ public final class NodeGroups implements GroupHost {
 
     @Override
     public void proposeRaw(GroupId group, byte[] command, OutcomeHandler handler) {
-        if (!isFull(handler)) {
-            group(group).origin.proposeRaw(command, handler);
+        Origin origin = originOrRefuse(group, handler);
+        if (origin != null) {
+            origin.proposeRaw(command, handler);
         }
     }
 
-    private boolean isFull(OutcomeHandler handler) {
-        if (waitingBytes.get() < WAITING_BYTES_MAX) {
-            return false;
+    /// Refuses the command and returns null if the origins are full, or this node does not know the group: nodes learn
+    /// of new and dropped groups at different times.
+    private @Nullable Origin originOrRefuse(GroupId id, OutcomeHandler handler) {
+        HostedGroup group = groups.get(id);
+        if (group != null && waitingBytes.get() < WAITING_BYTES_MAX) {
+            return group.origin();
         }
-        pump.execute(now -> handler.onOutcome(new Outcome.Refused(JetStreamErrors.INSUFFICIENT_RESOURCES)));
-        return true;
+        JetStreamError error = group == null
+                ? JetStreamErrors.JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE
+                : JetStreamErrors.INSUFFICIENT_RESOURCES;
+        pump.execute(now -> handler.onOutcome(new Outcome.Refused(error)));
+        return null;
     }
 
     /// Whether so much waits, or waits so long for leaders that are there, that publishers should be slower: what
@@ -303,8 +398,8 @@ public final class NodeGroups implements GroupHost {
     private void resume() {
         long now = System.nanoTime();
         long oldest = 0;
-        for (Group group : groups.values()) {
-            oldest = Math.max(oldest, group.origin.oldestAge(now));
+        for (HostedGroup group : groups.values()) {
+            oldest = Math.max(oldest, group.origin().oldestAge(now));
         }
         slow = oldest > (slow ? SLOW_NANOS / 2 : SLOW_NANOS);
         while (!slow && waitingBytes.get() <= CONGESTED_BYTES / 2) {
@@ -318,56 +413,60 @@ public final class NodeGroups implements GroupHost {
 
     @Override
     public void request(GroupId group, GroupRequest request) {
-        group(group).request(request, 0);
+        ifKnown(group, known -> known.request(request, 0));
     }
 
     @Override
     public void onRequest(int fromNode, GroupId group, GroupRequest request) {
-        group(group).request(request, fromNode);
+        ifKnown(group, known -> known.request(request, fromNode));
     }
 
     @Override
     public void onBatch(int fromNode, Batch batch, Consumer<BatchReply> reply) {
-        group(batch.group()).offer(batch, reply);
+        HostedGroup group = groups.get(batch.group());
+        if (group == null) {
+            reply.accept(BatchReply.of(batch, BatchReply.Kind.NOT_LEADER, 0));
+        } else {
+            group.offer(batch, reply);
+        }
     }
 
     @Override
     public void onBatchReply(int fromNode, BatchReply reply) {
-        Group group = group(reply.group());
+        HostedGroup group = groups.get(reply.group());
+        if (group == null) {
+            return;
+        }
         if (reply.kind() == BatchReply.Kind.NOT_LEADER) {
             group.hint((int) reply.value(), 0, fromNode);
         }
-        pump.execute(now -> group.origin.onReply(reply, now));
+        pump.execute(now -> group.origin().onReply(reply, now));
     }
 
     @Override
     public void onLeaderHint(GroupId group, long term, int leader) {
-        group(group).hint(leader, term, 0);
+        ifKnown(group, known -> known.hint(leader, term, 0));
         pump.wake();
     }
 
     @Override
     public void onLinkUp(int node) {
         room.setAway(node, false);
-        groups.values().forEach(group -> group.pause.onLinkUp(node));
-        pump.execute(now -> groups.values().forEach(group -> group.origin.resend(now)));
+        groups.values().forEach(group -> group.onLinkUp(node));
+        pump.execute(now -> groups.values().forEach(group -> group.origin().resend(now)));
     }
 
     @Override
     public void onLinkDown(int node) {
         room.setAway(node, true);
         groups.values().forEach(group -> group.linkDown(node));
-        pump.execute(now -> groups.values().forEach(group -> group.origin.resend(now)));
+        pump.execute(now -> groups.values().forEach(group -> group.origin().resend(now)));
     }
 
     @Override
     public void onLeaderChange(LeaderListener listener) {
         leaderListeners.add(listener);
-        groups.values().forEach(group -> {
-            if (group.replica.log() != null) {
-                listener.onLeader(group.id, group.toldTerm, group.toldLeader);
-            }
-        });
+        groups.values().forEach(group -> group.replayLeader(listener));
     }
 
     @Override
@@ -386,7 +485,7 @@ public final class NodeGroups implements GroupHost {
 
     @Override
     public boolean hasRoom(GroupId group) {
-        return room.isEverywhere() || room.isThere(layout.members(group), leader(group));
+        return room.isEverywhere() || room.isThere(members(group), leader(group));
     }
 
     @Override
@@ -396,7 +495,7 @@ public final class NodeGroups implements GroupHost {
 
     /// The error for a message to a group that takes none for lack of memory; null when it takes some.
     public @Nullable JetStreamError tryRefuseForMemory(GroupId group) {
-        return memory.isUnderPressure() ? memory.tryRefuse(layout.members(group)) : null;
+        return memory.isUnderPressure() ? memory.tryRefuse(members(group)) : null;
     }
 
     @Override
@@ -412,12 +511,19 @@ public final class NodeGroups implements GroupHost {
             onDisk(config.node(), disk.isFull());
         }
         memory.turn();
-        groups.values().forEach(Group::turn);
+        groups.values().forEach(HostedGroup::turn);
         resume();
     }
 
-    private Group group(GroupId id) {
-        Group group = groups.get(id);
+    private void ifKnown(GroupId id, Consumer<HostedGroup> action) {
+        HostedGroup group = groups.get(id);
+        if (group != null) {
+            action.accept(group);
+        }
+    }
+
+    private HostedGroup group(GroupId id) {
+        HostedGroup group = groups.get(id);
         if (group == null) {
             throw new IllegalArgumentException("group " + id + " is not one of " + groups.keySet());
         }
@@ -426,300 +532,15 @@ public final class NodeGroups implements GroupHost {
 
     private void handLeadershipsOver() {
         List<TimedStep> transfers = new ArrayList<>();
-        for (Group group : groups.values()) {
-            ReplicatedLog log = group.replica.log();
-            if (log != null && layout.members(group.id).size() > 1 && log.leader() == config.node()) {
+        for (HostedGroup group : groups.values()) {
+            ReplicatedLog log = group.replica().log();
+            if (log != null && group.members().size() > 1 && log.leader() == config.node()) {
                 transfers.add(TimedStep.start(
-                        "transferring leadership of group " + group.id,
+                        "transferring leadership of group " + group.id(),
                         () -> log.transferLeadership(0, TRANSFER_MAX.toMillis())));
             }
         }
         // A little more than a transfer gives itself: where all nodes stop at once, nobody is there to take over.
         transfers.forEach(transfer -> transfer.await(TRANSFER_MAX.plusMillis(500)));
-    }
-
-    /// One group of the cluster as this node knows it.
-    private final class Group implements LocalReplica.Host {
-        private final GroupId id;
-        private final Origin origin;
-        private final ParkedRequests parked = new ParkedRequests();
-
-        private final LocalReplica replica;
-        private final DamageHandover damageHandover = new DamageHandover();
-
-        /// What other nodes told, for groups that this node has no part in or whose leader it does not know.
-        private volatile int hintedLeader;
-
-        private volatile long hintedTerm;
-
-        private volatile int toldLeader;
-        private volatile long toldTerm;
-        private final LeaderPause pause = new LeaderPause();
-
-        /// When leadership was last offered to a node with room. Confined to the pump.
-        private long leftTicks = System.nanoTime() - LEAVE_NANOS;
-
-        Group(GroupId id) {
-            this.id = id;
-            GroupMachine.Factory factory = id.equals(GroupId.META) ? metaMachine : dataMachine;
-            this.replica = new LocalReplica(id, config, layout.members(id), factory, logs, peers, checkpointer, this);
-            this.origin = new Origin(
-                    id,
-                    config.node(),
-                    this::leader,
-                    this::send,
-                    System::nanoTime,
-                    WallClock.system(),
-                    waitingBytes,
-                    pump::wake,
-                    produceLatency());
-        }
-
-        private LongConsumer produceLatency() {
-            String durability = layout.members(id).size() > 1 ? "quorum" : "leader";
-            return id.equals(GroupId.META)
-                    ? _ -> {}
-                    : metrics.recorder(NodeMeter.PRODUCE_LATENCY, "durability", durability);
-        }
-
-        @Override
-        public NodeMetrics metrics() {
-            return metrics;
-        }
-
-        @Override
-        public LogRetention newLogRetention() {
-            return new LogRetention(logLimits, () -> DiskReserve.freeBytes(config.directory()));
-        }
-
-        @Override
-        public boolean isDiskFull() {
-            // The disk limit must not keep a replica from recovering.
-            DiskSpace disk = diskSpace;
-            return disk != null && disk.isVolumeFull();
-        }
-
-        @Override
-        public int leader() {
-            ReplicatedLog own = replica.log();
-            GroupLoop running = replica.loop();
-            if (own == null || running == null || running.isBroken()) {
-                return hintedLeader;
-            }
-            int known = own.leader();
-            return known != 0 ? known : hintedTerm > own.term() ? hintedLeader : 0;
-        }
-
-        /// @param term 0 when it is not known, as in a refusal
-        synchronized void hint(int leader, long term, int from) {
-            if (term == 0) {
-                if (leader != 0) {
-                    hintedLeader = leader;
-                } else if (hintedLeader == from) {
-                    hintedLeader = 0;
-                }
-                return;
-            }
-            if (term > hintedTerm || (term == hintedTerm && leader != 0)) {
-                hintedTerm = term;
-                hintedLeader = leader;
-            }
-        }
-
-        synchronized void linkDown(int node) {
-            pause.onLinkDown(node, System.nanoTime());
-            if (hintedLeader == node) {
-                hintedLeader = 0;
-            }
-        }
-
-        void offer(Batch batch, Consumer<BatchReply> reply) {
-            GroupLoop own = replica.loop();
-            if (own == null) {
-                reply.accept(BatchReply.of(batch, BatchReply.Kind.NOT_LEADER, hintedLeader));
-            } else {
-                int count = batch.count();
-                own.offerBatch(batch, answer -> reply.accept(explained(answer, count)));
-            }
-        }
-
-        private BatchReply explained(BatchReply reply, int count) {
-            return memory.isUnderPressure() && hasRoom() ? memory.explain(reply, count, layout.members(id)) : reply;
-        }
-
-        @Override
-        public MemoryPressure memoryPressure() {
-            return memory.isUnderPressure() ? memory.pressure(layout.members(id)) : MemoryPressure.NONE;
-        }
-
-        @Override
-        public void onHeapChanged(long bytes) {
-            memory.onHeapChanged(bytes);
-        }
-
-        private boolean send(int node, Batch batch) {
-            if (node != config.node()) {
-                return transport.sendBatch(node, batch);
-            }
-            offer(batch, reply -> pump.execute(now -> origin.onReply(reply, now)));
-            return true;
-        }
-
-        void request(GroupRequest request, int fromNode) {
-            parked.offer(request, fromNode, System.nanoTime(), this::trySend);
-        }
-
-        private boolean trySend(GroupRequest request, int notTo) {
-            GroupLoop own = replica.loop();
-            if (own != null && own.isLeader()) {
-                return own.offerRequest(request);
-            }
-            int leader = leader();
-            boolean elsewhere = leader != 0 && leader != config.node() && leader != notTo;
-            return elsewhere && transport.sendRequest(leader, id, request);
-        }
-
-        void turn() {
-            leaveToOneWithRoom();
-            checkDamage();
-            replica.maintain(System.nanoTime());
-            if (!parked.isEmpty()) {
-                parked.retry(System.nanoTime(), this::trySend);
-            }
-            ReplicatedLog own = replica.log();
-            if (own != null) {
-                tell(own.leader(), own.term());
-            }
-        }
-
-        @Override
-        public void onLeaderChanged(GroupId group, int node, long term) {
-            tell(node, term);
-            pump.wake();
-        }
-
-        private void tell(int leader, long term) {
-            synchronized (this) {
-                if ((leader == toldLeader && term == toldTerm) || term < toldTerm) {
-                    return;
-                }
-                toldLeader = leader;
-                toldTerm = term;
-            }
-            pause.onLeader(leader, term, System.nanoTime());
-            leaderListeners.forEach(listener -> listener.onLeader(id, term, leader));
-        }
-
-        @Override
-        public void onPassedOn(GroupRequest request) {
-            // Not at once: this node may not have noticed yet that it leads no more.
-            parked.offer(request, 0, System.nanoTime(), (one, notTo) -> false);
-        }
-
-        @Override
-        public boolean hasRoom() {
-            return room.isEverywhere() || room.isThere(layout.members(id), config.node());
-        }
-
-        @Override
-        public long spareDiskBytes() {
-            DiskSpace disk = diskSpace;
-            return disk == null ? Long.MAX_VALUE : disk.spareBytes();
-        }
-
-        private void checkDamage() {
-            GroupLoop own = replica.loop();
-            if (own == null) {
-                return;
-            }
-            long now = System.nanoTime();
-            // Raft's view: a replica whose entries are held is elected without ever becoming ready.
-            boolean leadsDamaged = replica.health().isDamaged() && leader() == config.node();
-            int successor = damageHandover.successor(
-                    now,
-                    leadsDamaged,
-                    leadsDamaged ? peers() : List.of(),
-                    node -> peerDamage.isKnownIntact(node, id) && !room.isFull(node));
-            if (successor != 0) {
-                LOG.warn("[group {}] this replica is damaged; transferring leadership to node {}", id, successor);
-                own.handOver(successor, done -> {});
-            }
-        }
-
-        /// While others have room, the group goes on without this node's.
-        private void leaveToOneWithRoom() {
-            GroupLoop own = replica.loop();
-            long now = System.nanoTime();
-            if (!room.isFull(config.node()) || own == null || !own.isLeader() || now - leftTicks < LEAVE_NANOS) {
-                return;
-            }
-            int heir = room.heir(layout.members(id));
-            if (heir != 0) {
-                leftTicks = now;
-                own.handOver(heir, done -> {});
-            }
-        }
-
-        @Override
-        public void onBroken(GroupId group, String reason) {
-            replica.onStopped(reason);
-            onBroken.accept(group, reason);
-        }
-
-        @Override
-        public List<Integer> peers() {
-            return layout.members(id).stream()
-                    .filter(node -> node != config.node())
-                    .toList();
-        }
-
-        @Override
-        public CompletableFuture<byte[]> askReplica(int node, byte[] request) {
-            return NodeGroups.this.askReplica(id, node, request);
-        }
-
-        @Override
-        public FeatureLevel features() {
-            return features;
-        }
-
-        @Override
-        public ReplicaHealth health() {
-            return replica.health();
-        }
-
-        @Override
-        public void onSnapshotNeeded(String reason) {
-            replica.onSnapshotNeeded(reason);
-        }
-
-        @Nullable
-        GroupStatus status() {
-            ReplicatedLog own = replica.log();
-            if (own == null && !layout.members(id).contains(config.node())) {
-                return null;
-            }
-            String broken = replica.stoppedReason();
-            String stopped = own == null && broken.isEmpty() ? "the replica is opening" : broken;
-            ReplicatedLog.Status status = own == null
-                    ? new ReplicatedLog.Status(hintedLeader, hintedTerm, -1, -1, -1, List.of())
-                    : own.status();
-            Map<Integer, Long> lags = new LinkedHashMap<>();
-            for (ReplicatedLog.Follower follower : status.followers()) {
-                lags.put(follower.node(), Math.max(0, status.lastIndex() - follower.matchIndex()));
-            }
-            long applied = replica.appliedIndex();
-            return new GroupStatus(
-                    id,
-                    status.leader(),
-                    status.term(),
-                    status.commitIndex(),
-                    status.leaderCommitIndex(),
-                    applied,
-                    lags,
-                    pause.millis(),
-                    stopped,
-                    replica.health().status());
-        }
     }
 }

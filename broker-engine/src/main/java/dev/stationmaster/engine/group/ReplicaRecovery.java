@@ -109,6 +109,13 @@ final class ReplicaRecovery {
         }
     }
 
+    /// Ends the recovery, and waits until a restart that is in progress has finished.
+    void closeAndWait() throws InterruptedException {
+        closed.countDown();
+        restart.lockInterruptibly();
+        restart.unlock();
+    }
+
     private boolean isClosed() {
         return closed.getCount() == 0;
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +45,7 @@ public final class ApiFront implements Router.ApiHandler {
     private final Quota quota;
     private final RestoreCalls restores;
     private final ApiAudit audit;
-    private final boolean clustered;
+    private final BooleanSupplier clustered;
     private final String domain;
     private final AtomicLong calls = new AtomicLong();
 
@@ -60,7 +61,7 @@ public final class ApiFront implements Router.ApiHandler {
             Inquiries inquiries,
             RestoreCalls restores,
             ApiAudit audit,
-            boolean clustered,
+            BooleanSupplier clustered,
             AccountLimits limits,
             Quota.Room room,
             String domain) {
@@ -205,7 +206,7 @@ public final class ApiFront implements Router.ApiHandler {
 
     /// Waits while the cluster elects: SDKs ask this when they connect, and give up at an error.
     private void info(ApiSubject subject, Message request, long sinceTicks) {
-        if (!clustered || groups.leader(GroupId.META) != 0) {
+        if (!clustered.getAsBoolean() || groups.leader(GroupId.META) != 0) {
             gathers.accountInfo(request, calls.get(), answers.refusals());
         } else if (System.nanoTime() - sinceTicks < LEADER_WAIT_NANOS) {
             CompletableFuture.runAsync(() -> info(subject, request, sinceTicks), SOON);
@@ -215,7 +216,7 @@ public final class ApiFront implements Router.ApiHandler {
     }
 
     private void requireCluster() {
-        if (!clustered) {
+        if (!clustered.getAsBoolean()) {
             throw new ApiRefusal(JetStreamErrors.JETSTREAM_CLUSTERING_SUPPORT_REQUIRED);
         }
     }

@@ -2,22 +2,45 @@ package dev.stationmaster.engine.link;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.link.LinkFrame.Lane;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/// The members of a supervised cluster: known from the start, each in the slot of its number. Immutable.
+/// The members of a supervised cluster: each in the slot of its number. They change only when it is scaled.
 final class FixedMembers implements Membership {
     private final NodeConfig config;
     private final LinkProof proof;
+    private List<NodeConfig.Member> members;
+    private final Set<Integer> dialed = new HashSet<>();
+    private boolean started;
 
     FixedMembers(NodeConfig config) {
         this.config = config;
+        this.members = config.members();
         this.proof = new LinkProof(config.clusterName(), config.secret());
     }
 
     @Override
     public void start(Links links, int port) {
-        for (NodeConfig.Member member : config.members()) {
-            if (member.node() != config.node()) {
+        started = true;
+        update(links, members);
+    }
+
+    @Override
+    public void update(Links links, List<NodeConfig.Member> next) {
+        members = next;
+        if (!started) {
+            return;
+        }
+        for (int node : List.copyOf(dialed)) {
+            if (!isMember(node)) {
+                dialed.remove(node);
+                links.disconnect(node);
+            }
+        }
+        for (NodeConfig.Member member : members) {
+            if (member.node() != config.node() && dialed.add(member.node())) {
                 links.open(
                         member.node(),
                         new OutgoingLink.Target("node " + member.node(), member.host(), member.linkPort()),
@@ -33,9 +56,8 @@ final class FixedMembers implements Membership {
             return Admission.refused("expected an authentication frame, but received "
                     + frame.getClass().getSimpleName());
         }
-        boolean member = config.members().stream().anyMatch(known -> known.node() == hello.node());
         byte[] expected = proof.ofDialler(hello.node(), hello.lane(), challenge, hello.nonce());
-        if (!member
+        if (!isMember(hello.node())
                 || hello.node() == config.node()
                 || !hello.cluster().equals(config.clusterName())
                 || !LinkProof.same(expected, hello.proof())) {
@@ -44,6 +66,10 @@ final class FixedMembers implements Membership {
         }
         byte[] own = proof.ofDialled(config.node(), challenge, hello.nonce());
         return Admission.taken(hello.node(), hello.lane(), new LinkFrame.Welcome(config.node(), own));
+    }
+
+    private boolean isMember(int node) {
+        return members.stream().anyMatch(member -> member.node() == node);
     }
 
     @Override

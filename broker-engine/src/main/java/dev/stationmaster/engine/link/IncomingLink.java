@@ -138,6 +138,12 @@ final class IncomingLink extends SimpleChannelInboundHandler<LinkFrame> {
         members.onTheirLink(slot, lane, true);
     }
 
+    void closeIfFrom(int node) {
+        if (slot == node) {
+            channel.close();
+        }
+    }
+
     private void supersede() {
         superseded = true;
         channel.close();

@@ -99,6 +99,10 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
     private volatile @Nullable Streams streams;
 
     private final Map<GroupId, LinkFrame.Hint> hints = new ConcurrentHashMap<>();
+
+    /// The latest connection of each node and lane. Confined to the event loop.
+    private final Map<String, IncomingLink> incoming = new HashMap<>();
+
     private final PendingCalls calls = new PendingCalls();
     private final LongAdder coreDropped = new LongAdder();
 
@@ -163,7 +167,6 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
 
     /// Binds the link's port and dials the others. A taken port comes out as the `BindException` that binding threw.
     public void start() throws InterruptedException {
-        Map<String, IncomingLink> current = new HashMap<>();
         Refusals refusals = new Refusals();
         Channel bound = new ServerBootstrap()
                 .group(loop)
@@ -179,7 +182,7 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
                                 .addLast("codec", new LinkCodec())
                                 .addLast(
                                         "incoming",
-                                        new IncomingLink(members, receiver, current, refusals, heartbeat, fresh));
+                                        new IncomingLink(members, receiver, incoming, refusals, heartbeat, fresh));
                         tls.secure(fresh.pipeline(), false);
                     }
                 })
@@ -201,6 +204,26 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
         streams = new Streams(node, groups, applied);
         groups.host().onLeaderChange(this::onOwnHint);
         groups.host().onOwnDisk(this::onOwnDisk);
+    }
+
+    /// Links this node with exactly these nodes, before or after [#start], and sends them the leaders again: a node
+    /// ignores those of groups that it does not know yet. Blocks briefly.
+    ///
+    /// @param ownGroups in which this node has a replica
+    public void reconfigure(List<NodeConfig.Member> nodes, List<GroupId> ownGroups) throws InterruptedException {
+        hints.keySet().retainAll(ownGroups);
+        loop.submit(() -> {
+                    members.update(this, nodes);
+                    peers.values().forEach(peer -> hints.values().forEach(peer.log()::sendAlways));
+                })
+                .sync();
+    }
+
+    /// Ends the connections to and from a node that has left the cluster. On the event loop.
+    void disconnect(int slot) {
+        forget(slot);
+        List.copyOf(incoming.values()).forEach(link -> link.closeIfFrom(slot));
+        calls.onDisconnected(slot);
     }
 
     boolean isJoined() {

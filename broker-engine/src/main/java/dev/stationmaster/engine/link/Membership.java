@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.link;
 
+import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.link.LinkFrame.Lane;
+import java.util.List;
 
 /// Who this node is linked with. Another node has a *slot*, by which this node's router knows it, and in a cluster with
 /// streams a *number*, by which all know it. Confined to the link's event loop, but for the two conversions, which are
@@ -27,6 +29,9 @@ interface Membership {
 
     /// Opens the links to those who are known already; runs once, when the port is bound.
     void start(Links links, int port);
+
+    /// The cluster was scaled to these nodes; before or after [#start].
+    default void update(Links links, List<NodeConfig.Member> nodes) {}
 
     Admission admit(LinkFrame hello, byte[] challenge, String remoteHost);
 

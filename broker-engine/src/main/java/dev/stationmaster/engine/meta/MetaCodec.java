@@ -38,7 +38,8 @@ final class MetaCodec {
             MetaCommand.SwitchMove.class,
             MetaCommand.RestartMove.class,
             MetaCommand.EndMove.class,
-            MetaCommand.RestoreSchemaTerms.class);
+            MetaCommand.RestoreSchemaTerms.class,
+            MetaCommand.SetTopology.class);
 
     /// The record as JSON.
     private static final byte TEXT = 1;

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.meta;
 
 import dev.stationmaster.engine.contract.SchemaTerm;
+import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.util.List;
 
@@ -75,6 +76,9 @@ sealed interface MetaCommand {
     }
 
     record ChangeUsers(UserDelta delta) implements MetaCommand {}
+
+    /// Replaces the topology, unless that has the same or a later epoch. From feature level 3 on.
+    record SetTopology(Topology topology) implements MetaCommand {}
 
     /// A part of an encoded command, which is applied with its last part ([CommandParts]).
     record Part(long id, int offset, int totalBytes, byte[] bytes) implements MetaCommand {

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.meta;
 
 import dev.stationmaster.engine.contract.SchemaTerm;
+import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamSource;
@@ -40,6 +41,7 @@ public final class MetaDirectory implements Directory {
     private volatile Runnable onUsers = () -> {};
     private volatile Map<String, ActiveSchema> schemas = Map.of();
     private volatile Map<Long, List<SchemaTerm>> terms = Map.of();
+    private volatile @Nullable Topology topology;
     private volatile long index;
 
     /// By stream ID, ascending; replaced as a whole.
@@ -84,6 +86,7 @@ public final class MetaDirectory implements Directory {
             users = state.users();
             onUsers.run();
         }
+        topology = state.topology().get();
         index = appliedIndex;
     }
 
@@ -111,6 +114,11 @@ public final class MetaDirectory implements Directory {
     public int plannedReplicas(long streamId, int current) {
         Move move = moves.get(streamId);
         return move == null ? current : Placement.replicas(move.destination());
+    }
+
+    @Nullable
+    Topology topology() {
+        return topology;
     }
 
     /// The stations and streams that are ready.

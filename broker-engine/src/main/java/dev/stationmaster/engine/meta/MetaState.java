@@ -5,6 +5,7 @@ import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.FeatureLevel;
+import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.image.UnsupportedFormatException;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -143,6 +144,7 @@ final class MetaState {
     /// @param schemas ascending by name; null in images of older versions
     /// @param terms by the id of the station; null likewise
     /// @param moves null below feature level 3
+    /// @param topology null until the cluster is first scaled
     record Image(
             long nextId,
             List<Owner> owners,
@@ -152,7 +154,10 @@ final class MetaState {
             @Nullable Map<Long, List<SchemaTerm>> terms,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            List<Move> moves) {}
+            List<Move> moves,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Topology topology) {}
 
     /// Another update of the stream is under way; who asks again in a moment may begin.
     static final JetStreamError BEING_CHANGED =
@@ -175,6 +180,7 @@ final class MetaState {
 
     private final SchemaTerms terms = new SchemaTerms();
     private final MoveTable moves = new MoveTable(new Placements());
+    private final TopologyState topology = new TopologyState();
 
     /// What became of a command: an owner, nothing to say, or an error.
     sealed interface Answer {
@@ -208,6 +214,7 @@ final class MetaState {
             case MetaCommand.RestoreSchemaTerms restore -> restoreTerms(restore, groupTimeNanos);
             case MetaCommand.RaiseFeatureLevel raise -> raise(raise.level());
             case MetaCommand.ChangeUsers change -> changeUsers(change.delta());
+            case MetaCommand.SetTopology set -> topology.apply(set);
             case MetaCommand.Part part -> addPart(part, groupTimeNanos);
             case MetaCommand.BeginMoves begin -> moves.begin(begin.goals());
             case MetaCommand.SwitchMove move -> moves.switchOver(move.streamId(), move.epoch());
@@ -255,8 +262,11 @@ final class MetaState {
         if (overlaps(config.subjects(), "")) {
             return new Answer.Refused(JetStreamErrors.SUBJECTS_OVERLAP_WITH_AN_EXISTING_STREAM);
         }
+        if (topology.accepting(create.groups()).isEmpty()) {
+            return new Answer.Refused(TopologyState.NO_GROUP);
+        }
         long id = nextId++;
-        GroupId group = place(create.groups());
+        GroupId group = place(topology.accepting(create.groups()));
         StreamRef stream = new StreamRef(id, config.name(), config.subjects(), group, config.replicas(), "", 0);
         Owner owner = new Owner(id, config.name(), Phase.CREATING, now, config, List.of(stream), null, "", now, null);
         put(owner);
@@ -271,6 +281,9 @@ final class MetaState {
                             400, 10058, "station " + create.name() + " is being deleted, try again in a moment"))
                     : new Answer.Of(existing, true);
         }
+        if (topology.accepting(create.groups()).isEmpty()) {
+            return new Answer.Refused(TopologyState.NO_GROUP);
+        }
         String internal = create.name().replace('.', '#');
         long id = nextId++;
         List<StreamRef> streams = new ArrayList<>();
@@ -283,7 +296,7 @@ final class MetaState {
             if (overlaps(subjects, "")) {
                 return new Answer.Refused(JetStreamErrors.SUBJECTS_OVERLAP_WITH_AN_EXISTING_STREAM);
             }
-            GroupId group = place(spread(create.groups(), streams));
+            GroupId group = place(spread(topology.accepting(create.groups()), streams));
             streamCount.merge(group.name(), 1, Integer::sum);
             streams.add(new StreamRef(
                     nextId++, name, subjects, group, create.settings().replicas(), internal, partition));
@@ -622,6 +635,10 @@ final class MetaState {
         return featureLevel;
     }
 
+    TopologyState topology() {
+        return topology;
+    }
+
     CommandParts parts() {
         return parts;
     }
@@ -644,7 +661,8 @@ final class MetaState {
                 List.copyOf(users.byName().values()),
                 List.copyOf(schemas.values()),
                 terms.all(),
-                featureLevel < StreamMoves.FEATURE_LEVEL ? null : moves.all());
+                featureLevel < StreamMoves.FEATURE_LEVEL ? null : moves.all(),
+                topology.get());
     }
 
     void restore(Image image, long usersRevision) {
@@ -655,6 +673,7 @@ final class MetaState {
         subjectsByFirstToken.clear();
         streamCount.clear();
         nextId = image.nextId();
+        topology.restore(image.topology());
         image.owners().forEach(this::put);
         moves.restore(Objects.requireNonNullElse(image.moves(), List.of()));
         users = UserTable.of(image.usersVersion(), usersRevision, image.users());
@@ -693,7 +712,7 @@ final class MetaState {
 
         @Override
         public boolean acceptsStreams(GroupId group) {
-            return !group.equals(GroupId.META);
+            return !group.equals(GroupId.META) && topology.acceptsStreams(group);
         }
 
         @Override

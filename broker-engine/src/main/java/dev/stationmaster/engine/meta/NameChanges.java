@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,7 +57,7 @@ public final class NameChanges implements MetaClient {
         CompletableFuture<List<String>> choose(List<String> groups, int streams);
     }
 
-    private final Placement placement;
+    private final Supplier<Placement> placements;
     private final GroupChoice choice;
     private final MetaProposer meta;
     private final FeatureLevel features;
@@ -65,24 +66,24 @@ public final class NameChanges implements MetaClient {
     private final Patience patience;
 
     public NameChanges(
-            Placement placement,
+            Supplier<Placement> placements,
             MetaProposer meta,
             FeatureLevel features,
             GroupClient groups,
             AppliedEverywhere applied,
             GroupChoice choice) {
-        this(placement, meta, features, groups, applied, choice, Patience.OF_CLIENTS);
+        this(placements, meta, features, groups, applied, choice, Patience.OF_CLIENTS);
     }
 
     NameChanges(
-            Placement placement,
+            Supplier<Placement> placements,
             MetaProposer meta,
             FeatureLevel features,
             GroupClient groups,
             AppliedEverywhere applied,
             GroupChoice choice,
             Patience patience) {
-        this.placement = placement;
+        this.placements = placements;
         this.choice = choice;
         this.meta = meta;
         this.features = features;
@@ -97,11 +98,12 @@ public final class NameChanges implements MetaClient {
 
     @Override
     public CompletableFuture<Result<StreamRef>> createStream(StreamConfig config) {
+        Placement placement = placements.get();
         if (!placement.allows(config.replicas())) {
             return failed(placement.refusal(config.replicas()));
         }
         ChangeSteps steps = steps(patience.streams());
-        return steps.inTime(candidates(config.replicas(), 1)
+        return steps.inTime(candidates(placement, config.replicas(), 1)
                 .thenCompose(allowed -> steps.followingMoves(() -> change(
                         steps,
                         new MetaCommand.CreateStream(config, allowed),
@@ -109,12 +111,13 @@ public final class NameChanges implements MetaClient {
                 .thenApply(NameChanges::stream));
     }
 
-    private CompletableFuture<List<String>> candidates(int replicas, int streams) {
+    private CompletableFuture<List<String>> candidates(Placement placement, int replicas, int streams) {
         return choice.choose(placement.candidates(replicas, groups), streams);
     }
 
     @Override
     public CompletableFuture<Result<StreamRef>> restoreStream(StreamConfig config) {
+        Placement placement = placements.get();
         if (!placement.allows(config.replicas())) {
             return failed(placement.refusal(config.replicas()));
         }
@@ -134,6 +137,7 @@ public final class NameChanges implements MetaClient {
     @Override
     public CompletableFuture<Result<StationRef>> createStation(
             String name, StationRef.Settings settings, List<StreamConfig> partitions, String createdBy) {
+        Placement placement = placements.get();
         if (!placement.allows(settings.replicas())) {
             return failed(placement.refusal(settings.replicas()));
         }
@@ -141,7 +145,7 @@ public final class NameChanges implements MetaClient {
         long now = System.currentTimeMillis() * 1_000_000
                 + ThreadLocalRandom.current().nextInt(1_000_000);
         ChangeSteps steps = steps(patience.stations());
-        return steps.inTime(candidates(settings.replicas(), settings.partitionCount())
+        return steps.inTime(candidates(placement, settings.replicas(), settings.partitionCount())
                 .thenApply(allowed ->
                         new MetaCommand.CreateStation(name, settings, partitions.getFirst(), allowed, createdBy, now))
                 .thenCompose(create ->
@@ -152,6 +156,7 @@ public final class NameChanges implements MetaClient {
     @Override
     public CompletableFuture<Result<StationRef>> restoreStation(
             String name, StationRef.Settings settings, StreamConfig template, String createdBy, long createdNanos) {
+        Placement placement = placements.get();
         if (!placement.allows(settings.replicas())) {
             return failed(placement.refusal(settings.replicas()));
         }

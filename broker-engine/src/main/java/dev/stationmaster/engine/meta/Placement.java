@@ -3,6 +3,7 @@ package dev.stationmaster.engine.meta;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.GroupClient;
+import dev.stationmaster.engine.group.GroupLayout;
 import dev.stationmaster.engine.replication.GroupId;
 import java.util.List;
 
@@ -21,6 +22,14 @@ public record Placement(int nodes, List<GroupId> groups) {
     /// The number of replicas of the streams in a data group.
     static int replicas(GroupId group) {
         return group.name().charAt(1) - '0';
+    }
+
+    /// The groups that accept streams now; while the cluster is scaled, those of the smaller size.
+    public static Placement of(GroupLayout layout) {
+        List<GroupId> groups = layout.acceptingStreams();
+        long nodes =
+                groups.stream().filter(group -> group.name().startsWith("r1-")).count();
+        return new Placement((int) Math.max(1, nodes), groups);
     }
 
     boolean allows(int replicas) {

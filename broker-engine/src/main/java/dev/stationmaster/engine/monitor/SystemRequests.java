@@ -10,6 +10,7 @@ import dev.stationmaster.engine.router.Router;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Serves `$SYS.REQ.USER.INFO` to every user, and `$SYS.REQ.SERVER.…` to root and to the users of a system account.
 /// Thread-safe; nothing blocks.
@@ -49,7 +50,7 @@ public final class SystemRequests {
     }
 
     /// Serves root where there are no accounts. Requests reach the other nodes as calls, which no client can forge.
-    public void serveRoot(PeerRpc peers, List<Integer> otherNodes) {
+    public void serveRoot(PeerRpc peers, Supplier<List<Integer>> otherNodes) {
         peers.register(PEER_METHOD, (_, call) -> {
             ByteBuffer in = ByteBuffer.wrap(call);
             int length = in.getInt();
@@ -62,7 +63,7 @@ public final class SystemRequests {
                 return;
             }
             if (from.internal() || from.user().equals("root")) {
-                broadcast(request, peers, otherNodes);
+                broadcast(request, peers, otherNodes.get());
             } else if (from.noResponders() && !router.hasInterest(request.subject())) {
                 // What nats-server responds outside the system account; its tools then name the missing permission.
                 router.deliver(request.reply(), new Message(request.reply(), "", NO_RESPONDERS, new byte[0]));

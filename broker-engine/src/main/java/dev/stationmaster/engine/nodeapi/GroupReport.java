@@ -139,7 +139,7 @@ public final class GroupReport implements NodeReport {
 
     @Override
     public List<RouteReport> routes() {
-        return config.members().stream()
+        return nodes().stream()
                 .map(NodeConfig.Member::node)
                 .flatMap(node -> links.stats(node).stream())
                 .map(stats -> new RouteReport(raft.nodeName(stats.slot()), raft.nodeName(stats.slot()), true, stats))
@@ -148,7 +148,7 @@ public final class GroupReport implements NodeReport {
 
     @Override
     public Optional<ClusterListener> cluster() {
-        List<String> urls = config.members().stream()
+        List<String> urls = nodes().stream()
                 .filter(member -> member.node() != config.node())
                 .map(member -> member.host() + ":" + member.linkPort())
                 .toList();
@@ -158,7 +158,12 @@ public final class GroupReport implements NodeReport {
                         config.clusterName(), config.peerHost(), config.ports().cluster(), urls));
     }
 
+    private List<NodeConfig.Member> nodes() {
+        List<AccountStreams> all = accounts.get();
+        return all.isEmpty() ? config.members() : all.getFirst().groups().nodes();
+    }
+
     private boolean isAlone() {
-        return config.members().size() == 1;
+        return nodes().size() == 1;
     }
 }

@@ -67,7 +67,8 @@ public final class HealthMonitor {
                 GroupStatus status = statuses.get(group);
                 Replica replica = replica(group, status);
                 replicas.add(replica);
-                if (!replica.state().equals(Replica.IN_SYNC)) {
+                // Nothing depends on a joining replica yet.
+                if (!replica.state().equals(Replica.IN_SYNC) && !groups.isJoining(group)) {
                     problems.add(new Finding(replica.state(), describe(replica, status)));
                 }
             }

@@ -55,12 +55,11 @@ final class Members {
                         Message.of(request.reply(), JSON.writeValueAsBytes(own.apply(request.payload())))));
     }
 
-    /// What each member says, in the order of the configuration; null for one that is away or says nothing within a
+    /// What each of the nodes says, in their order; null for one that is away or says nothing within a
     /// second.
-    CompletableFuture<List<@Nullable JsonNode>> ask(String what, byte[] request) {
-        List<CompletableFuture<@Nullable JsonNode>> answers = config.members().stream()
-                .map(member -> ask(member.node(), what, request))
-                .toList();
+    CompletableFuture<List<@Nullable JsonNode>> ask(List<NodeConfig.Member> nodes, String what, byte[] request) {
+        List<CompletableFuture<@Nullable JsonNode>> answers =
+                nodes.stream().map(member -> ask(member.node(), what, request)).toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(
                         nothing -> answers.stream().map(CompletableFuture::join).toList());

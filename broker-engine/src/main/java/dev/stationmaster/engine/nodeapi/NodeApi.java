@@ -181,10 +181,11 @@ public final class NodeApi {
     }
 
     private CompletableFuture<JsonNode> cluster() {
-        return members.ask("", new byte[0]).thenApply(this::cluster);
+        List<NodeConfig.Member> asked = groups.nodes();
+        return members.ask(asked, "", new byte[0]).thenApply(answers -> cluster(asked, answers));
     }
 
-    private JsonNode cluster(List<@Nullable JsonNode> answers) {
+    private JsonNode cluster(List<NodeConfig.Member> asked, List<@Nullable JsonNode> answers) {
         ObjectNode cluster = JSON.createObjectNode();
         cluster.put("cluster", config.clusterName()).put("node", config.node());
         cluster.put("sync", config.sync().name().toLowerCase(java.util.Locale.ROOT));
@@ -193,7 +194,7 @@ public final class NodeApi {
         Map<String, List<JsonNode>> views = new LinkedHashMap<>();
         Map<Integer, JsonNode> replies = new LinkedHashMap<>();
         for (int at = 0; at < answers.size(); at++) {
-            NodeConfig.Member member = config.members().get(at);
+            NodeConfig.Member member = asked.get(at);
             JsonNode answer = answers.get(at);
             if (answer == null) {
                 missing.add(member.node());
@@ -264,16 +265,17 @@ public final class NodeApi {
     }
 
     private CompletableFuture<JsonNode> producers(byte[] request) {
-        return members.ask(PRODUCERS, request).thenApply(this::producers);
+        List<NodeConfig.Member> asked = groups.nodes();
+        return members.ask(asked, PRODUCERS, request).thenApply(answers -> producers(asked, answers));
     }
 
-    private JsonNode producers(List<@Nullable JsonNode> answers) {
+    private JsonNode producers(List<NodeConfig.Member> asked, List<@Nullable JsonNode> answers) {
         Map<String, Producer> producers = new TreeMap<>();
         List<Integer> missing = new ArrayList<>();
         for (int at = 0; at < answers.size(); at++) {
             JsonNode answer = answers.get(at);
             if (answer == null) {
-                missing.add(config.members().get(at).node());
+                missing.add(asked.get(at).node());
             } else {
                 JSON.treeToValue(answer, ProducersReply.class)
                         .producers()

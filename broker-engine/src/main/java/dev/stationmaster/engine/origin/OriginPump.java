@@ -43,6 +43,13 @@ public final class OriginPump {
         everyTurn = turn;
     }
 
+    /// Serves these origins from now on. Commands that wait in a dropped one are answered.
+    public void replaceOrigins(List<Origin> served) {
+        List<Origin> before = origins;
+        origins = List.copyOf(served);
+        execute(_ -> before.stream().filter(origin -> !served.contains(origin)).forEach(Origin::close));
+    }
+
     /// Nanoseconds until the next turn is due, 0 when it is due now. Confined to the pump.
     public long nanosToNextStep() {
         return wanted.get() ? 0 : Math.max(0, nextTurn - ticker.nanos());

@@ -54,6 +54,20 @@ public interface ReplicatedLog {
     /// Where the replicas are; empty followers unless this node leads.
     Status status();
 
+    /// Sets the members that the group's leader works towards, one Raft configuration change at a time.
+    ///
+    /// @param leaving nodes that the leader removes once all members are voters
+    default void setMembers(List<Integer> members, List<Integer> leaving) {}
+
+    /// The latest Raft configuration of this replica.
+    default Voters voters() {
+        return new Voters(List.of(leader()), true);
+    }
+
+    /// @param nodes ascending
+    /// @param applied whether this replica has applied the configuration, and knows of no change in progress
+    record Voters(List<Integer> nodes, boolean applied) {}
+
     /// Closes this replica alone, because its state cannot go on.
     void closeBroken(String reason);
 

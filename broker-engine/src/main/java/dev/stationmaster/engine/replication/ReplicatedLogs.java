@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.replication;
 
+import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.worker.Worker;
 import java.io.IOException;
 import java.util.List;
@@ -17,6 +18,9 @@ public interface ReplicatedLogs extends AutoCloseable {
 
     /// Lets the leaders on this node add members whose disk was replaced. Call before [#start].
     default void lookUpDisksWith(DiskIds lookup) {}
+
+    /// Sets the cluster's nodes, where they differ from those of the node's configuration. Before or after [#start].
+    default void setNodes(List<NodeConfig.Member> nodes) {}
 
     /// Binds the cluster port and gets ready to open logs.
     void start();

@@ -8,10 +8,13 @@ import dev.stationmaster.engine.auth.Authenticator;
 import dev.stationmaster.engine.auth.Credentials;
 import dev.stationmaster.engine.auth.Permissions;
 import dev.stationmaster.engine.auth.Verdict;
+import dev.stationmaster.engine.contract.ScaleRequest;
+import dev.stationmaster.engine.storage.FileTrees;
 import dev.stationmaster.testing.TestPorts;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.Options;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,9 +51,14 @@ final class ThreeBrokers implements AutoCloseable {
     }
 
     static ThreeBrokers start(Path base) throws Exception {
+        return start(base, 3);
+    }
+
+    /// For tests that scale the cluster.
+    static ThreeBrokers start(Path base, int size) throws Exception {
         ThreeBrokers cluster = new ThreeBrokers(base);
-        Iterator<Integer> ports = TestPorts.next(9).iterator();
-        for (int node = 1; node <= 3; node++) {
+        Iterator<Integer> ports = TestPorts.next(3 * size).iterator();
+        for (int node = 1; node <= size; node++) {
             Path directory = Files.createDirectories(base.resolve("node-" + node));
             cluster.members.add(new NodeConfig.Member(
                     node, DiskIdentity.formatted(directory), "127.0.0.1", ports.next(), ports.next(), ports.next()));
@@ -61,7 +69,7 @@ final class ThreeBrokers implements AutoCloseable {
 
     /// Starts all nodes, the first time or again.
     void startAll() throws InterruptedException {
-        startAll(List.of(1, 2, 3));
+        startAll(members.stream().map(NodeConfig.Member::node).toList());
     }
 
     void startAll(List<Integer> numbers) throws InterruptedException {
@@ -133,6 +141,25 @@ final class ThreeBrokers implements AutoCloseable {
                 node - 1,
                 new NodeConfig.Member(
                         node, old.diskId() + "a", old.host(), old.clientPort(), old.clusterPort(), old.linkPort()));
+    }
+
+    /// Formats new nodes up to that number, without starting them.
+    List<ScaleRequest.Node> formatJoining(int size) throws IOException {
+        List<ScaleRequest.Node> joining = new ArrayList<>();
+        for (int node = members.size() + 1; node <= size; node++) {
+            List<Integer> ports = TestPorts.next(3);
+            String diskId = Integer.toHexString(ports.getFirst());
+            ClusterStorage.formatJoining(directory(node), diskId);
+            members.add(new NodeConfig.Member(node, diskId, "127.0.0.1", ports.get(0), ports.get(1), ports.get(2)));
+            joining.add(new ScaleRequest.Node(node, diskId, "127.0.0.1", ports.get(0), ports.get(1), ports.get(2)));
+        }
+        return joining;
+    }
+
+    /// Deletes the stopped node with the highest number.
+    void discard(int node) throws IOException {
+        members.remove(node - 1);
+        FileTrees.delete(directory(node));
     }
 
     /// Gives all nodes other Raft ports for their next start.

@@ -117,6 +117,16 @@ final class LinkedNode {
         public void close() {}
 
         @Override
+        public List<NodeConfig.Member> nodes() {
+            return List.of();
+        }
+
+        @Override
+        public boolean isJoining(GroupId group) {
+            return false;
+        }
+
+        @Override
         public List<GroupId> groups() {
             return List.of();
         }

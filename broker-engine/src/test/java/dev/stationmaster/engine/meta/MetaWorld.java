@@ -26,7 +26,7 @@ final class MetaWorld implements GroupClient {
     final CopyProblems problems = new CopyProblems();
     final List<MetaCommand> applied = new ArrayList<>();
     final NameChanges changes = new NameChanges(
-            new Placement(1, List.of(new GroupId("r1-1"))),
+            () -> new Placement(1, List.of(new GroupId("r1-1"))),
             this::propose,
             features,
             this,

@@ -44,7 +44,7 @@ class NameChangesTest {
 
     private NameChanges changes(NameChanges.Patience patience) {
         return new NameChanges(
-                new Placement(1, List.of(new GroupId("r1-1"))),
+                () -> new Placement(1, List.of(new GroupId("r1-1"))),
                 this::apply,
                 new FeatureLevel(),
                 new Groups(),

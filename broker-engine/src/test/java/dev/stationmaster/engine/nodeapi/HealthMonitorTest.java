@@ -29,6 +29,7 @@ class HealthMonitorTest {
     private String broken = "";
     private boolean open = true;
     private boolean diskFull;
+    private boolean joining;
     private int calls;
     private final ReplicaHealth repairs = new ReplicaHealth();
     private final List<Finding> others = new ArrayList<>();
@@ -44,6 +45,15 @@ class HealthMonitorTest {
         NodeHealth health = after(5);
         assertThat(health.reason()).contains("its replica of group r3-1 is 1 entry behind the leader");
         assertThat(health.replicas().getFirst().inSync()).isFalse();
+    }
+
+    @Test
+    void aReplicaThatJoinsWhileTheClusterIsScaledDoesNotMakeTheNodeUnhealthy() {
+        joining = true;
+        leaderCommit = 8;
+        assertThat(after(5).problems()).isEmpty();
+        joining = false;
+        assertThat(after(5).problems()).hasSize(1);
     }
 
     @Test
@@ -143,6 +153,7 @@ class HealthMonitorTest {
                 (_, method, _) -> switch (method.getName()) {
                     case "groups" -> List.of(GROUP);
                     case "members" -> List.of(1, 2);
+                    case "isJoining" -> joining;
                     case "isDiskFull" -> diskFull;
                     case "peers" -> new PeerRpc(transport);
                     case "status" -> open ? List.of(status()) : List.of();

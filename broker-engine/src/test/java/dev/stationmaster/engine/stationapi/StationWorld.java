@@ -118,7 +118,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
                                 new StreamRestorer(router, this, this, inquiries, new Events(router, 1, () -> 0, "")),
                                 Path.of("no-such-folder")),
                         new ApiAudit(router, new Events(router, 1, () -> 0, ""), "node-1", changes),
-                        false,
+                        () -> false,
                         AccountLimits.NONE,
                         Quota.Room.UNLIMITED,
                         "")

@@ -2,10 +2,13 @@ package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.ReplicatedLog.Follower;
+import dev.stationmaster.engine.replication.ReplicatedLog.Voters;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
@@ -13,6 +16,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +31,8 @@ final class GroupMembers {
     private final GroupId group;
     private final RaftNames names;
     private final RaftServer.Division division;
-    private final List<Integer> nodes;
+    private volatile List<Integer> nodes;
+    private volatile List<Integer> leaving = List.of();
 
     /// Whether a configuration change that this node started is in progress.
     private volatile boolean changing;
@@ -40,6 +45,28 @@ final class GroupMembers {
         this.names = names;
         this.division = division;
         this.nodes = List.copyOf(nodes);
+    }
+
+    void set(List<Integer> members, List<Integer> leavingNodes) {
+        nodes = List.copyOf(members);
+        leaving = List.copyOf(leavingNodes);
+    }
+
+    /// Whether this node is to be removed from the group.
+    boolean isLeaving() {
+        return leaving.contains(names.node(division.getId()));
+    }
+
+    Voters voters() {
+        RaftConfiguration configuration = division.getRaftConf();
+        List<Integer> voters = configuration.getCurrentPeers().stream()
+                .map(peer -> names.node(peer.getId()))
+                .sorted()
+                .toList();
+        long index = configuration.getLogEntryIndex();
+        boolean applied = index >= 0 && index <= division.getInfo().getLastAppliedIndex();
+        return new Voters(
+                voters, applied && !changing && configuration.getPreviousPeers().isEmpty());
     }
 
     int size() {
@@ -56,6 +83,16 @@ final class GroupMembers {
 
     /// For each node, the peer that responded last. Empty unless this node leads.
     List<Replica> replicas() {
+        List<Replica> all = senders();
+        return nodes.stream()
+                .flatMap(node -> all.stream()
+                        .filter(replica -> replica.node() == node)
+                        .min(Comparator.comparingLong(Replica::silentMillis))
+                        .stream())
+                .toList();
+    }
+
+    private List<Replica> senders() {
         DivisionInfo info = division.getInfo();
         long[] match = info.getFollowerMatchIndices();
         if (!info.isLeader() || match == null) {
@@ -68,12 +105,7 @@ final class GroupMembers {
             RaftPeerId id = RaftPeerId.valueOf(infos.get(i).getId().getId());
             all.add(new Replica(id, names.node(id), match[i], infos.get(i).getLastRpcElapsedTimeMs()));
         }
-        return nodes.stream()
-                .flatMap(node -> all.stream()
-                        .filter(replica -> replica.node() == node)
-                        .min(Comparator.comparingLong(Replica::silentMillis))
-                        .stream())
-                .toList();
+        return all;
     }
 
     /// All other members; one without a peer is unreachable and has no entry. Empty unless this node leads.
@@ -124,6 +156,33 @@ final class GroupMembers {
         List<RaftPeer> current = List.copyOf(division.getRaftConf().getCurrentPeers());
         List<RaftPeer> next = new ArrayList<>(List.of(joining));
         current.stream().filter(peer -> names.node(peer.getId()) != node).forEach(next::add);
+        change(current, next, "adding peer " + joining.getId());
+    }
+
+    /// Whether this node leads, a leaving node is still a voter, and all members are voters that respond.
+    boolean canRemove() {
+        return leaving.stream().anyMatch(node -> voter(node).isPresent())
+                && !changing
+                && division.getInfo().isLeaderReady()
+                && nodes.stream().allMatch(node -> voter(node).isPresent())
+                && absent().isEmpty();
+    }
+
+    /// Starts to remove the leaving peer that has been silent for longest, so that the others remain a quorum.
+    void removeOne() {
+        Map<RaftPeerId, Long> silence = new HashMap<>();
+        senders().forEach(sender -> silence.put(sender.id(), sender.silentMillis()));
+        List<RaftPeer> current = List.copyOf(division.getRaftConf().getCurrentPeers());
+        current.stream()
+                .filter(peer -> leaving.contains(names.node(peer.getId())))
+                .max(Comparator.comparingLong(peer -> silence.getOrDefault(peer.getId(), Long.MAX_VALUE)))
+                .ifPresent(removed -> change(
+                        current,
+                        current.stream().filter(peer -> !peer.equals(removed)).toList(),
+                        "removing peer " + removed.getId()));
+    }
+
+    private void change(List<RaftPeer> current, List<RaftPeer> next, String action) {
         SetConfigurationRequest request = new SetConfigurationRequest(
                 ClientId.randomId(),
                 division.getId(),
@@ -134,24 +193,24 @@ final class GroupMembers {
                         .setServersInNewConf(next)
                         .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                         .build());
-        LOG.info("[group {}] adding node {} as peer {}", group, node, joining.getId());
+        LOG.info("[group {}] Started {}", group, action);
         changing = true;
         try {
             division.getRaftServer()
                     .setConfigurationAsync(request)
                     .whenComplete(
-                            (reply, failure) -> onChanged(joining, failure != null ? failure : reply.getException()));
+                            (reply, failure) -> onChanged(action, failure != null ? failure : reply.getException()));
         } catch (IOException | RuntimeException e) {
-            onChanged(joining, e);
+            onChanged(action, e);
         }
     }
 
-    private void onChanged(RaftPeer joining, @Nullable Throwable failure) {
+    private void onChanged(String action, @Nullable Throwable failure) {
         changing = false;
         if (failure == null) {
-            LOG.info("[group {}] peer {} is a voting member", group, joining.getId());
+            LOG.info("[group {}] Finished {}", group, action);
         } else {
-            LOG.warn("[group {}] peer {} was not added; will retry: {}", group, joining.getId(), failure.toString());
+            LOG.warn("[group {}] Failed while {}; will retry: {}", group, action, failure.toString());
         }
     }
 }

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
@@ -37,12 +38,14 @@ import org.slf4j.LoggerFactory;
 /// itself, and is then opened again.
 final class GroupStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
+    private static final long REMOVAL_SECONDS_MAX = 5;
 
     private final String group;
     private final RaftNames names;
     private final LogReplica replica;
     private final Checkpoints checkpoints = new Checkpoints();
     private volatile boolean closing;
+    private volatile boolean leaving;
     private volatile @Nullable RaftStorage raftStorage;
 
     GroupStateMachine(String group, RaftNames names, LogReplica replica) {
@@ -54,6 +57,11 @@ final class GroupStateMachine extends BaseStateMachine {
     /// The division is closed on purpose from now on.
     void onClosing() {
         closing = true;
+    }
+
+    /// Whether the leader is about to remove this peer, upon which Ratis closes the division.
+    void setLeaving(boolean isLeaving) {
+        leaving = isLeaving;
     }
 
     /// Ratis keeps the directory of a group that failed to open locked, and the next attempt would fail on that.
@@ -123,6 +131,16 @@ final class GroupStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean allServers) {
+        if (leaving) {
+            // The node closes a removed replica soon. If it does not, the removal may still need this peer's vote.
+            CompletableFuture.delayedExecutor(REMOVAL_SECONDS_MAX, TimeUnit.SECONDS)
+                    .execute(this::onShutdown);
+        } else {
+            onShutdown();
+        }
+    }
+
+    private void onShutdown() {
         if (!closing) {
             replica.onLogFailed("Ratis closed the group unexpectedly");
         }

@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-/// Adds nodes with a replaced disk to the groups that this node leads. It asks each member that does not respond in
+/// Adds new members and nodes with a replaced disk to the groups that this node leads, and removes leaving ones. It
+/// asks each member that does not respond in
 /// Raft for its disk id. Nothing is stored, so the next leader repeats a change that was interrupted.
 final class PeerReplacement {
     private static final Duration PERIOD = Duration.ofMillis(250);
@@ -40,6 +41,13 @@ final class PeerReplacement {
         });
         lookups.values().removeIf(CompletableFuture::isDone);
         for (RatisLog log : logs.get()) {
+            if (log.members().canRemove()) {
+                if (log.members().isLeaving()) {
+                    log.transferLeadership(0, TRANSFER_MILLIS);
+                } else {
+                    log.members().removeOne();
+                }
+            }
             for (int node : log.members().absent()) {
                 String diskId = found.get(node);
                 if (diskId == null) {

@@ -56,8 +56,10 @@ public final class RaftFiles {
 
     /// Creates the state of a peer that waits to be added by the group's leader.
     public void createJoining() throws IOException {
-        writeTerm(0);
+        // The marker comes first: state without it is that of a founding member.
+        Files.createDirectories(directory);
         WholeFile.write(joinMarker());
+        writeTerm(0);
     }
 
     /// Whether the group opens without an initial configuration, so that the peer cannot vote before it is added.

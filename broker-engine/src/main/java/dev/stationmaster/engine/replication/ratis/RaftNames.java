@@ -18,22 +18,28 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /// Names that nodes and groups have in Raft. A peer is a node with its disk; a group's id can be made only by who
-/// knows the cluster's secret. Immutable.
+/// knows the cluster's secret. Thread-safe.
 final class RaftNames {
     private final String clusterName;
     private final String secret;
-    private final Map<Integer, RaftPeer> peers = new HashMap<>();
+    private volatile Map<Integer, RaftPeer> peers = Map.of();
 
     RaftNames(NodeConfig config) {
         this.clusterName = config.clusterName();
         this.secret = config.secret();
-        for (NodeConfig.Member member : config.members()) {
+        setNodes(config.members());
+    }
+
+    void setNodes(List<NodeConfig.Member> nodes) {
+        Map<Integer, RaftPeer> next = new HashMap<>();
+        for (NodeConfig.Member member : nodes) {
             RaftPeer peer = RaftPeer.newBuilder()
                     .setId(id(member.node(), member.diskId()))
                     .setAddress(hostAndPort(member.host(), member.clusterPort()))
                     .build();
-            peers.put(member.node(), peer);
+            next.put(member.node(), peer);
         }
+        peers = next;
     }
 
     /// The node with the disk that it had when this node started.

@@ -42,9 +42,9 @@ final class RaftSettings {
         return properties;
     }
 
-    /// Ratis reads these when a group is opened. A group of one has no leader to wait for and elects itself at once.
-    static void setElectionTimeouts(RaftProperties properties, int members, NodeConfig.Timeouts configured) {
-        NodeConfig.Timeouts timeouts = members > 1 ? configured : configured.withElection(SINGLE_MEMBER_ELECTION);
+    /// Ratis reads these when a group is opened. A group of one has no leader to wait for and elects itself at once;
+    /// its later timeouts are the usual ones, because it may gain members.
+    static void setElectionTimeouts(RaftProperties properties, int members, NodeConfig.Timeouts timeouts) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(timeouts.electionMin()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(timeouts.electionMax()));
         // Ratis counts a joining peer as silent for one election timeout before it sends the first request.
@@ -54,6 +54,9 @@ final class RaftSettings {
         NodeConfig.Timeouts first = timeouts.electionMin().compareTo(NodeConfig.Timeouts.DEFAULT.electionMin()) > 0
                 ? NodeConfig.Timeouts.DEFAULT
                 : timeouts;
+        if (members == 1) {
+            first = timeouts.withElection(SINGLE_MEMBER_ELECTION);
+        }
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(first.electionMin()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(first.electionMax()));
     }

@@ -205,6 +205,17 @@ final class RatisLog implements ReplicatedLog {
         return known < members.size() - 1 ? -1 : least;
     }
 
+    @Override
+    public void setMembers(List<Integer> nodes, List<Integer> leaving) {
+        members.set(nodes, leaving);
+        stateMachine.setLeaving(members.isLeaving());
+    }
+
+    @Override
+    public Voters voters() {
+        return members.voters();
+    }
+
     /// Ratis closes a segment only when it is full or the term changes.
     @Override
     public int roll() {

@@ -75,6 +75,9 @@ public final class RatisLogs implements ReplicatedLogs {
     private volatile DiskIds diskIds = DiskIds.UNKNOWN;
     private volatile @Nullable RaftGroupId opening;
 
+    /// Guarded by `this`.
+    private boolean replacesPeers;
+
     public RatisLogs(NodeConfig config) {
         this(config, NodeMetrics.NONE);
     }
@@ -140,14 +143,34 @@ public final class RatisLogs implements ReplicatedLogs {
     }
 
     @Override
-    public void start() {
-        requirePortFree();
-        RaftServerConfigKeys.setStorageDir(properties, List.of(groupDirectories.toFile()));
-        // Ratis keeps the first address that it hears for a peer: ours, before any that was stored.
+    public synchronized void setNodes(List<NodeConfig.Member> nodes) {
+        names.setNodes(nodes);
+        if (isRunning()) {
+            announcePeers();
+            startPeerReplacement();
+        }
+    }
+
+    /// Ratis keeps the first address that it hears for a peer: ours, before any that was stored.
+    private void announcePeers() {
         server.getServerRpc()
                 .addRaftPeers(names.peers().stream()
                         .filter(peer -> !peer.getId().equals(server.getId()))
                         .toList());
+    }
+
+    private synchronized void startPeerReplacement() {
+        if (!replacesPeers && names.peers().size() > 1) {
+            replacesPeers = true;
+            peerReplacement.start();
+        }
+    }
+
+    @Override
+    public void start() {
+        requirePortFree();
+        RaftServerConfigKeys.setStorageDir(properties, List.of(groupDirectories.toFile()));
+        announcePeers();
         try {
             server.start();
         } catch (IOException | RuntimeException e) {
@@ -160,9 +183,7 @@ public final class RatisLogs implements ReplicatedLogs {
             intervalFlush.start();
         }
         silentPeers.start();
-        if (config.members().size() > 1) {
-            peerReplacement.start();
-        }
+        startPeerReplacement();
     }
 
     @Override

@@ -31,8 +31,8 @@ class RaftSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 300, 300, 300", "3, 2000, 2000, 300", "3, 100, 100, 100", "1, 2000, 50, 50"})
-    void electionTimeoutsFollowTheConfigurationExceptAtStartAndInGroupsOfOne(
+    @CsvSource({"3, 300, 300, 300", "3, 2000, 2000, 300", "3, 100, 100, 100", "1, 2000, 2000, 50"})
+    void electionTimeoutsFollowTheConfigurationExceptAtStart(
             int members, long configuredMillis, long minMillis, long firstMinMillis) {
         RaftProperties properties = new RaftProperties();
         RaftSettings.setElectionTimeouts(

@@ -1,0 +1,5 @@
+/// Changes the number of nodes of a running cluster (docs/architecture.md#scaling).
+@NullMarked
+package dev.stationmaster.engine.scaling;
+
+import org.jspecify.annotations.NullMarked;
