@@ -135,6 +135,8 @@ class EngineArchitectureTest {
     void nettyLivesWhereSocketsAre() {
         noClasses()
                 .that(not(resideInAnyPackage(rooms("net", "protocol", "session", "monitor", "link", "leaf"))))
+                .and()
+                .doNotHaveSimpleName("NatsArchiveWriter") // uses only the Snappy codec
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.netty..")

@@ -90,6 +90,23 @@ public final class ConsumerState {
         return state;
     }
 
+    /// A consumer that continues where it was on another broker.
+    public static ConsumerState imported(ConsumerConfig config, long createdNanos, ImportedPosition position) {
+        long delivered = position.deliveredStreamSequence();
+        long floor = position.deliveries().isEmpty()
+                ? delivered
+                : position.deliveries().firstKey() - 1;
+        ConsumerState state = create(config, createdNanos, ConsumerStart.at(floor + 1));
+        state.deliveredStream = delivered;
+        state.deliveredConsumer = position.deliveredConsumerSequence();
+        state.floorConsumer = Math.min(position.ackFloorConsumerSequence(), state.deliveredConsumer);
+        position.deliveries().forEach((sequence, deliveries) -> {
+            state.pending.add(sequence);
+            state.applyCount(new Count(sequence, deliveries));
+        });
+        return state;
+    }
+
     public String name() {
         return name;
     }

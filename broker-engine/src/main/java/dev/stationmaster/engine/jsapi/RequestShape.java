@@ -40,7 +40,7 @@ public enum RequestShape {
                     "consumer_limits", CONSUMER_LIMITS)),
     STREAM_INFO("offset deleted_details subjects_filter"),
     STREAM_PURGE("seq filter keep"),
-    STREAM_SNAPSHOT("deliver_subject no_consumers chunk_size window_size jsck"),
+    STREAM_SNAPSHOT("deliver_subject no_consumers chunk_size window_size jsck format"),
     STREAM_RESTORE("config state", "", Map.of("config", STREAM)),
     MESSAGE_GET(
             "seq last_by_subj next_by_subj",

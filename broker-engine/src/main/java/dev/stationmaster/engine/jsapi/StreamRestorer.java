@@ -3,6 +3,7 @@ package dev.stationmaster.engine.jsapi;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.GroupClient;
+import dev.stationmaster.engine.jsapi.archive.UploadedArchive;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.meta.MetaClient;
@@ -15,8 +16,6 @@ import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamConfig;
-import dev.stationmaster.engine.stream.StreamState;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,11 +90,10 @@ public final class StreamRestorer {
     /// @return what answers as a creation does
     Runnable restore(StreamConfig config, Path archive, String reply, ClientIdentity from) throws InterruptedException {
         String began = events.now();
-        try {
-            check(archive);
+        try (UploadedArchive uploaded = UploadedArchive.open(archive, config)) {
             StreamRef stream = answer(meta.restoreStream(config));
             try {
-                fill(stream, config, archive);
+                fill(stream, config, uploaded);
             } catch (IOException | Failure e) {
                 undo(config.name());
                 throw e;
@@ -121,45 +119,25 @@ public final class StreamRestorer {
         }
     }
 
-    private static void check(Path archive) throws IOException {
-        try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(archive), 1 << 16)) {
-            StreamArchive.Reader reader = new StreamArchive.Reader(in);
-            long last = reader.head().lastSequence();
-            if (last > StreamState.SEQUENCE_MAX) {
-                throw new IOException("last sequence " + last + " exceeds the maximum of " + StreamState.SEQUENCE_MAX);
-            }
-            StoredMessage message = reader.next();
-            while (message != null) {
-                message = reader.next();
-            }
-            if (in.read() >= 0) {
-                throw new IOException("unexpected data after the end of the archive");
-            }
-        }
-    }
-
-    private void fill(StreamRef stream, StreamConfig config, Path archive)
+    private void fill(StreamRef stream, StreamConfig config, UploadedArchive archive)
             throws IOException, Failure, InterruptedException {
-        try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(archive), 1 << 16)) {
-            StreamArchive.Reader reader = new StreamArchive.Reader(in);
-            StreamArchive.Head head = reader.head();
-            for (byte[] consumer : head.consumers()) {
-                propose(stream, new PartitionCommand.RestoreConsumer(stream.id(), consumer));
-            }
-            putMessages(stream, reader);
-            propose(
-                    stream,
-                    new PartitionCommand.RestoreDone(
-                            stream.id(),
-                            config,
-                            head.firstSequence(),
-                            head.lastSequence(),
-                            head.lastTimeNanos(),
-                            head.marks()));
+        StreamArchive.Head head = archive.head();
+        for (byte[] consumer : head.consumers()) {
+            propose(stream, new PartitionCommand.RestoreConsumer(stream.id(), consumer));
         }
+        putMessages(stream, archive);
+        propose(
+                stream,
+                new PartitionCommand.RestoreDone(
+                        stream.id(),
+                        config,
+                        head.firstSequence(),
+                        head.lastSequence(),
+                        head.lastTimeNanos(),
+                        head.marks()));
     }
 
-    private void putMessages(StreamRef stream, StreamArchive.Reader reader)
+    private void putMessages(StreamRef stream, UploadedArchive reader)
             throws IOException, Failure, InterruptedException {
         Semaphore room = new Semaphore(UNDER_WAY_KILOBYTES);
         AtomicReference<@Nullable JetStreamError> refused = new AtomicReference<>();

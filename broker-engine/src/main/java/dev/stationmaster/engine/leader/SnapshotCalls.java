@@ -6,12 +6,14 @@ import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.jsapi.Answers;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.RequestBody;
+import dev.stationmaster.engine.jsapi.archive.ArchiveWriter;
 import dev.stationmaster.engine.leader.InfoAnswers.StreamDetails;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -51,6 +53,10 @@ final class SnapshotCalls {
         String id = Long.toString(ThreadLocalRandom.current().nextLong(1L << 50), 36);
         Advisories advisories = stream.advisories();
         long began = stream.context().leaderTimeNanos();
+        ObjectNode answer = infos.stream(Answers.answer("stream_snapshot"), stream, StreamDetails.NONE);
+        ObjectNode state = (ObjectNode) answer.get("state");
+        boolean natsFormat =
+                body.word("format", "nats", Set.of("nats", "stationmaster")).equals("nats");
         SnapshotSender desk = new SnapshotSender(
                 stream.context(),
                 stream.partition(),
@@ -58,14 +64,13 @@ final class SnapshotCalls {
                 id,
                 deliverSubject,
                 chunk,
+                natsFormat ? ArchiveWriter.nats(state) : ArchiveWriter.stationmaster(),
                 !body.flag("no_consumers"),
                 () -> {
                     underWay.remove(name + "." + id);
                     advisories.snapshotComplete(name, began);
                 });
         underWay.put(name + "." + id, desk);
-        ObjectNode answer = infos.stream(Answers.answer("stream_snapshot"), stream, StreamDetails.NONE);
-        ObjectNode state = (ObjectNode) answer.get("state");
         answers.send(message.reply(), answer);
         advisories.snapshotCreate(name, state);
         desk.start();

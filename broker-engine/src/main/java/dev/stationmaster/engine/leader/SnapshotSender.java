@@ -2,11 +2,11 @@ package dev.stationmaster.engine.leader;
 
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.jsapi.Answers;
+import dev.stationmaster.engine.jsapi.archive.ArchiveWriter;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.RepairWait;
 import dev.stationmaster.engine.partition.StoredMessage;
-import dev.stationmaster.engine.partition.StreamArchive;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +21,7 @@ final class SnapshotSender {
     static final String ACK = "$JS.SNAPSHOT.ACK.";
     private static final int WINDOW = 8 << 20;
     private static final long PATIENCE_NANOS = 2_000_000_000L;
+    private static final int MESSAGES_PER_TURN = 4096;
     private static final byte[] NOTHING = {};
 
     private final GroupScope context;
@@ -31,7 +32,7 @@ final class SnapshotSender {
     private final String ackPrefix;
     private final int chunkBytes;
     private final Runnable onEnd;
-    private final StreamArchive.Writer writer = new StreamArchive.Writer();
+    private final ArchiveWriter writer;
     private final ByteArrayOutputStream made = new ByteArrayOutputStream();
     private final long through;
     private byte[] ready = NOTHING;
@@ -53,6 +54,7 @@ final class SnapshotSender {
             String id,
             String deliverSubject,
             int chunkBytes,
+            ArchiveWriter writer,
             boolean withConsumers,
             Runnable onEnd) {
         this.context = context;
@@ -62,6 +64,7 @@ final class SnapshotSender {
         this.deliverSubject = deliverSubject;
         this.ackPrefix = ACK + partition.config().name() + "." + id + ".";
         this.chunkBytes = chunkBytes;
+        this.writer = writer;
         this.onEnd = onEnd;
         this.next = partition.stats().firstSequence();
         this.through = partition.stats().lastSequence();
@@ -135,9 +138,10 @@ final class SnapshotSender {
         }
     }
 
-    /// Gathers messages until there is enough for a chunk.
+    /// Gathers messages until there is enough for a chunk. The limit on their number keeps the loop's turn short when
+    /// they compress well.
     private void fill() {
-        while (!finished && made.size() < chunkBytes) {
+        for (int count = 0; !finished && made.size() < chunkBytes && count < MESSAGES_PER_TURN; count++) {
             StoredMessage message = next > through ? null : partition.loadNext(next, List.of());
             if (message == null || message.sequence() > through) {
                 made.writeBytes(writer.end());

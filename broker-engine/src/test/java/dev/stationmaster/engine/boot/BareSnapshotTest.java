@@ -31,8 +31,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 @IntegrationTest
 class BareSnapshotTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Pattern DELIVER = Pattern.compile("\"deliver_subject\":\"([^\"]+)\"");
 
     @TempDir
     static Path store;
@@ -91,15 +88,7 @@ class BareSnapshotTest {
     }
 
     private static String restore(String stream, String config, List<byte[]> archive) throws Exception {
-        String answer = call("STREAM.RESTORE." + stream, "{\"config\":" + config + ",\"state\":{}}");
-        Matcher deliver = DELIVER.matcher(answer);
-        assertThat(deliver.find()).as(answer).isTrue();
-        for (byte[] chunk : archive) {
-            assertThat(connection.request(deliver.group(1), chunk, PATIENCE)).isNotNull();
-        }
-        Message created = connection.request(deliver.group(1), new byte[0], Duration.ofSeconds(30));
-        assertThat(created).isNotNull();
-        return new String(created.getData(), StandardCharsets.UTF_8);
+        return SnapshotClient.restore(connection, stream, config, archive);
     }
 
     @Test
@@ -125,7 +114,8 @@ class BareSnapshotTest {
         StreamState before = jsm.getStreamInfo("kept").getStreamState();
         ConsumerInfo consumer = jsm.getConsumerInfo("kept", "c");
         MessageInfo ninth = jsm.getMessage("kept", 9);
-        List<byte[]> archive = snapshot("kept", ",\"chunk_size\":65536");
+        List<byte[]> archive = snapshot("kept", ",\"chunk_size\":2048");
+        assertThat(archive.getFirst()).asString(StandardCharsets.ISO_8859_1).startsWith("\u00ff\6\0\0sNaPpY");
         assertThat(archive).hasSizeGreaterThan(5);
         assertThat(restore("kept2", "{\"name\":\"kept2\",\"subjects\":[\"other.>\"]}", archive))
                 .contains("stream_create_response", "\"did_create\":true");
@@ -216,7 +206,7 @@ class BareSnapshotTest {
         js.publish("flip", new Headers().add("N", "1"), "payload".getBytes());
         js.subscribe("flip", PullSubscribeOptions.builder().durable("c").build())
                 .fetch(1, PATIENCE);
-        byte[] archive = join(snapshot("flip", ""));
+        byte[] archive = join(snapshot("flip", ",\"format\":\"stationmaster\""));
         jsm.deleteStream("flip");
         for (int i = 0; i < archive.length; i++) {
             byte[] damaged = archive.clone();

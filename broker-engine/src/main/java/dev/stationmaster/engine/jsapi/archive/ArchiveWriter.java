@@ -1,0 +1,42 @@
+package dev.stationmaster.engine.jsapi.archive;
+
+import dev.stationmaster.engine.partition.StoredMessage;
+import dev.stationmaster.engine.partition.StreamArchive;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Encodes an archive piece by piece: the head, each message, then the end. A piece may be empty.
+public interface ArchiveWriter {
+    byte[] head(StreamArchive.Head head);
+
+    byte[] message(StoredMessage message);
+
+    byte[] end();
+
+    /// The format of nats-server 2.15.
+    ///
+    /// @param state the stream's state as in its info
+    static ArchiveWriter nats(ObjectNode state) {
+        return new NatsArchiveWriter(state);
+    }
+
+    /// The uncompressed format of [StreamArchive].
+    static ArchiveWriter stationmaster() {
+        StreamArchive.Writer writer = new StreamArchive.Writer();
+        return new ArchiveWriter() {
+            @Override
+            public byte[] head(StreamArchive.Head head) {
+                return writer.head(head);
+            }
+
+            @Override
+            public byte[] message(StoredMessage message) {
+                return writer.message(message);
+            }
+
+            @Override
+            public byte[] end() {
+                return writer.end();
+            }
+        };
+    }
+}
