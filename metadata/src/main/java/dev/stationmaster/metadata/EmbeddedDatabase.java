@@ -47,6 +47,15 @@ public interface EmbeddedDatabase {
         return new EmbeddedPostgres(config);
     }
 
+    /// Dumps a stopped database, so that a release with a later major version of PostgreSQL can load it at its start.
+    /// The next start of any release deletes the dump.
+    ///
+    /// @return the file
+    /// @throws EmbeddedDatabaseException if there is no database, or the dump fails
+    static Path dump(Config config) {
+        return new EmbeddedPostgres(config).dump();
+    }
+
     /// Ends a server that a dead owner left running on this data.
     ///
     /// @return whether there was one

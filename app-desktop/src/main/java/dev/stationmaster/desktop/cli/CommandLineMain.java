@@ -31,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
             DownCommand.class,
             RestartCommand.class,
             RecoverCommand.class,
+            DatabaseCommand.class,
             StatusCommand.class,
             LogsCommand.class,
             DoctorCommand.class,

@@ -224,7 +224,7 @@ final class Database {
         }
     }
 
-    private static String text(RuntimeException cause) {
+    static String text(RuntimeException cause) {
         return String.valueOf(cause.getMessage());
     }
 }

@@ -60,8 +60,9 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
     @Override
     public void start() {
         binaries.unpack();
-        new DatabaseFiles(config, binaries).make(USER);
         endLeftOver();
+        new MajorUpgrade(config).prepareStart();
+        new DatabaseFiles(config, binaries).make(USER);
         PostmasterFile.disown(config.dataDirectory());
         long giveUp = System.nanoTime() + CRASH_PATIENCE.toNanos();
         while (true) {
@@ -88,6 +89,11 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         if (server != null && server.process().isAlive()) {
             end(server.process(), patience);
         }
+    }
+
+    /// See [EmbeddedDatabase#dump].
+    public Path dump() {
+        return new MajorUpgrade(config).writeDump();
     }
 
     /// Ends a server that a dead owner left on this data.

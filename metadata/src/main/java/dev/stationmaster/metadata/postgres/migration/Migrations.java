@@ -7,6 +7,7 @@ import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
 import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.internal.exception.FlywayMigrateException;
 
 /// Brings a database to the schema of this version.
@@ -21,6 +22,15 @@ public final class Migrations {
 
     /// Runs what is missing; a newer schema is refused. Only one process does this at a time, the others wait.
     public static void run(MetadataConfig config) {
+        migrate(config, MigrationVersion.LATEST);
+    }
+
+    /// Runs what is missing up to this version.
+    public static void runTo(MetadataConfig config, int version) {
+        migrate(config, MigrationVersion.fromVersion(Integer.toString(version)));
+    }
+
+    private static void migrate(MetadataConfig config, MigrationVersion target) {
         try {
             Flyway.configure()
                     .dataSource(new PostgresDataSource(config, Map.of()))
@@ -28,6 +38,7 @@ public final class Migrations {
                     .table(HISTORY)
                     .baselineOnMigrate(true)
                     .baselineVersion("0")
+                    .target(target)
                     .load()
                     .migrate();
         } catch (FlywayException cause) {
