@@ -46,7 +46,7 @@ public final class Supervisor {
     private static final Duration START_PATIENCE = Duration.ofMinutes(2);
     private static final Duration LOGIN_PATIENCE = Duration.ofMinutes(1);
     private static final Duration GATEWAY_STOP_PATIENCE = Duration.ofSeconds(1);
-    private static final Duration NODE_STOP_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration NODE_STOP_PATIENCE = Duration.ofSeconds(5);
     private static final Duration SINGLE_NODE_STOP_PATIENCE = Duration.ofSeconds(10);
     private static final Duration DATABASE_STOP_PATIENCE = Duration.ofSeconds(10);
     private static final Duration LOG_CHECK_PERIOD = Duration.ofMinutes(1);

@@ -177,7 +177,8 @@ final class AccountRooms implements AutoCloseable {
                 terms.domain(),
                 usage,
                 publishers,
-                new SchemaCheck(directory, office, publishers));
+                new SchemaCheck(directory, office, publishers),
+                parts.acks());
         this.inquiries = new Inquiries(router, groups, config.node());
     }
 

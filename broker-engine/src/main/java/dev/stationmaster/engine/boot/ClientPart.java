@@ -240,11 +240,18 @@ final class ClientPart {
     /// Sends clients elsewhere at once, because this node leaves the cluster. Does not wait for them.
     void evict() {
         Optional.ofNullable(webSocketDiscovery).ifPresent(WebSocketDiscovery::withdraw);
+        parts.acks().hold();
+        parts.timer().scheduleWithFixedDelay(parts.acks()::flush, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
         bound().server().lameDuck(EVICTION_GRACE, EVICTION_GRACE.multipliedBy(2));
     }
 
     int connections() {
         return sessions.sessions().size();
+    }
+
+    /// Stops accepting clients and ends their connections. Returns at once.
+    void disconnectAll() {
+        bound().server().lameDuck(Duration.ZERO, Duration.ZERO);
     }
 
     /// Users have changed: ends the connections of those who are no longer let in.

@@ -5,6 +5,7 @@ import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.auth.Authenticator;
 import dev.stationmaster.engine.auth.ClusterAccess;
 import dev.stationmaster.engine.image.UnsupportedFormatException;
+import dev.stationmaster.engine.ingest.PendingAcks;
 import dev.stationmaster.engine.link.RouteCluster;
 import dev.stationmaster.engine.link.RouteSettings;
 import dev.stationmaster.engine.meta.MetaDirectory;
@@ -55,7 +56,8 @@ final class Node implements AutoCloseable {
                         Thread.ofPlatform().daemon().name("node-timer").factory(),
                         new ThreadPoolExecutor.DiscardPolicy()),
                 new LeafPart(terms),
-                MetricsSetup.open(config, System.getenv(), started));
+                MetricsSetup.open(config, System.getenv(), started),
+                new PendingAcks());
         this.routes = routes;
         this.clients = new ClientPart(config, authenticator, serverId, parts, started);
     }
@@ -112,6 +114,7 @@ final class Node implements AutoCloseable {
         boolean several = streams.nodes().size() > 1;
         clients.start(streams.sink(), streams.roster(), streams.report(), several ? config.clusterName() : "");
         streams.serveRoot(clients.systemRequests());
+        PlannedStop.register(started, streams.groups(), clients, parts.acks());
         Optional<NodeTopology> topology = streams.topology();
         if (topology.isPresent()) {
             ClientAdmission admission = new ClientAdmission(config, topology.get(), streams, clients);

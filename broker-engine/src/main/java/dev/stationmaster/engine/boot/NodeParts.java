@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.ingest.PendingAcks;
 import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.router.SwitchBoard;
 import java.util.concurrent.ScheduledExecutorService;
@@ -8,4 +9,9 @@ import java.util.concurrent.ScheduledExecutorService;
 ///
 /// @param timer ends before anything is closed; what is scheduled later is dropped
 record NodeParts(
-        ClientTerms terms, SwitchBoard board, ScheduledExecutorService timer, LeafPart leafs, NodeMetrics metrics) {}
+        ClientTerms terms,
+        SwitchBoard board,
+        ScheduledExecutorService timer,
+        LeafPart leafs,
+        NodeMetrics metrics,
+        PendingAcks acks) {}

@@ -171,7 +171,7 @@ final class StreamPart {
                 health);
     }
 
-    private NodeGroups groups() {
+    NodeGroups groups() {
         return first.groups();
     }
 

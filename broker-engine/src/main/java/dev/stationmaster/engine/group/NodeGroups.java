@@ -530,7 +530,8 @@ public final class NodeGroups implements GroupHost {
         return group;
     }
 
-    private void handLeadershipsOver() {
+    /// Blocks until other nodes lead the replicated groups, or a transfer has timed out.
+    public void handLeadershipsOver() {
         List<TimedStep> transfers = new ArrayList<>();
         for (HostedGroup group : groups.values()) {
             ReplicatedLog log = group.replica().log();

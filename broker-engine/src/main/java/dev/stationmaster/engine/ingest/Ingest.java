@@ -35,6 +35,7 @@ public final class Ingest implements StreamSink {
     private final AccountUsage usage;
     private final Publishers publishers;
     private final SchemaCheck schemas;
+    private final PendingAcks acks;
     private final RejectionCounters rejections;
 
     /// For a message without a reply subject.
@@ -50,7 +51,8 @@ public final class Ingest implements StreamSink {
             String domain,
             AccountUsage usage,
             Publishers publishers,
-            SchemaCheck schemas) {
+            SchemaCheck schemas,
+            PendingAcks acks) {
         this.directory = directory;
         this.groups = groups;
         this.routes = new PublishRoutes(directory, PublishRoutes.Origins.of(groups));
@@ -59,6 +61,7 @@ public final class Ingest implements StreamSink {
         this.usage = usage;
         this.publishers = publishers;
         this.schemas = schemas;
+        this.acks = acks;
         this.rejections = new RejectionCounters(groups.metrics());
         this.silent = rejections::onOutcome;
     }
@@ -106,16 +109,17 @@ public final class Ingest implements StreamSink {
                 HeaderCheck.known(message.headers(), said),
                 message.payload(),
                 stream.station().isEmpty() ? HeaderRules.ofPlainStream(said) : HeaderRules.STATION);
+        boolean inMemory = directory.isInMemory(stream);
+        boolean counting = usage.isCounting();
+        int size = message.size();
+        if (counting && !usage.take(stream.id(), inMemory, size)) {
+            refuse(stream.name(), message, JetStreamErrors.RESOURCE_LIMITS_EXCEEDED_FOR_ACCOUNT);
+            return true;
+        }
         OutcomeHandler handler = counted(
                 publishers.of(stream.id(), message, from),
                 message.hasReply() ? answer(stream.name(), message, from) : silent);
-        boolean inMemory = directory.isInMemory(stream);
-        if (usage.isCounting()) {
-            int size = message.size();
-            if (!usage.take(stream.id(), inMemory, size)) {
-                refuse(stream.name(), message, JetStreamErrors.RESOURCE_LIMITS_EXCEEDED_FOR_ACCOUNT);
-                return true;
-            }
+        if (counting) {
             routes.publish(stream, append, !inMemory, outcome -> {
                 usage.done(inMemory, size);
                 handler.onOutcome(outcome);
@@ -160,6 +164,7 @@ public final class Ingest implements StreamSink {
     /// A stream that was deleted on the way is answered as this node will answer once it has heard of that.
     private OutcomeHandler answer(String stream, Message message, ClientIdentity from) {
         String reply = message.reply();
+        acks.onProposed();
         return outcome -> {
             rejections.onOutcome(outcome);
             if (from.noResponders() && GONE.equals(outcome) && !router.hasInterest(message.subject())) {
@@ -168,12 +173,13 @@ public final class Ingest implements StreamSink {
             } else {
                 tell(reply, PubAck.of(stream, domain, outcome));
             }
+            acks.onOutcome();
         };
     }
 
     private void tell(String reply, byte @Nullable [] ack) {
         if (ack != null) {
-            router.deliver(reply, Message.of(reply, ack));
+            acks.send(router, Message.of(reply, ack));
         }
     }
 

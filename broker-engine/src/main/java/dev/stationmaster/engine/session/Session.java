@@ -47,6 +47,8 @@ public final class Session {
         CONNECTING,
         AUTHENTICATING,
         OPEN,
+        /// The node stops: nothing more is sent, but what the client has already published is still processed.
+        DRAINING,
         CLOSING,
         CLOSED
     }
@@ -141,7 +143,7 @@ public final class Session {
 
     /// Takes bytes of the client and owns the buffer.
     public void receive(ByteBuf in) {
-        if (isEnding()) {
+        if (!isReading()) {
             in.release();
             return;
         }
@@ -296,9 +298,13 @@ public final class Session {
         int bytes = in.readableBytes();
         boolean completed = false;
         ClientOp op;
-        while (!gate.isShut() && !isEnding() && (op = decoder.next(in)) != null) {
+        while (!gate.isShut() && isReading() && (op = decoder.next(in)) != null) {
             completed = true;
-            handle(op);
+            if (stage != Stage.DRAINING || op instanceof ClientOp.Publish) {
+                handle(op);
+            } else if (op instanceof ClientOp.Violation) {
+                stopReading();
+            }
         }
         operationTimeout.onRead(bytes, completed, !isEnding() && decoder.hasPartialOperation());
         if (chunkMessages > 0) {
@@ -585,11 +591,14 @@ public final class Session {
         if (isEnding()) {
             return;
         }
-        stage = Stage.CLOSING;
+        if (reason == ClosedReason.SERVER_SHUTDOWN && stage == Stage.OPEN) {
+            stage = Stage.DRAINING;
+        } else {
+            stopReading();
+        }
         closedReason = reason;
         LOG.debug("[client {}] Closing connection: {}", clientId, reason.text());
         stopTimers();
-        gate.close();
         subscriptions.removeAll();
         if (chunkMessages > 0) {
             count();
@@ -626,7 +635,16 @@ public final class Session {
     }
 
     private boolean isEnding() {
-        return stage == Stage.CLOSING || stage == Stage.CLOSED;
+        return stage == Stage.DRAINING || !isReading();
+    }
+
+    private boolean isReading() {
+        return stage != Stage.CLOSING && stage != Stage.CLOSED;
+    }
+
+    private void stopReading() {
+        stage = Stage.CLOSING;
+        gate.close();
     }
 
     private void stopTimers() {

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.metrics.NodeCounters;
 import dev.stationmaster.engine.protocol.ServerInfo;
 import dev.stationmaster.engine.router.NoStreams;
 import dev.stationmaster.engine.router.SwitchBoard;
+import dev.stationmaster.engine.session.ClosedReason;
 import dev.stationmaster.engine.session.Session;
 import dev.stationmaster.engine.session.SessionLimits;
 import dev.stationmaster.engine.session.SessionListener;
@@ -18,6 +19,7 @@ import dev.stationmaster.engine.session.StallWatch;
 import dev.stationmaster.engine.time.WallClock;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PartialOperationTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final NodeCounters counters = new NodeCounters();
+    private final SwitchBoard router = new SwitchBoard();
+    private Session session;
 
     @BeforeEach
     void connect() {
@@ -43,7 +47,7 @@ class PartialOperationTest {
         };
         SessionServices services = new SessionServices(
                 1,
-                new SwitchBoard(),
+                router,
                 new NoStreams(),
                 Authenticator.open(),
                 SessionLimits.ofPayload(1 << 20),
@@ -56,7 +60,8 @@ class PartialOperationTest {
         ServerInfo info = new ServerInfo(
                 "id", "name", "2.10.7", "", 0, 1 << 20, false, false, false, false, false, "", "", List.of(), List.of(),
                 false);
-        channel.pipeline().addLast(new SessionHandler(new Session(services, new TcpTransport(channel, () -> info))));
+        session = new Session(services, new TcpTransport(channel, () -> info));
+        channel.pipeline().addLast(new SessionHandler(session));
         send("CONNECT {}\r\n");
     }
 
@@ -76,6 +81,21 @@ class PartialOperationTest {
         assertThat(counters.staleConnections()).isOne();
         advanceSeconds(3);
         assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void aPublishInProgressAtShutdownIsStillProcessed() {
+        List<String> received = new ArrayList<>();
+        router.subscribe("*", "", (_, message) -> received.add(message.subject()));
+        send("SUB inbox.a 1\r\nPUB first 2\r\na");
+
+        session.end(ClosedReason.SERVER_SHUTDOWN, "");
+        channel.runPendingTasks();
+        send("b\r\nSUB inbox.b 2\r\nPUB second 0\r\n\r\nnonsense\r\nPUB third 0\r\n\r\n");
+
+        assertThat(received).containsExactly("first", "second");
+        assertThat(router.hasInterest("inbox.a") || router.hasInterest("inbox.b"))
+                .isFalse();
     }
 
     @Test
