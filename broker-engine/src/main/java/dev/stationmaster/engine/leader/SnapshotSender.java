@@ -21,6 +21,8 @@ final class SnapshotSender {
     static final String ACK = "$JS.SNAPSHOT.ACK.";
     private static final int WINDOW = 8 << 20;
     private static final long PATIENCE_NANOS = 2_000_000_000L;
+    private static final long SUBSCRIBER_POLL_NANOS = 10_000_000L;
+    private static final int SUBSCRIBER_POLLS = 1000;
     private static final int MESSAGES_PER_TURN = 4096;
     private static final byte[] NOTHING = {};
 
@@ -72,8 +74,17 @@ final class SnapshotSender {
     }
 
     void start() {
-        waitForAnswer();
-        later();
+        awaitSubscriber(SUBSCRIBER_POLLS);
+    }
+
+    /// The `nats` command subscribes only after it has the response to its request.
+    private void awaitSubscriber(int pollsLeft) {
+        if (pollsLeft == 0 || router.hasInterest(deliverSubject)) {
+            waitForAnswer();
+            later();
+        } else {
+            timer = context.schedule(SUBSCRIBER_POLL_NANOS, () -> awaitSubscriber(pollsLeft - 1));
+        }
     }
 
     /// One chunk arrived there.

@@ -71,9 +71,10 @@ class BareSnapshotTest {
 
     private static List<byte[]> snapshot(String stream, String more) throws Exception {
         String inbox = connection.createInbox();
-        Subscription chunks = connection.subscribe(inbox);
         assertThat(call("STREAM.SNAPSHOT." + stream, "{\"deliver_subject\":\"" + inbox + "\"" + more + "}"))
                 .contains("stream_snapshot_response", "\"config\"", "\"state\"");
+        // Only now, as the nats command does.
+        Subscription chunks = connection.subscribe(inbox);
         List<byte[]> archive = new ArrayList<>();
         while (true) {
             Message chunk = chunks.nextMessage(PATIENCE);
