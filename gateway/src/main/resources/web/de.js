@@ -286,6 +286,7 @@ export const de = {
       case 'leader': return about.node ? newLeader(about, durationMillis, partitions) : null;
       case 'node-down': return about.node ? `Knoten ${about.node} ist nicht erreichbar` : null;
       case 'node-up': return about.node ? `Knoten ${about.node} läuft` : null;
+      case 'node-removed': return `Knoten ${about.node} wurde entfernt`;
       case 'node-recovered': return `Knoten ${about.node} ist wieder gesund${lasted}`;
       case 'station-created': return `Station ${about.station} angelegt`;
       case 'station-changed': return `Station ${about.station} geändert`;

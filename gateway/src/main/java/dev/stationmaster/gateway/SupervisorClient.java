@@ -1,5 +1,7 @@
 package dev.stationmaster.gateway;
 
+import dev.stationmaster.gateway.contract.ScaleChange;
+import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -82,6 +84,12 @@ public final class SupervisorClient {
         return Json.mapper().treeToValue(ask(Map.of("op", "restart"), RESTART_PATIENCE), SupervisorStatus.class);
     }
 
+    /// Starts changing the number of nodes, unless it is a dry run; [SupervisorStatus#scaling] has the progress.
+    public ScalePlan scale(ScaleChange change) {
+        JsonNode reply = ask(Map.of("op", "scale", "change", change), Patience.CHANGE);
+        return Json.mapper().treeToValue(reply.path("plan"), ScalePlan.class);
+    }
+
     /// Has the whole cluster stopped; the supervisor ends after it, some time after the answer.
     public void stop() {
         ask(Map.of("op", "stop"), Patience.CHANGE);
@@ -100,7 +108,7 @@ public final class SupervisorClient {
             recentNanos = System.nanoTime();
             try {
                 recent = Optional.of(status(RECENT_PATIENCE));
-            } catch (Refusal _) {
+            } catch (Refusal | JacksonException _) {
                 recent = Optional.empty();
             }
         }

@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.api.BackupEndpoints;
 import dev.stationmaster.gateway.api.CompatStationEndpoints;
 import dev.stationmaster.gateway.api.CompatUserEndpoints;
 import dev.stationmaster.gateway.api.IntegrationEndpoints;
+import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.api.SessionEndpoints;
 import dev.stationmaster.gateway.api.SettingsEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
@@ -63,6 +64,8 @@ class EveryChangeIsToldTest {
     static {
         String letters = "{\"ids\":[{letter}]}";
         example("POST /api/console/nodes/{node}/{action}", "/api/console/nodes/1/stop", "", "Node 1: stop");
+        example(ScaleEndpoints.SCALE, "{\"nodes\":3}", "Started scaling the cluster to 3 nodes");
+        example(ScaleEndpoints.REBALANCE, "{}", "Started rebalancing the cluster");
         example("POST /api/console/stations", "/api/console/stations", "{\"name\":\"New\"}", "Created station New");
         example(
                 "POST /api/console/stations/{name}",
@@ -339,7 +342,8 @@ class EveryChangeIsToldTest {
             while (server.isOpen()) {
                 try (SocketChannel channel = server.accept()) {
                     new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8)).readLine();
-                    channel.write(ByteBuffer.wrap("{\"ok\":true}\n".getBytes(StandardCharsets.UTF_8)));
+                    channel.write(ByteBuffer.wrap(
+                            "{\"ok\":true,\"plan\":{\"moves\":[]}}\n".getBytes(StandardCharsets.UTF_8)));
                 } catch (IOException e) {
                     return;
                 }

@@ -7,6 +7,9 @@ import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DeliveryEvents;
+import dev.stationmaster.engine.contract.MovesReply;
+import dev.stationmaster.engine.contract.RebalanceRequest;
+import dev.stationmaster.engine.contract.ReplicasRequest;
 import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.contract.StationsReply;
@@ -106,6 +109,11 @@ public final class FakeBrokers implements Brokers {
     volatile String password = "memphis";
     volatile int logins;
     volatile String lastUpdate = "";
+
+    /// The response to every request about moves.
+    volatile MovesReply moves = new MovesReply(List.of(), "", "");
+
+    final List<String> moveRequests = new CopyOnWriteArrayList<>();
 
     private final FakeLink internal = new FakeLink("$sm");
 
@@ -264,6 +272,10 @@ public final class FakeBrokers implements Brokers {
                 case "$SM.API.STATION.UPDATE" -> {
                     lastUpdate = body.toString();
                     yield Map.of("error", refusal, "code", StationError.REFUSED.code());
+                }
+                case MovesReply.SUBJECT, RebalanceRequest.SUBJECT, ReplicasRequest.SUBJECT -> {
+                    moveRequests.add(subject + " " + body);
+                    yield moves;
                 }
                 case "$SM.API.STATION.REMOVE" -> {
                     remove(body.path("name").asString().replace('.', '#'));

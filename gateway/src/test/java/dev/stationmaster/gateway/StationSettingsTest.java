@@ -71,7 +71,7 @@ class StationSettingsTest {
                 "POST|console/stations|[]|The request body is [] (expected: an object)",
                 "POST|console/stations|{\"name\":|The request body is not valid JSON at line 1, column 9",
                 "POST|console/stations/kept|{}|No changes specified (expected at least one of: retentionType, retentionValue,"
-                        + " idempotencyWindowMillis, dlsPoison, dlsSchemaverse, dlsStation, addTags, removeTags or recording)",
+                        + " idempotencyWindowMillis, dlsPoison, dlsSchemaverse, dlsStation, addTags, removeTags, recording or replicas)",
                 "POST|console/stations/kept|{\"partitions\":3}|The partitions setting of a station cannot be changed: partition keys would map to different partitions, which breaks message order",
                 "POST|console/stations/kept|{\"retentionValue\":\"x\"}|retentionValue is \"x\" (expected: an integer)",
                 "POST|console/stations/kept|{\"addTags\":[\"\"]}|Invalid tag \"\" in addTags: must be 1 to 20 characters",

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 public enum Action {
     CLUSTER_STOP(Glyph.STOP, Guard.CONFIRM, null, "down"),
     CLUSTER_RESTART(Glyph.LIVE, Guard.CONFIRM, null, "restart"),
+    /// Its dialog asks itself.
+    CLUSTER_SCALE(Glyph.PLUS, Guard.NONE, null, "scale {*}"),
+    /// Its dialog asks itself.
+    CLUSTER_REBALANCE(Glyph.RIGHT, Guard.NONE, null, "rebalance"),
     NODE_START(Glyph.PLAY, Guard.NONE, null, "node start {0}"),
     NODE_STOP(Glyph.STOP, Guard.CONFIRM, null, "node stop {0}"),
     NODE_KILL(Glyph.CROSS, Guard.CONFIRM, null, "node kill {0}"),
@@ -115,6 +119,7 @@ public enum Action {
         return this == CLUSTER_STOP
                 || this == CLUSTER_RESTART
                 || this == DOCTOR_FIX
+                || this == CLUSTER_SCALE
                 || this == NODE_START
                 || this == NODE_STOP
                 || this == NODE_KILL
@@ -140,6 +145,8 @@ public enum Action {
             case USER_PASSWORD -> rights.kind() == UserKind.ROOT || on.isEmpty() || on.contains(rights.user());
             case CLUSTER_STOP,
                     CLUSTER_RESTART,
+                    CLUSTER_SCALE,
+                    CLUSTER_REBALANCE,
                     NODE_START,
                     NODE_STOP,
                     NODE_KILL,

@@ -32,6 +32,8 @@ import dev.stationmaster.desktop.feature.notify.NotifyModel;
 import dev.stationmaster.desktop.feature.order.JourneyModel;
 import dev.stationmaster.desktop.feature.order.JourneyScreen;
 import dev.stationmaster.desktop.feature.order.OrderScreens;
+import dev.stationmaster.desktop.feature.scale.ScaleControls;
+import dev.stationmaster.desktop.feature.scale.ScaleModel;
 import dev.stationmaster.desktop.feature.schemas.SchemasModel;
 import dev.stationmaster.desktop.feature.schemas.SchemasScreen;
 import dev.stationmaster.desktop.feature.settings.SettingsScreen;
@@ -326,6 +328,7 @@ public final class ConsoleRooms {
 
     private Screen cluster(Lifetime life) {
         List<ClusterPageExtension> extensions = new ArrayList<>();
+        extensions.add(new ScaleControls(desk, life, new ScaleModel(desk.session()::link, desk.runner(), clock)));
         extensions.add(new BackupCommands(desk));
         return new ClusterScreen(
                 desk,

@@ -30,6 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
             UpCommand.class,
             DownCommand.class,
             RestartCommand.class,
+            ScaleCommand.class,
+            RebalanceCommand.class,
+            MovesCommand.class,
             RecoverCommand.class,
             DatabaseCommand.class,
             StatusCommand.class,
@@ -66,7 +69,7 @@ public final class CommandLineMain extends CommandGroup {
     static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// Words of the contract that are not built yet.
-    private static final List<String> PLANNED = List.of("scale", "drill", "scenario");
+    private static final List<String> PLANNED = List.of("drill", "scenario");
 
     /// @return the exit code
     public static int run(String[] words, PrintStream out, PrintStream err) {

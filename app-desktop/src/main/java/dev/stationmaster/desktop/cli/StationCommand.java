@@ -8,6 +8,8 @@ import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -121,7 +123,7 @@ final class StationCommand extends CommandGroup {
             mixinStandardHelpOptions = true,
             description = {
                 "Change the settings of a station, or show them if no option is given.",
-                "The name, partitions, replicas and storage type cannot be changed."
+                "The name, partitions and storage type cannot be changed."
             })
     int edit(
             @Mixin Remote remote,
@@ -130,7 +132,7 @@ final class StationCommand extends CommandGroup {
             @Option(names = "--yes", description = "Confirm a change that deletes messages.") boolean yes,
             @Option(
                             names = "--dry-run",
-                            description = "Show how many messages would be deleted, without changing anything.")
+                            description = "Show what would be deleted or moved, without changing anything.")
                     boolean dryRun) {
         StationChange change = edit.change();
         try (ApiClient api = remote.connect()) {
@@ -146,7 +148,9 @@ final class StationCommand extends CommandGroup {
                 StationChange.Removal removal =
                         CommandLineMain.JSON.treeToValue(reply.path("removal"), StationChange.Removal.class);
                 if (dryRun) {
-                    remote.report(reply, "Would delete " + StationEdit.words(removal) + ".");
+                    List<String> lines = new ArrayList<>(List.of("Would delete " + StationEdit.words(removal) + "."));
+                    lines.addAll(MovesCommand.table(done(reply).moves()));
+                    remote.report(reply, lines);
                     return 0;
                 }
                 if (removal.messages() > 0) {
@@ -155,12 +159,18 @@ final class StationCommand extends CommandGroup {
                 }
             }
             JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change));
-            remote.report(
-                    reply,
-                    StationEdit.words(
-                            CommandLineMain.JSON.treeToValue(reply.path("settings"), StationView.Settings.class)));
+            StationChange.Done done = done(reply);
+            List<String> lines = new ArrayList<>(StationEdit.words(done.settings()));
+            if (!done.moves().isEmpty()) {
+                lines.add(MovesCommand.started(done.moves(), remote));
+            }
+            remote.report(reply, lines);
         }
         return 0;
+    }
+
+    private static StationChange.Done done(JsonNode reply) {
+        return CommandLineMain.JSON.treeToValue(reply, StationChange.Done.class);
     }
 
     @Command(name = "purge", mixinStandardHelpOptions = true, description = "Delete all messages in a station.")

@@ -43,6 +43,12 @@ final class StationEdit {
                             + " them is open) or off.")
     private @Nullable String recording;
 
+    @Option(
+            names = "--replicas",
+            paramLabel = "1|3|5",
+            description = "Number of replicas of each partition. The partitions move in the background.")
+    private @Nullable Integer replicas;
+
     @Option(names = "--add-tag", paramLabel = "TAG", description = "Add a tag. Repeatable.")
     private @Nullable List<String> addTags;
 
@@ -69,7 +75,8 @@ final class StationEdit {
                 addTags,
                 removeTags,
                 null,
-                recording);
+                recording,
+                replicas);
     }
 
     /// `12 messages, all stored before 2026-03-02 14:02:00`.
@@ -94,6 +101,7 @@ final class StationEdit {
                 field("Dead letters", deadLetters),
                 field("Dead letter station", settings.dlsStation()),
                 field("Delivery recording", settings.recording() == null ? "<unknown>" : settings.recording()),
+                field("Replicas", String.valueOf(settings.replicas())),
                 field("Tags", String.join(", ", settings.tags())));
     }
 

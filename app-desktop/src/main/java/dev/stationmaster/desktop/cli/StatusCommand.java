@@ -66,6 +66,9 @@ final class StatusCommand implements Callable<Integer> {
         out.printf(
                 "%s: %s, uptime %s, sync %s%n", status.name(), status.state(), time(status.uptimeMs()), status.sync());
         out.println("  health    " + status.health());
+        if (status.scaling() != null) {
+            out.println("  scaling   " + ScaleCommand.describe(status.scaling()));
+        }
         for (SupervisorStatus.Node node : status.nodes()) {
             String pid = node.pid() == null ? "-" : node.pid().toString();
             out.printf(

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,14 +16,20 @@ import javax.net.ssl.SSLContext;
 
 /// Asks a node one thing on a connection of its own, in the NATS protocol.
 final class BrokerProbe {
-    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
     private static final int LINES_MAX = 16;
 
     private final String host;
     private final int port;
     private final Optional<SSLContext> tls;
+    private final int timeoutMillis;
 
     BrokerProbe(String host, int port, Optional<SSLContext> tls) {
+        this(host, port, tls, DEFAULT_TIMEOUT);
+    }
+
+    BrokerProbe(String host, int port, Optional<SSLContext> tls, Duration timeout) {
+        this.timeoutMillis = (int) timeout.toMillis();
         this.host = host;
         this.port = port;
         this.tls = tls;
@@ -82,8 +89,8 @@ final class BrokerProbe {
     }
 
     private Socket connect(Socket plain) throws IOException {
-        plain.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
-        plain.setSoTimeout(TIMEOUT_MILLIS);
+        plain.connect(new InetSocketAddress(host, port), timeoutMillis);
+        plain.setSoTimeout(timeoutMillis);
         if (tls.isEmpty()) {
             return plain;
         }

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,16 +12,33 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// What makes a data directory this cluster and no other, stored in `cluster.json`. Immutable.
 ///
 /// @param diskIds of node 1, 2, …; part of each node's Raft peer id
-public record ClusterIdentity(int version, String name, int nodes, String sync, List<String> diskIds) {
+/// @param scaling the unfinished change of `nodes`, which then includes those that join or leave
+record ClusterIdentity(
+        int version,
+        String name,
+        int nodes,
+        String sync,
+        List<String> diskIds,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScaleIntent scaling) {
     private static final int VERSION = 1;
+
+    /// From the first scaling on. Earlier releases derive the Raft groups from `nodes`, and must refuse the directory.
+    private static final int SCALED_VERSION = 2;
+
     private static final int DISK_ID_BYTES = 6;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    public ClusterIdentity {
+    /// An update of the stored identity.
+    interface Change {
+        ClusterIdentity apply(ClusterIdentity stored);
+    }
+
+    ClusterIdentity {
         diskIds = List.copyOf(diskIds);
     }
 
@@ -28,11 +46,12 @@ public record ClusterIdentity(int version, String name, int nodes, String sync, 
     static Optional<ClusterIdentity> load(DataDirectory data) {
         Optional<ClusterIdentity> found = JsonFile.read(data.clusterFile(), ClusterIdentity.class);
         found.ifPresent(stored -> {
-            if (stored.version != VERSION) {
+            if (stored.version != VERSION && stored.version != SCALED_VERSION) {
                 throw ClusterException.failed(
                         "SM-DATA-VERSION",
                         "the data directory " + data + " has format version " + stored.version + " (expected: "
-                                + VERSION + "); use the Stationmaster version that created it");
+                                + VERSION + " or " + SCALED_VERSION
+                                + "); use the Stationmaster version that created it");
             }
         });
         return found;
@@ -41,7 +60,28 @@ public record ClusterIdentity(int version, String name, int nodes, String sync, 
     ClusterIdentity withNewDisks(Collection<Integer> replaced) {
         List<String> changed = new ArrayList<>(diskIds);
         replaced.forEach(node -> changed.set(node - 1, randomHex(DISK_ID_BYTES)));
-        return new ClusterIdentity(version, name, nodes, sync, changed);
+        return new ClusterIdentity(version, name, nodes, sync, changed, scaling);
+    }
+
+    /// With the nodes of the intent's phase; added ones get new disk IDs.
+    ///
+    /// @param intent null when scaling has finished
+    ClusterIdentity withScaling(@Nullable ScaleIntent intent) {
+        int count = intent == null ? nodes : intent.nodes();
+        List<String> changed = new ArrayList<>(diskIds.subList(0, Math.min(count, nodes)));
+        while (changed.size() < count) {
+            changed.add(randomHex(DISK_ID_BYTES));
+        }
+        return new ClusterIdentity(SCALED_VERSION, name, count, sync, changed, intent);
+    }
+
+    /// The number of nodes that neither join nor leave.
+    int stableNodes() {
+        return scaling == null ? nodes : scaling.stableNodes();
+    }
+
+    private boolean hasOrChanges(int count) {
+        return scaling == null ? count == nodes : count == scaling.from() || count == scaling.to();
     }
 
     /// The stored one, or a new one where the directory was never used.
@@ -52,15 +92,16 @@ public record ClusterIdentity(int version, String name, int nodes, String sync, 
             return form(options);
         }
         int asked = options.nodes().orElse(stored.nodes);
-        if (asked != stored.nodes) {
+        if (!stored.hasOrChanges(asked)) {
             throw ClusterException.failed(
                     "SM-NODE-COUNT",
                     "the cluster in " + data + " has " + stored.nodes + (stored.nodes == 1 ? " node" : " nodes")
                             + ", not " + asked
-                            + "; the number of nodes cannot be changed. Omit --nodes, or use another directory with --data");
+                            + "; start it without --nodes, and then run `stationmaster scale --nodes " + asked + "`");
         }
         String sync = options.sync().orElse(stored.sync);
-        ClusterIdentity identity = new ClusterIdentity(VERSION, stored.name, stored.nodes, sync, stored.diskIds);
+        ClusterIdentity identity =
+                new ClusterIdentity(stored.version, stored.name, stored.nodes, sync, stored.diskIds, stored.scaling);
         if (!identity.equals(stored)) {
             JsonFile.write(data.clusterFile(), identity);
         }
@@ -89,7 +130,7 @@ public record ClusterIdentity(int version, String name, int nodes, String sync, 
             diskIds.add(diskId);
         }
         ClusterIdentity identity = new ClusterIdentity(
-                VERSION, "stationmaster-" + randomHex(4), nodes, options.sync().orElse("always"), diskIds);
+                VERSION, "stationmaster-" + randomHex(4), nodes, options.sync().orElse("always"), diskIds, null);
         JsonFile.write(data.clusterFile(), identity);
         return identity;
     }

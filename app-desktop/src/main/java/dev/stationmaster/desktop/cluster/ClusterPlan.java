@@ -35,6 +35,10 @@ record ClusterPlan(
         return IntStream.rangeClosed(1, identity.nodes()).boxed().toList();
     }
 
+    ClusterPlan with(ClusterIdentity newIdentity, ClusterPorts newPorts) {
+        return new ClusterPlan(data, newIdentity, secrets, newPorts, host, allowedOrigins, proxies, database, tls);
+    }
+
     /// Where a client on this machine reaches what binds `host`.
     String reachableHost() {
         return host.equals("0.0.0.0") || host.equals("::") ? ClusterOptions.LOOPBACK : host;
@@ -154,7 +158,7 @@ record ClusterPlan(
                 new NodeConfig.Network(ClusterOptions.LOOPBACK, reachableHost(), Optional.empty()));
     }
 
-    private NodeConfig.Member member(int node, String diskId) {
+    NodeConfig.Member member(int node, String diskId) {
         return new NodeConfig.Member(
                 node,
                 diskId,

@@ -53,6 +53,13 @@ record ClusterPorts(Map<String, Integer> byName) {
         return new ClusterPorts(ports);
     }
 
+    /// Without the ports of higher nodes.
+    ClusterPorts upTo(int nodes) {
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        names(nodes).forEach(name -> ports.put(name.toString(), of(name.key(), name.node())));
+        return new ClusterPorts(ports);
+    }
+
     int of(PortKey key, int node) {
         Integer port = byName.get(new Name(key, node).toString());
         if (port == null) {

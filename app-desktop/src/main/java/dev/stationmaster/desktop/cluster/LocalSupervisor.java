@@ -25,7 +25,15 @@ public final class LocalSupervisor {
     /// For what cannot be done without one.
     public static SupervisorClient require(DataDirectory data) {
         return find(data)
-                .orElseThrow(() -> ClusterException.failed("SM-NOT-RUNNING", "no cluster is running in " + data));
+                .orElseThrow(() -> ClusterException.failed(
+                        "SM-NOT-RUNNING", "no cluster is running in " + data + unfinished(data)));
+    }
+
+    private static String unfinished(DataDirectory data) {
+        return JsonFile.readIfWhole(data.clusterFile(), ClusterIdentity.class)
+                .map(ClusterIdentity::scaling)
+                .map(intent -> "; " + intent + " continues with the next `stationmaster up`")
+                .orElse("");
     }
 
     /// Stops the whole cluster; returns when its supervisor has ended. Without a supervisor, ends the processes

@@ -39,9 +39,15 @@ final class NodeDisks {
 
     /// From now on these nodes refuse to start from their present directories.
     synchronized void recordNewIds(Collection<Integer> nodes) {
-        ClusterIdentity changed = identity.withNewDisks(nodes);
+        record(stored -> stored.withNewDisks(nodes));
+    }
+
+    /// Returns the new identity once it is durable.
+    synchronized ClusterIdentity record(ClusterIdentity.Change change) {
+        ClusterIdentity changed = change.apply(identity);
         JsonFile.write(data.clusterFile(), changed);
         identity = changed;
+        return changed;
     }
 
     void change(Change change) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -24,7 +25,7 @@ final class NodeReplacement {
     private static final Logger LOG = LoggerFactory.getLogger(NodeReplacement.class);
     private static final int NAMES_MAX = 20;
 
-    private final ClusterPlan plan;
+    private final Supplier<ClusterPlan> currentPlan;
     private final NodeDisks disks;
     private final Nodes nodes;
     private final ReentrantLock lock = new ReentrantLock();
@@ -43,8 +44,8 @@ final class NodeReplacement {
         void start(int node);
     }
 
-    NodeReplacement(ClusterPlan plan, NodeDisks disks, Nodes nodes) {
-        this.plan = plan;
+    NodeReplacement(Supplier<ClusterPlan> currentPlan, NodeDisks disks, Nodes nodes) {
+        this.currentPlan = currentPlan;
         this.disks = disks;
         this.nodes = nodes;
     }
@@ -151,6 +152,7 @@ final class NodeReplacement {
     }
 
     private List<String> namesInGroup(int asked, String group) throws IOException {
+        ClusterPlan plan = currentPlan.get();
         BrokerProbe probe = new BrokerProbe(
                 plan.reachableHost(),
                 plan.ports().of(PortKey.CLIENT, asked),

@@ -50,13 +50,15 @@ final class PortCheck {
 
     /// @throws ClusterException naming the first taken port and, where the system tells, its holder
     void require(ClusterPorts ports, int nodes) {
-        for (ClusterPorts.Name name : ClusterPorts.names(nodes)) {
-            int port = ports.of(name.key(), name.node());
-            switch (state(port)) {
-                case FREE -> {}
-                case TAKEN -> throw taken(name.words(), port);
-                case RESERVED -> throw reserved(name.words(), port);
-            }
+        ClusterPorts.names(nodes).forEach(name -> require(ports, name));
+    }
+
+    void require(ClusterPorts ports, ClusterPorts.Name name) {
+        int port = ports.of(name.key(), name.node());
+        switch (state(port)) {
+            case FREE -> {}
+            case TAKEN -> throw taken(name.words(), port);
+            case RESERVED -> throw reserved(name.words(), port);
         }
     }
 

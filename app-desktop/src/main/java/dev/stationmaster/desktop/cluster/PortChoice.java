@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -46,6 +47,20 @@ final class PortChoice {
                     .orElse(kept.getOrDefault(name.toString(), 0));
             boolean given = bases.of(name.key()).isPresent();
             int port = given || (wanted > 0 && !used.contains(wanted) && check.isFree(wanted)) ? wanted : free(used);
+            used.add(port);
+            ports.put(name.toString(), port);
+        }
+        return new ClusterPorts(ports);
+    }
+
+    /// The ports of a running cluster with this number of nodes. Only those of added nodes are chosen.
+    ClusterPorts extend(ClusterPorts current, int nodes, PortBases bases) {
+        Set<Integer> used = new LinkedHashSet<>(current.byName().values());
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        for (ClusterPorts.Name name : ClusterPorts.names(nodes)) {
+            int port = Optional.ofNullable(current.byName().get(name.toString()))
+                    .or(() -> bases.of(name.key()).map(base -> base + name.offset()))
+                    .orElseGet(() -> free(used));
             used.add(port);
             ports.put(name.toString(), port);
         }

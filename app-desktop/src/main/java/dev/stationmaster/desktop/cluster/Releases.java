@@ -46,6 +46,13 @@ final class Releases implements AutoCloseable {
         dropUnused();
     }
 
+    /// Forgets removed nodes. Added ones run the cluster's release, which is that of the gateway.
+    synchronized void setNodes(List<Integer> nodes) {
+        List<String> names = nodes.stream().map(Supervised::nodeName).toList();
+        byProcess.keySet().removeIf(process -> !process.equals(Supervised.GATEWAY) && !names.contains(process));
+        names.forEach(name -> byProcess.putIfAbsent(name, heldFor(Supervised.GATEWAY)));
+    }
+
     synchronized List<Path> classPath(String process) {
         return heldFor(process).classPath();
     }
@@ -72,7 +79,8 @@ final class Releases implements AutoCloseable {
     }
 
     private HeldRelease heldFor(String process) {
-        return Objects.requireNonNull(byProcess.get(process), process);
+        // A status report may still name a node that has just been removed.
+        return Objects.requireNonNull(byProcess.getOrDefault(process, byProcess.get(Supervised.GATEWAY)), process);
     }
 
     private void dropUnused() {

@@ -1,8 +1,10 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.contract.ScaleProgress;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Puts the supervisor's state into the contract's form. Called on the loop.
 final class StatusReport {
@@ -14,6 +16,7 @@ final class StatusReport {
             Map<Integer, Supervised> nodes,
             Supervised gateway,
             Releases releases,
+            @Nullable ScaleProgress scaling,
             String state,
             long uptimeMillis) {
         List<SupervisorStatus.Node> views = nodes.entrySet().stream()
@@ -42,7 +45,9 @@ final class StatusReport {
                 plan.url(PortKey.EXPORTER) + "/metrics",
                 uptimeMillis,
                 plan.data().toString(),
-                releases.status());
+                releases.status(),
+                "unknown",
+                scaling);
     }
 
     /// Only the gateway knows whether it was told to speak TLS there.

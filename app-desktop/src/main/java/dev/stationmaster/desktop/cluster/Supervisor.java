@@ -1,9 +1,11 @@
 package dev.stationmaster.desktop.cluster;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.boot.ClusterStorage;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.contract.ScaleChange;
+import dev.stationmaster.gateway.contract.ScalePlan;
+import dev.stationmaster.gateway.contract.ScaleProgress;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import java.nio.file.Path;
@@ -24,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -75,12 +77,20 @@ public final class Supervisor {
 
     /// What was made for this start.
     private record Cluster(
-            ClusterPlan plan,
+            SupervisedNodes members,
             Database database,
-            Map<Integer, Supervised> nodes,
             Supervised gateway,
             Releases releases,
-            NodeReplacement replacement) {}
+            NodeReplacement replacement,
+            Scaler scaler) {
+        ClusterPlan plan() {
+            return members.plan();
+        }
+
+        Map<Integer, Supervised> nodes() {
+            return members.processes();
+        }
+    }
 
     public Supervisor(ClusterOptions options, Programs programs) {
         this(options, programs, Installation.ofThisProcess());
@@ -131,6 +141,7 @@ public final class Supervisor {
             }
             Cluster made = cluster;
             if (made != null) {
+                made.scaler().close();
                 stopAll(List.of(made.gateway()), GATEWAY_STOP_PATIENCE);
                 stopAll(made.nodes().values(), NODE_STOP_PATIENCE);
                 made.database().stop(DATABASE_STOP_PATIENCE);
@@ -196,14 +207,15 @@ public final class Supervisor {
         socket = control;
         writeSupervisorFile(control.path());
         Releases releases = new Releases(installation, data.keptReleases(), plan.nodes());
-        Map<Integer, Supervised> nodes = supervisedNodes(plan, disks, releases);
+        SupervisedNodes nodes = new SupervisedNodes(options, programs, plan, disks, releases, this::supervised);
+        NodeProcesses nodeProcesses = new NodeProcesses(nodes);
         return new Cluster(
-                plan,
-                database,
                 nodes,
-                supervisedGateway(plan, releases, control.path()),
+                database,
+                supervisedGateway(nodes, releases, control.path()),
                 releases,
-                new NodeReplacement(plan, disks, new NodeProcesses(nodes)));
+                new NodeReplacement(nodes::plan, disks, nodeProcesses),
+                new Scaler(nodes, nodeProcesses, ScaleClient.of(plan), restarting));
     }
 
     /// One unwritable node directory must not keep the others from starting.
@@ -249,50 +261,24 @@ public final class Supervisor {
         }
     }
 
-    private Map<Integer, Supervised> supervisedNodes(ClusterPlan plan, NodeDisks disks, Releases releases) {
-        Map<Integer, Supervised> nodes = new LinkedHashMap<>();
-        long machine = NodeMemory.machineMebibytes();
-        options.diskLimit().ifPresent(size -> NodeLimits.writeDisk(plan.data(), size));
-        long heap = NodeMemory.chooseMebibytes(
-                plan.data(), options.nodeMemory(), plan.nodes().size(), machine);
-        for (int node : plan.nodes()) {
-            String name = Supervised.nodeName(node);
-            RestartPolicy policy =
-                    RestartPolicy.ofNode(() -> DiskReserve.isTouched(plan.data().node(node)));
-            NodeMemory memory = new NodeMemory(name, heap, machine);
-            nodes.put(node, supervised(name, policy, memory::tryGrow, () -> {
-                memory.reload(plan.data(), plan.nodes().size());
-                List<String> command = JavaCommand.node(
-                        releases.classPath(name),
-                        programs.nodeMain(),
-                        memory.mebibytes(),
-                        NodeLimits.nodeOptions(plan.data()));
-                command.addAll(List.of(
-                        "--config", plan.writeNodeConfig(node, disks.ids()).toString()));
-                return command;
-            }));
-        }
-        return nodes;
+    private Supervised supervisedGateway(SupervisedNodes nodes, Releases releases, Path control) {
+        DataDirectory data = options.data();
+        Supplier<List<String>> command = () -> {
+            List<String> words = JavaCommand.gateway(releases.classPath(Supervised.GATEWAY), programs.gatewayMain());
+            words.addAll(
+                    List.of("--config", nodes.plan().writeGatewayConfig(control).toString()));
+            return words;
+        };
+        return supervised(new Supervised.Program(
+                Supervised.GATEWAY,
+                command,
+                new BoundedLog(data.log(Supervised.GATEWAY)),
+                RestartPolicy.ofService(() -> DiskReserve.isTouched(data.root())),
+                () -> false));
     }
 
-    private Supervised supervisedGateway(ClusterPlan plan, Releases releases, Path control) {
-        RestartPolicy policy =
-                RestartPolicy.ofService(() -> DiskReserve.isTouched(plan.data().root()));
-        return supervised(Supervised.GATEWAY, policy, () -> false, () -> {
-            List<String> command = JavaCommand.gateway(releases.classPath(Supervised.GATEWAY), programs.gatewayMain());
-            command.addAll(List.of("--config", plan.writeGatewayConfig(control).toString()));
-            return command;
-        });
-    }
-
-    private Supervised supervised(
-            String name,
-            RestartPolicy policy,
-            BooleanSupplier tryGrowHeap,
-            java.util.function.Supplier<List<String>> command) {
-        BoundedLog log = new BoundedLog(options.data().log(name));
-        return new Supervised(
-                new Supervised.Program(name, command, log, policy, tryGrowHeap), loop, processes, () -> !stopping);
+    private Supervised supervised(Supervised.Program program) {
+        return new Supervised(program, loop, processes, () -> !stopping);
     }
 
     /// @return why nodes did not start, while a quorum did
@@ -301,7 +287,10 @@ public final class Supervisor {
                         () -> made.database().start(made.plan().secrets().rootPassword()))
                 .thenCompose(started -> started);
         Map<Integer, CompletableFuture<JsonNode>> starts = new LinkedHashMap<>();
-        made.nodes().forEach((number, node) -> starts.put(number, startOnLoop(node)));
+        for (int number = 1; number <= made.plan().identity().stableNodes(); number++) {
+            starts.put(number, startOnLoop(Objects.requireNonNull(made.nodes().get(number))));
+        }
+        made.scaler().maybeResume();
         NodeStarts nodes = new NodeStarts(starts);
         // Without the database or a quorum the start has failed; waiting for the rest would only delay it.
         CompletableFuture<Void> failure = new CompletableFuture<>();
@@ -475,6 +464,7 @@ public final class Supervisor {
         return switch (op) {
             case "status" -> status(made);
             case "restart" -> restart(made);
+            case "scale" -> Map.of("ok", true, "plan", scale(made, request));
             case "node-kill" -> endNode(node(made, request), true);
             case "node-stop" -> endNode(node(made, request), false);
             case "node-start" -> {
@@ -499,16 +489,37 @@ public final class Supervisor {
                 throw ClusterException.failed(
                         "SM-USAGE",
                         "unknown operation '" + op
-                                + "' (expected: status, restart, node-kill, node-stop, node-start, node-replace, node-replace-plan, root-password or stop)");
+                                + "' (expected: status, restart, scale, node-kill, node-stop, node-start, node-replace, node-replace-plan, root-password or stop)");
         };
     }
 
     private SupervisorStatus status(Cluster made) {
-        return onLoop(() -> StatusReport.of(
-                made.plan(), made.database(), made.nodes(), made.gateway(), made.releases(), state(), uptimeMillis()));
+        return onLoop(() -> {
+            // The progress first: once it is absent, the nodes are final.
+            ScaleProgress scaling = made.scaler().progress().orElse(null);
+            SupervisedNodes.Current now = made.members().current();
+            return StatusReport.of(
+                    now.plan(),
+                    made.database(),
+                    now.processes(),
+                    made.gateway(),
+                    made.releases(),
+                    scaling,
+                    state(),
+                    uptimeMillis());
+        });
+    }
+
+    private ScalePlan scale(Cluster made, JsonNode request) {
+        String state = onLoop(this::state);
+        if (!state.equals("running")) {
+            throw ClusterException.failed(Scaler.CODE, "cannot scale while the cluster is " + state);
+        }
+        return made.scaler().scale(Json.mapper().convertValue(request.withObject("change"), ScaleChange.class));
     }
 
     private SupervisorStatus restart(Cluster made) {
+        made.scaler().requireIdle();
         if (!restarting.compareAndSet(false, true)) {
             throw ClusterException.failed("SM-RESTART", "a restart is already in progress");
         }
@@ -583,7 +594,8 @@ public final class Supervisor {
     }
 
     private Map<String, Object> replace(Cluster made, JsonNode request) {
-        if (restarting.get()) {
+        // Scaling waits for all nodes, so a lost disk must be replaceable during it.
+        if (restarting.get() && made.scaler().progress().isEmpty()) {
             throw ClusterException.failed(
                     "SM-RESTART", "a rolling restart is in progress; replace the node when it has finished");
         }
@@ -602,17 +614,18 @@ public final class Supervisor {
     }
 
     /// The nodes for threads other than the loop.
-    private final class NodeProcesses implements NodeReplacement.Nodes {
-        private final Map<Integer, Supervised> nodes;
+    private final class NodeProcesses implements NodeReplacement.Nodes, Scaler.NodeControl {
+        private final SupervisedNodes nodes;
 
-        NodeProcesses(Map<Integer, Supervised> nodes) {
+        NodeProcesses(SupervisedNodes nodes) {
             this.nodes = nodes;
         }
 
         @Override
         public Set<Integer> ready() {
-            return onLoop(() -> nodes.keySet().stream()
-                    .filter(node -> process(node).state() == Supervised.State.HEALTHY)
+            return onLoop(() -> nodes.processes().entrySet().stream()
+                    .filter(node -> node.getValue().state() == Supervised.State.HEALTHY)
+                    .map(Map.Entry::getKey)
                     .collect(Collectors.toSet()));
         }
 
@@ -631,8 +644,13 @@ public final class Supervisor {
             startNode(process(node));
         }
 
+        @Override
+        public void launch(int node) {
+            var _ = startOnLoop(process(node));
+        }
+
         private Supervised process(int node) {
-            return Objects.requireNonNull(nodes.get(node));
+            return Objects.requireNonNull(nodes.processes().get(node));
         }
     }
 

@@ -77,6 +77,8 @@ public interface ConsoleLink {
     /// @param dataDirectory empty for a cluster that was opened by address
     TroubleshootingLink troubleshooting(Optional<Path> dataDirectory);
 
+    ScaleLink scaling();
+
     ClusterView cluster();
 
     /// The same without Raft groups, partitions and events, which grow with the cluster.

@@ -82,6 +82,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public ScaleLink scaling() {
+        return new HttpScaleLink(api);
+    }
+
+    @Override
     public ClusterView cluster() {
         return api.send(ClusterEndpoints.GET.call());
     }

@@ -36,6 +36,7 @@ class ActionCommandTest {
         }
         List<String> where = action.isLocal() ? List.of("--data", "/a folder") : List.of("--api", "http://far:9000");
         List<String> on = switch (action) {
+            case CLUSTER_SCALE -> List.of("--nodes=1", "--shrink");
             case GROUP_RESET -> List.of("7", "8", "6", "--back=9", "--partition=2");
             case USER_ROLE -> List.of("7", "--read=8*");
             case STATION_EDIT -> List.of("7", "--retention=age=8d");

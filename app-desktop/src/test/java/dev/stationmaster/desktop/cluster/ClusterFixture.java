@@ -36,7 +36,7 @@ final class ClusterFixture {
     }
 
     /// Only what the fakes use: opening every JAR of the tests would slow down each start.
-    private static String classPathOfFakes() {
+    static String classPathOfFakes() {
         return Stream.of(FakeNodeMain.class, Release.class, JsonParser.class)
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .map(location -> Path.of(URI.create(location.toString())).toString())

@@ -17,7 +17,7 @@ class ClusterIdentityTest {
     void aCancelledClusterIsForgottenOnlyIfItNeverServed() throws IOException {
         DataDirectory data = new DataDirectory(folder);
         data.create();
-        JsonFile.write(data.clusterFile(), new ClusterIdentity(1, "c", 1, "always", List.of("d")));
+        JsonFile.write(data.clusterFile(), new ClusterIdentity(1, "c", 1, "always", List.of("d"), null));
         Path raft = Files.createDirectories(data.node(1).resolve("raft"));
         Path served = Files.createFile(data.log(Supervised.GATEWAY));
 

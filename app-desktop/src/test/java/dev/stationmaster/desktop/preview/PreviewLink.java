@@ -84,6 +84,8 @@ import org.jspecify.annotations.Nullable;
 public class PreviewLink implements ConsoleLink {
 
     public final PreviewBackups backups = new PreviewBackups();
+    private final PreviewScaling scaling = new PreviewScaling();
+
     private final PreviewLetters letters = new PreviewLetters();
     /// Every time of the preview stands relative to this moment.
     public static final long NOW = 1_772_460_180_000L;
@@ -493,6 +495,11 @@ public class PreviewLink implements ConsoleLink {
         return new StationChange.Done(
                 station(name).settings(),
                 isDryRun ? new StationChange.Removal(isShorter ? 12_401 : 0, true, NOW - 3_600_000) : null);
+    }
+
+    @Override
+    public PreviewScaling scaling() {
+        return scaling;
     }
 
     @Override

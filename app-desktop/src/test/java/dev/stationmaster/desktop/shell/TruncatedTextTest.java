@@ -111,7 +111,9 @@ class TruncatedTextTest {
         }
         for (Deed deed : Camera.onFx(() -> console.shell().screen().deeds())) {
             Action.Guard guard = deed.action().guard();
-            boolean asks = guard == Action.Guard.CONFIRM || guard == Action.Guard.TYPE_NAME;
+            boolean asks = guard == Action.Guard.CONFIRM
+                    || guard == Action.Guard.TYPE_NAME
+                    || Set.of(Action.CLUSTER_SCALE, Action.CLUSTER_REBALANCE).contains(deed.action());
             if (asks
                     && deed.isPossible()
                     && !dialogs.contains("act-" + deed.action().id())) {

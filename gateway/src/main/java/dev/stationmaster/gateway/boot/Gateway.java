@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.boot;
 
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.GatewayConfig;
+import dev.stationmaster.gateway.NodeAddresses;
 import dev.stationmaster.gateway.RestSettings;
 import dev.stationmaster.gateway.TrustedProxies;
 import dev.stationmaster.gateway.audit.AuditTrail;
@@ -85,7 +86,7 @@ public final class Gateway implements AutoCloseable {
     public static Gateway start(GatewayConfig config, RestSettings settings, MetricsSettings metrics)
             throws IOException {
         Brokers brokers = new NatsBrokers(
-                        config.brokers(),
+                        new NodeAddresses(config)::brokers,
                         config.internalUser(),
                         config.internalPassword(),
                         Optional.ofNullable(config.tls())
@@ -196,7 +197,8 @@ public final class Gateway implements AutoCloseable {
         Sites sites = new Sites(config, brokers, metadata, watching, shelf, ports);
         own.sessions(sessions::count);
         own.droppedLetters(deadLetters, DeadLetterAdmin::dropped);
-        ExporterSite exporter = new ExporterSite(watching.watch(), metadata, config.monitors(), own, clock);
+        ExporterSite exporter =
+                new ExporterSite(watching.watch(), metadata, new NodeAddresses(config)::monitors, own, clock);
         String host = config.host();
         Optional<TlsFiles> secured = Optional.ofNullable(config.tls()).map(GatewayConfig.Tls::listeners);
         HttpServer.Port restPort = http.open(

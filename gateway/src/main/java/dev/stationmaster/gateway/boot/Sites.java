@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.boot;
 
 import dev.stationmaster.engine.contract.FeedTicket;
 import dev.stationmaster.gateway.GatewayConfig;
+import dev.stationmaster.gateway.NodeAddresses;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.api.DashboardEndpoints;
 import dev.stationmaster.gateway.audit.AuditTrail;
@@ -58,6 +59,7 @@ import dev.stationmaster.gateway.management.ManagementSite;
 import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
+import dev.stationmaster.gateway.management.ScaleRoutes;
 import dev.stationmaster.gateway.management.SchemaRoutes;
 import dev.stationmaster.gateway.management.SessionRoutes;
 import dev.stationmaster.gateway.management.SettingsRoutes;
@@ -76,6 +78,7 @@ import dev.stationmaster.gateway.schema.SchemaReadings;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.schema.SchemaTrials;
 import dev.stationmaster.gateway.schema.StationSchemas;
+import dev.stationmaster.gateway.station.Moves;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.station.StationEditor;
 import dev.stationmaster.gateway.station.StationHistoryQuery;
@@ -100,6 +103,7 @@ final class Sites {
     static final String VERSION = Release.current().version();
 
     private final GatewayConfig config;
+    private final NodeAddresses addresses;
     private final Brokers brokers;
     private final MetadataStores metadata;
     private final Watching watching;
@@ -125,6 +129,7 @@ final class Sites {
             SchemaShelf shelf,
             Ports ports) {
         this.config = config;
+        this.addresses = new NodeAddresses(config);
         this.brokers = brokers;
         this.metadata = metadata;
         this.watching = watching;
@@ -180,12 +185,13 @@ final class Sites {
         Undos undos = new Undos(metadata.undos(), List.of(groupAdmin, deadLetters, schemaAdmin, stationSchemas));
         return new ManagementSite(login, new Authorizer(metadata, undos, stationSchemas), config.webPages(), audit)
                 .with(users::addTo)
-                .with(new UserRoutes(new UsersQuery(userAdmin, config.monitors()), userAdmin)::addTo)
+                .with(new UserRoutes(new UsersQuery(userAdmin, addresses::monitors), userAdmin)::addTo)
                 .with(new CompatUserRoutes(userAdmin, config.connectionToken())::addTo)
                 .with(compatStations::addTo)
                 .with(new TagRoutes(stations, metadata)::addTo)
                 .with(monitoring::addTo)
                 .with(new ClusterRoutes(cluster, supervisor(), this::connect)::addTo)
+                .with(new ScaleRoutes(supervisor(), new Moves(brokers.internal()))::addTo)
                 .with(stationRoutes(list, stations, deadLetters)::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
                 .with(
@@ -313,7 +319,7 @@ final class Sites {
     }
 
     private List<String> clients() {
-        return config.brokers().stream()
+        return addresses.brokers().stream()
                 .map(url -> url.replaceFirst("^nats://", ""))
                 .toList();
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +28,7 @@ public final class NatsBrokers implements Brokers {
     private static final ThreadFactory READERS =
             Thread.ofVirtual().name("broker-reader-", 0).factory();
 
-    private final List<String> servers;
+    private final Supplier<List<String>> servers;
     private final Optional<SSLContext> tls;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("broker-link-", 0).factory());
@@ -45,8 +46,14 @@ public final class NatsBrokers implements Brokers {
 
     /// The same to brokers that speak TLS, where it is given.
     public NatsBrokers(List<String> servers, String internalUser, String internalPassword, Optional<SSLContext> tls) {
+        this(() -> servers, internalUser, internalPassword, tls);
+    }
+
+    /// The same with servers that change; they are read before each connection and reconnection.
+    public NatsBrokers(
+            Supplier<List<String>> servers, String internalUser, String internalPassword, Optional<SSLContext> tls) {
         this.tls = tls;
-        this.servers = List.copyOf(servers);
+        this.servers = servers;
         timer.setRemoveOnCancelPolicy(true);
         this.internal = new NatsLink(internalUser, UUID.randomUUID().toString(), timer, _ -> {});
         this.connector = Thread.ofVirtual()
@@ -75,7 +82,7 @@ public final class NatsBrokers implements Brokers {
             } catch (IOException e) {
                 String text = String.valueOf(e.getMessage());
                 if (!text.equals(last)) {
-                    log.info("Waiting for a broker at {}: {}", servers, text);
+                    log.info("Waiting for a broker at {}: {}", servers.get(), text);
                     last = text;
                 }
             } catch (InterruptedException _) {
@@ -159,7 +166,8 @@ public final class NatsBrokers implements Brokers {
 
     private Options.Builder options(NatsLink link, String name) {
         return new Options.Builder()
-                .servers(servers.toArray(String[]::new))
+                .servers(servers.get().toArray(String[]::new))
+                .serverPool(new CurrentServers(servers))
                 .ignoreDiscoveredServers()
                 .connectionName(name)
                 .sslContext(tls.orElse(null))

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 public enum EventKind {
     NODE_DOWN("node-down"),
     NODE_UP("node-up"),
+    /// Scaling removed a node from the cluster.
+    NODE_REMOVED("node-removed"),
     /// A node responds but is not healthy: a replica is behind, damaged or stopped, or it refuses writes.
     NODE_DEGRADED("node-degraded"),
     NODE_RECOVERED("node-recovered"),

@@ -23,6 +23,7 @@ public record Rights(String user, UserKind kind, @Nullable Role role) {
         String station = event.about().station();
         return event.kind() == EventKind.NODE_DOWN
                 || event.kind() == EventKind.NODE_UP
+                || event.kind() == EventKind.NODE_REMOVED
                 || event.kind() == EventKind.UNWATCHED
                 || mayRead(station == null ? "" : station);
     }

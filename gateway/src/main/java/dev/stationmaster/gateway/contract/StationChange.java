@@ -1,9 +1,10 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.engine.contract.StreamMove;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `POST /api/console/stations/{name}`: changes what is not null. Name, partitions, copies and storage of a station
+/// `POST /api/console/stations/{name}`: changes what is not null. Name, partitions and storage of a station
 /// stay what they are.
 ///
 /// @param retentionType `message_age_sec`, `messages` or `bytes`; `ack_based` only where it is that already
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param addTags 1 to 20 characters each; one that is there already is as good
 /// @param dryRun whether to say only what it would remove
 /// @param recording when deliveries are recorded: `always`, `watched` or `off`
+/// @param replicas 1, 3 or 5. The partitions move in the background, and the setting changes when all have moved.
 public record StationChange(
         @Nullable String retentionType,
         @Nullable Long retentionValue,
@@ -22,7 +24,8 @@ public record StationChange(
         @Nullable List<String> addTags,
         @Nullable List<String> removeTags,
         @Nullable Boolean dryRun,
-        @Nullable String recording) {
+        @Nullable String recording,
+        @Nullable Integer replicas) {
 
     /// The values of [#recording()], the default first.
     public static final List<String> RECORDING_MODES = List.of("always", "watched", "off");
@@ -50,10 +53,45 @@ public record StationChange(
                 null);
     }
 
+    public StationChange(
+            @Nullable String retentionType,
+            @Nullable Long retentionValue,
+            @Nullable Long idempotencyWindowMillis,
+            @Nullable Boolean dlsPoison,
+            @Nullable Boolean dlsSchemaverse,
+            @Nullable String dlsStation,
+            @Nullable List<String> addTags,
+            @Nullable List<String> removeTags,
+            @Nullable Boolean dryRun,
+            @Nullable String recording) {
+        this(
+                retentionType,
+                retentionValue,
+                idempotencyWindowMillis,
+                dlsPoison,
+                dlsSchemaverse,
+                dlsStation,
+                addTags,
+                removeTags,
+                dryRun,
+                recording,
+                null);
+    }
+
     /// @param settings as they are now
     /// @param removal what a dry run says of stored messages, else null
+    /// @param moves that a change of replicas started or, in a dry run, would start
     public record Done(
-            StationView.Settings settings, @Nullable Removal removal) {}
+            StationView.Settings settings, @Nullable Removal removal, List<StreamMove> moves) {
+        public Done {
+            // A gateway of an earlier release omits them.
+            moves = moves == null ? List.of() : List.copyOf(moves);
+        }
+
+        public Done(StationView.Settings settings, @Nullable Removal removal) {
+            this(settings, removal, List.of());
+        }
+    }
 
     /// Messages that a shorter retention removes.
     ///
@@ -84,7 +122,24 @@ public record StationChange(
                 addTags,
                 removeTags,
                 isDryRun,
-                recording);
+                recording,
+                replicas);
+    }
+
+    /// The same with this number of replicas; null leaves the number unchanged.
+    public StationChange withReplicas(@Nullable Integer count) {
+        return new StationChange(
+                retentionType,
+                retentionValue,
+                idempotencyWindowMillis,
+                dlsPoison,
+                dlsSchemaverse,
+                dlsStation,
+                addTags,
+                removeTags,
+                dryRun,
+                recording,
+                count);
     }
 
     /// Whether nothing is to be changed.

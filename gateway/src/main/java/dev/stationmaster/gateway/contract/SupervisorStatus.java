@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param state of the supervisor: `starting`, `running` or `stopping`
 /// @param health of the cluster: `healthy`, `degraded`, `down` or `unknown`
+/// @param scaling null unless the number of nodes is being changed
 public record SupervisorStatus(
         boolean ok,
         boolean running,
@@ -28,7 +29,46 @@ public record SupervisorStatus(
         long uptimeMs,
         String data,
         Releases release,
-        String health) {
+        String health,
+        @Nullable ScaleProgress scaling) {
+    /// The status of a cluster that is not being scaled.
+    public SupervisorStatus(
+            boolean ok,
+            boolean running,
+            String state,
+            String name,
+            String sync,
+            List<Node> nodes,
+            Service gateway,
+            Service postgres,
+            long supervisorPid,
+            String rest,
+            String api,
+            String exporter,
+            long uptimeMs,
+            String data,
+            Releases release,
+            String health) {
+        this(
+                ok,
+                running,
+                state,
+                name,
+                sync,
+                nodes,
+                gateway,
+                postgres,
+                supervisorPid,
+                rest,
+                api,
+                exporter,
+                uptimeMs,
+                data,
+                release,
+                health,
+                null);
+    }
+
     /// A status whose `health` is `unknown`.
     public SupervisorStatus(
             boolean ok,
@@ -83,7 +123,8 @@ public record SupervisorStatus(
                 uptimeMs,
                 data,
                 release,
-                health);
+                health,
+                scaling);
     }
 
     /// Each as `--version` says it.

@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.watch.Watch;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /// Reads the nodes and the database concurrently, so that their timeouts do not add up. Thread-safe.
 final class ClusterReader {
@@ -13,19 +14,19 @@ final class ClusterReader {
 
     private final Watch watch;
     private final DatabaseProbe database;
-    private final List<String> monitors;
+    private final Supplier<List<String>> monitors;
 
     /// @param monitors `host:port` of every node's monitoring port
-    ClusterReader(Watch watch, DatabaseProbe database, List<String> monitors) {
+    ClusterReader(Watch watch, DatabaseProbe database, Supplier<List<String>> monitors) {
         this.watch = watch;
         this.database = database;
-        this.monitors = List.copyOf(monitors);
+        this.monitors = monitors;
     }
 
     /// Blocks.
     ClusterReading read() {
         CompletableFuture<DatabaseProbe.Reading> state = database.read();
-        List<CompletableFuture<MonitorReading>> nodes = monitors.stream()
+        List<CompletableFuture<MonitorReading>> nodes = monitors.get().stream()
                 .map(monitor -> CompletableFuture.supplyAsync(() -> MonitorReading.read(monitor), THREADS))
                 .toList();
         Picture picture = watch.look();

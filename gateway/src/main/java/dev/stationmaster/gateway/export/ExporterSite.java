@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -43,7 +44,8 @@ public final class ExporterSite implements Site {
             .add(Route.get("/metrics", this::metrics).open());
 
     /// @param monitors `host:port` of every node's monitoring port
-    public ExporterSite(Watch watch, MetadataStores metadata, List<String> monitors, OwnMetrics own, Clock clock) {
+    public ExporterSite(
+            Watch watch, MetadataStores metadata, Supplier<List<String>> monitors, OwnMetrics own, Clock clock) {
         this.reader = new ClusterReader(
                 watch, new DatabaseProbe(metadata, own.databaseLatency(), clock, DATABASE_TIMEOUT), monitors);
         this.collector = new MetricsCollector(own.registry(), own.settings());

@@ -22,7 +22,6 @@ public final class StationRoutes {
     private static final Map<String, String> FIXED = Map.of(
             "name", "clients and message subjects refer to it",
             "partitions", "partition keys would map to different partitions, which breaks message order",
-            "replicas", "replicas are assigned to nodes when the station is created",
             "storage", "all stored messages would have to be rewritten");
 
     private final StationsQuery stations;

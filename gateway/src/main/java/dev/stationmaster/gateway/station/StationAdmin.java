@@ -231,7 +231,7 @@ public final class StationAdmin {
         return Json.mapper().readTree(reply);
     }
 
-    private static Refusal.Kind kind(StationError error) {
+    static Refusal.Kind kind(StationError error) {
         return switch (error) {
             case STATION_UNKNOWN -> Refusal.Kind.UNKNOWN;
             case STATION_EXISTS -> Refusal.Kind.EXISTS;

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.station;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.StreamMove;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.StationChange;
@@ -17,6 +18,7 @@ public final class StationEditor {
     private final StationAdmin stations;
     private final StationQuery query;
     private final Overdue overdue;
+    private final Moves moves;
     private final TagStore tags;
     private final RecordingSettings recording;
 
@@ -25,6 +27,7 @@ public final class StationEditor {
         this.stations = stations;
         this.query = query;
         this.overdue = new Overdue(link, stations);
+        this.moves = new Moves(link);
         this.tags = tags;
         this.recording = recording;
     }
@@ -33,8 +36,8 @@ public final class StationEditor {
     public StationChange.Done change(String name, StationChange change) {
         if (change.changesNothing()) {
             throw Refusal.invalid("No changes specified (expected at least one of: retentionType, retentionValue,"
-                    + " idempotencyWindowMillis, dlsPoison, dlsSchemaverse, dlsStation, addTags, removeTags"
-                    + " or recording)");
+                    + " idempotencyWindowMillis, dlsPoison, dlsSchemaverse, dlsStation, addTags, removeTags,"
+                    + " recording or replicas)");
         }
         List<String> added = tags("addTags", change.addTags());
         List<String> removed = tags("removeTags", change.removeTags());
@@ -43,9 +46,13 @@ public final class StationEditor {
             RecordingSettings.validate(mode);
         }
         StationsReply.Station before = stations.get(name);
-        stations.update(before, change);
+        // Validates the replicas before anything else changes.
+        List<StreamMove> planned = changeReplicas(before, change, true);
+        if (!change.withReplicas(null).changesNothing()) {
+            stations.update(before, change);
+        }
         if (Boolean.TRUE.equals(change.dryRun())) {
-            return new StationChange.Done(query.settings(before), overdue.under(before, change));
+            return new StationChange.Done(query.settings(before), overdue.under(before, change), planned);
         }
         // Each can be done again: who is told that the metadata is away repeats the whole.
         added.forEach(tag -> tags.attach(TagStore.Kind.STATION, before.name(), tag, Tag.DEFAULT_COLOR));
@@ -53,7 +60,13 @@ public final class StationEditor {
         if (mode != null) {
             recording.set(before, mode);
         }
-        return new StationChange.Done(query.settings(stations.get(name)), null);
+        List<StreamMove> started = changeReplicas(before, change, false);
+        return new StationChange.Done(query.settings(stations.get(name)), null, started);
+    }
+
+    private List<StreamMove> changeReplicas(StationsReply.Station station, StationChange change, boolean dryRun) {
+        Integer replicas = change.replicas();
+        return replicas == null ? List.of() : moves.changeReplicas(station.name(), replicas, dryRun);
     }
 
     private static List<String> tags(String field, @Nullable List<String> given) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -44,12 +45,12 @@ public final class UsersQuery {
     }
 
     private final UserAdmin users;
-    private final List<String> monitors;
+    private final Supplier<List<String>> monitors;
 
     /// @param monitors `host:port` of every node, from the first on
-    public UsersQuery(UserAdmin users, List<String> monitors) {
+    public UsersQuery(UserAdmin users, Supplier<List<String>> monitors) {
         this.users = users;
-        this.monitors = List.copyOf(monitors);
+        this.monitors = monitors;
     }
 
     public UsersView all() {
@@ -62,7 +63,7 @@ public final class UsersQuery {
     }
 
     private UsersView view(List<User> some) {
-        List<CompletableFuture<Optional<Connz>>> asked = monitors.stream()
+        List<CompletableFuture<Optional<Connz>>> asked = monitors.get().stream()
                 .map(monitor -> CompletableFuture.supplyAsync(() -> ask(monitor), Thread::startVirtualThread))
                 .toList();
         Map<@Nullable String, List<UsersView.Connection>> byUser = new HashMap<>();

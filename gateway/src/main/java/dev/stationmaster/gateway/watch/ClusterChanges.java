@@ -31,6 +31,11 @@ final class ClusterChanges {
                 newNode(node.id(), seen.awaySince().isEmpty());
             }
         }
+        seen.awaySince().keySet().stream()
+                .filter(id -> cluster.nodeList().stream().noneMatch(node -> node.id() == id))
+                .sorted()
+                .forEach(id -> events.add(
+                        new NewEvent(atMillis, EventKind.NODE_REMOVED, "Node " + id + " was removed", About.node(id))));
         cluster.groupList().forEach(group -> lead(group, seen.leads().get(group.id())));
         majorities(cluster.groupList(), seen.leads());
     }

@@ -40,6 +40,10 @@ final class HealthChanges {
         this.degradedSince = new HashMap<>(reported.degradedSince());
         this.lostMessages = new HashMap<>(reported.lostMessages());
         degradedSince.keySet().removeIf(node -> awaySince.getOrDefault(node, 0L) != 0);
+        degradedSince
+                .keySet()
+                .retainAll(
+                        cluster.nodeList().stream().map(ClusterReply.Node::id).toList());
         cluster.nodeList().forEach(this::node);
         cluster.groupList().forEach(this::losses);
     }

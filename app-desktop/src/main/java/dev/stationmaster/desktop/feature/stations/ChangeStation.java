@@ -50,6 +50,7 @@ final class ChangeStation {
     private final TextField dlsStation = CreateStation.field("change-dls-station", t("change.dls.none"));
     private final TextField tags = CreateStation.field("change-tags", t("change.tags.prompt"));
     private final ComboBox<String> recording = new ComboBox<>();
+    private final ComboBox<Integer> replicas = new ComboBox<>();
     private final Label problem = Labels.paragraph("", "tone-text-bad", "key-value");
     private final ObjectProperty<@Nullable Asked> asked = new SimpleObjectProperty<>();
 
@@ -77,6 +78,9 @@ final class ChangeStation {
         recording.setConverter(Labels.choices(mode -> t("change.recording." + mode)));
         recording.setPromptText(Figures.UNKNOWN);
         recording.setValue(now.recording());
+        replicas.setId("change-replicas");
+        replicas.getItems().setAll(1, 3, 5);
+        replicas.setValue(now.replicas());
         problem.setId("change-problem");
     }
 
@@ -100,7 +104,7 @@ final class ChangeStation {
                         CreateStation.line("change.recording", recording)),
                 new VBox(6, Labels.text(t("change.letters"), "strong"), poison, schema),
                 CreateStation.line("change.dls", dlsStation),
-                CreateStation.line("change.tags", tags),
+                sideBySide(CreateStation.line("change.tags", tags), CreateStation.line("change.replicas", replicas)),
                 Labels.paragraph(t("change.fixed"), "key-value"),
                 command,
                 removal,
@@ -132,6 +136,7 @@ final class ChangeStation {
                 dlsStation.textProperty(),
                 tags.textProperty(),
                 recording.valueProperty(),
+                replicas.valueProperty(),
                 asked));
         return all.toArray(Observable[]::new);
     }
@@ -163,7 +168,8 @@ final class ChangeStation {
                 without(wantedTags, now.tags()),
                 without(now.tags(), wantedTags),
                 null,
-                Objects.equals(recording.getValue(), now.recording()) ? null : recording.getValue());
+                Objects.equals(recording.getValue(), now.recording()) ? null : recording.getValue(),
+                replicas.getValue() == now.replicas() ? null : replicas.getValue());
     }
 
     /// Those of `some` that are not in `others`; null for none.
@@ -262,6 +268,9 @@ final class ChangeStation {
         }
         if (change.recording() != null) {
             words.add("--recording=" + change.recording());
+        }
+        if (change.replicas() != null) {
+            words.add("--replicas=" + change.replicas());
         }
         added(words, "--add-tag=", change.addTags());
         added(words, "--remove-tag=", change.removeTags());

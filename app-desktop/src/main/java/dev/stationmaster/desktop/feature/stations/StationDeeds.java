@@ -25,7 +25,17 @@ public final class StationDeeds {
         Runnable open = () -> model.settings(
                 name,
                 settings -> ChangeStation.open(
-                        desk, model, settings, done -> desk.notices().done(t("stations.changed", name))),
+                        desk,
+                        model,
+                        settings,
+                        done -> desk.notices()
+                                .done(
+                                        done.moves().isEmpty()
+                                                ? t("stations.changed", name)
+                                                : t(
+                                                        "stations.changed.moving",
+                                                        name,
+                                                        done.moves().size()))),
                 desk.notices()::failed);
         return Deed.of(Action.STATION_EDIT, List.of(name), open)
                 .unless(StationName.isStream(name) ? t("stations.stream.settings") : "");

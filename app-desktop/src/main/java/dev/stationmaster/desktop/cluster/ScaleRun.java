@@ -1,0 +1,250 @@
+package dev.stationmaster.desktop.cluster;
+
+import dev.stationmaster.desktop.cluster.ScaleIntent.Phase;
+import dev.stationmaster.engine.boot.ClusterStorage;
+import dev.stationmaster.engine.contract.MovesReply;
+import dev.stationmaster.engine.contract.ScaleReply;
+import dev.stationmaster.engine.contract.ScaleRequest;
+import dev.stationmaster.engine.contract.ScaleStatus;
+import dev.stationmaster.engine.contract.StationError;
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.contract.ScaleProgress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Carries out a [ScaleIntent] on its own thread. A phase that fails is retried, and the progress shows why.
+final class ScaleRun {
+    private static final Logger LOG = LoggerFactory.getLogger(ScaleRun.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+    private final SupervisedNodes nodes;
+    private final Scaler.NodeControl control;
+    private final ScaleClient client;
+    private final Runnable onFinished;
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final Thread thread = Thread.ofPlatform().daemon().name("scale").unstarted(this::run);
+    private volatile ScaleProgress progress;
+
+    // Confined to the thread.
+    private ScaleIntent intent;
+    private boolean launched;
+    private boolean raised;
+    private boolean finished;
+
+    ScaleRun(
+            ScaleIntent intent,
+            SupervisedNodes nodes,
+            Scaler.NodeControl control,
+            ScaleClient client,
+            Runnable onFinished) {
+        this.intent = intent;
+        this.nodes = nodes;
+        this.control = control;
+        this.client = client;
+        this.onFinished = onFinished;
+        this.progress = starting(intent);
+    }
+
+    static ScaleProgress starting(ScaleIntent intent) {
+        return new ScaleProgress(intent.from(), intent.to(), 0, 0, "Starting");
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    ScaleProgress progress() {
+        return progress;
+    }
+
+    /// No phase is recorded after this returns.
+    void stop() {
+        synchronized (this) {
+            stopped.countDown();
+        }
+        try {
+            thread.join(STOP_TIMEOUT);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            do {
+                tryAdvance();
+            } while (!finished && !stopped.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void tryAdvance() {
+        try {
+            switch (intent.phase()) {
+                case FORMAT -> format();
+                case MEMBERSHIP -> changeMembership();
+                case DELETE -> deleteDeparted();
+                case RAISE_REPLICAS -> raiseReplicas();
+            }
+        } catch (IOException failure) {
+            retry("failed to update the node directories: " + DataDirectory.reason(failure));
+        } catch (RuntimeException failure) {
+            LOG.debug("Scaling step failed", failure);
+            retry(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private void format() throws IOException {
+        ClusterPlan plan = nodes.plan();
+        for (int node : changingNodes()) {
+            Path directory = plan.data().node(node);
+            deleteContents(directory);
+            ClusterStorage.formatJoining(directory, plan.identity().diskIds().get(node - 1));
+        }
+        enter(intent.in(Phase.MEMBERSHIP));
+    }
+
+    private void changeMembership() {
+        if (!launched) {
+            changingNodes().forEach(control::launch);
+            launched = true;
+        }
+        ScaleReply reply = client.scale(new ScaleRequest(intent.to(), joiningNodes(), true, false));
+        ScaleStatus status = reply.status();
+        if (!reply.code().isEmpty()) {
+            retry(reply.error());
+        } else if (!status.phase().equals(ScaleStatus.STABLE) || status.to() != intent.to()) {
+            report(status.step(), status.steps(), describe(status));
+        } else if (intent.to() < intent.from()) {
+            report(progress.steps(), progress.steps(), "Stopping the removed nodes");
+            changingNodes().forEach(control::stop);
+            enter(intent.in(Phase.DELETE));
+        } else {
+            afterMembership();
+        }
+    }
+
+    private static String describe(ScaleStatus status) {
+        String phase = status.phase().replace('-', ' ');
+        return status.detail().isEmpty()
+                ? phase.substring(0, 1).toUpperCase(Locale.ROOT) + phase.substring(1)
+                : status.detail();
+    }
+
+    private List<ScaleRequest.Node> joiningNodes() {
+        return IntStream.rangeClosed(intent.from() + 1, intent.to())
+                .mapToObj(node -> nodes.plan().member(node, nodes.diskId(node)))
+                .map(member -> new ScaleRequest.Node(
+                        member.node(),
+                        member.diskId(),
+                        member.host(),
+                        member.clientPort(),
+                        member.clusterPort(),
+                        member.linkPort()))
+                .toList();
+    }
+
+    /// A mount point or a link stays, empty.
+    private void deleteDeparted() throws IOException {
+        for (int node : changingNodes()) {
+            Path directory = nodes.plan().data().node(node);
+            deleteContents(directory);
+            if (!Files.isSymbolicLink(directory)) {
+                directory.toFile().delete();
+            }
+        }
+        afterMembership();
+    }
+
+    private void afterMembership() {
+        enter(intent.raiseReplicas() ? intent.in(Phase.RAISE_REPLICAS) : null);
+    }
+
+    private void raiseReplicas() {
+        if (!raised) {
+            report(0, 0, "Raising stations to 3 replicas");
+            client.singleReplicaStations().forEach(this::raise);
+            raised = true;
+        }
+        MovesReply reply = client.moves();
+        if (!reply.error().isEmpty()) {
+            retry(reply.error());
+        } else if (reply.moves().isEmpty()) {
+            enter(null);
+        } else {
+            int left = reply.moves().size();
+            report(
+                    0,
+                    0,
+                    "Raising stations to 3 replicas: " + left + (left == 1 ? " partition" : " partitions") + " left");
+        }
+    }
+
+    private void raise(StationsReply.Station station) {
+        MovesReply reply = client.changeReplicas(station.name(), ScalePlanner.RAISED_REPLICAS);
+        if (StationError.of(reply.code()) == StationError.UNAVAILABLE) {
+            throw ClusterException.failed(Scaler.CODE, reply.error());
+        }
+        if (!reply.error().isEmpty()) {
+            LOG.warn("Failed to raise station {} to 3 replicas: {}", station.name(), reply.error());
+        }
+    }
+
+    /// The nodes that join or leave.
+    private List<Integer> changingNodes() {
+        return IntStream.rangeClosed(Math.min(intent.from(), intent.to()) + 1, Math.max(intent.from(), intent.to()))
+                .boxed()
+                .toList();
+    }
+
+    /// @param next null when the change is complete
+    private synchronized void enter(@Nullable ScaleIntent next) {
+        if (stopped.getCount() == 0) {
+            return;
+        }
+        nodes.record(identity -> identity.withScaling(next), nodes.plan().ports());
+        if (next == null) {
+            onFinished.run();
+            LOG.info("Finished {}", intent);
+            finished = true;
+        } else {
+            intent = next;
+        }
+    }
+
+    private void retry(String problem) {
+        report(progress.step(), progress.steps(), "Retrying: " + problem);
+    }
+
+    private void report(int step, int steps, String detail) {
+        ScaleProgress next = new ScaleProgress(intent.from(), intent.to(), step, steps, detail);
+        if (!next.equals(progress)) {
+            LOG.info("{}: {}", intent, detail);
+            progress = next;
+        }
+    }
+
+    private static void deleteContents(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        try (var paths = Files.walk(directory.toRealPath())) {
+            for (Path path : paths.skip(1).sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+    }
+}
