@@ -91,13 +91,13 @@ final class NodeTopology implements LocalTopology, AutoCloseable {
     }
 
     @Override
-    public void adopt(Topology next) throws IOException, InterruptedException {
+    public boolean tryAdopt(Topology next) throws IOException, InterruptedException {
         if (!lock.tryLock()) {
-            throw new IOException("the node is still opening or closing replicas");
+            return false;
         }
         try {
             if (closed || !running) {
-                throw new IOException("the node is starting or stopping");
+                return false;
             }
             if (next.epoch() > current.epoch()) {
                 requireAdoptable(next);
@@ -114,6 +114,7 @@ final class NodeTopology implements LocalTopology, AutoCloseable {
                 reconfigure();
                 complete = true;
             }
+            return true;
         } finally {
             lock.unlock();
         }

@@ -11,8 +11,9 @@ public interface LocalTopology {
     /// Stores a later topology in the node's directory and opens and closes links and replicas accordingly. Blocks.
     /// May be repeated; an earlier topology is ignored.
     ///
+    /// @return false if the node is busy with another call, or is starting or stopping
     /// @throws IOException if this node must not or cannot adopt it
-    void adopt(Topology next) throws IOException, InterruptedException;
+    boolean tryAdopt(Topology next) throws IOException, InterruptedException;
 
     /// What this node still waits for in the current phase, such as `group r3-2`.
     List<String> pending();

@@ -60,8 +60,13 @@ final class TopologyExchange {
 
     private Progress adopt(Topology topology) {
         try {
-            local.adopt(topology);
-            return new Progress(ownNode, true, "", local.pending());
+            return local.tryAdopt(topology)
+                    ? new Progress(ownNode, true, "", local.pending())
+                    : new Progress(
+                            ownNode,
+                            true,
+                            "Waiting for node " + ownNode + " to open or close its replicas.",
+                            List.of());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return failed("the node is stopping");

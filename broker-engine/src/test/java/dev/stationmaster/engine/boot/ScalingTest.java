@@ -27,12 +27,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -115,6 +117,7 @@ class ScalingTest {
 
     @Test
     @LongRunOnly
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void everySizeIsReachedWithANodeRestartedInEachPhase() throws Exception {
         for (int size : List.of(3, 5, 3, 5, 3, 1)) {
             scale(size, true);
@@ -124,6 +127,7 @@ class ScalingTest {
 
     @Test
     @LongRunOnly
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void disksAreReplacedAndRecoveredAfterScaling() throws Exception {
         scale(3, false);
         createStream("REPLICATED", 3);

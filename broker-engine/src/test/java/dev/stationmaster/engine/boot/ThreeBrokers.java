@@ -170,7 +170,8 @@ final class ThreeBrokers implements AutoCloseable {
 
     Connection connectAsRoot(int node) throws Exception {
         return Nats.connect(Options.builder()
-                .server("nats://root:root@127.0.0.1:" + members.get(node - 1).clientPort())
+                .server("nats://127.0.0.1:" + members.get(node - 1).clientPort())
+                .userInfo("root", "root")
                 .connectionTimeout(Duration.ofMinutes(1))
                 .build());
     }
