@@ -39,9 +39,6 @@ final class MoveSimulation {
     /// The steps after which a fault was injected.
     final Set<String> disturbedSteps = new TreeSet<>();
 
-    /// How often a source was told to delete a stream that has moved.
-    int releases;
-
     private final Map<Integer, MoveProcess> processes = new TreeMap<>();
     private final Map<Integer, Map<GroupId, MoveProcess.Storage>> storage = new TreeMap<>();
     private final Map<GroupId, Integer> lastElected = new HashMap<>();
@@ -219,7 +216,7 @@ final class MoveSimulation {
 
     /// A command of a move is proposed.
     void onStep(String step, GroupId group) {
-        releases += step.equals("RELEASE") ? 1 : 0;
+
         if (faults && timeline.oneIn(stepsPerFault)) {
             disturbedSteps.add(step);
             timeline.note(0, "a fault follows " + step + " in group " + group);

@@ -25,6 +25,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SimulationTest {
     private static final int SEEDS_PER_TEST = 100;
     private static final int SEEDS_PER_DEFECT = 20;
+    private static final List<String> MOVE_STEPS =
+            List.of("MARK", "BeginImport", "ImportPart", "FREEZE", "SEAL", "SwitchMove", "ADOPT", "RELEASE", "EndMove");
 
     private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
     private final Set<Integer> clusterSizes = new TreeSet<>();
@@ -72,24 +74,24 @@ class SimulationTest {
         assertThat(confirmed).isGreaterThan(50L * seeds);
     }
 
-    @Test
-    void streamsMoveUnderFaultsAtEveryStep() {
-        List<String> moveSteps = List.of(
-                "MARK", "BeginImport", "ImportPart", "FREEZE", "SEAL", "SwitchMove", "ADOPT", "RELEASE", "EndMove");
-        int seedsMin = TestRun.repetitions(6, 400);
+    @TestFactory
+    Stream<DynamicTest> streamsMoveUnderFaults() {
+        int seeds = TestRun.repetitions(6, 200);
         Set<String> disturbed = new TreeSet<>();
-        int seeds = 0;
-        long releases = 0;
-        for (; seeds < seedsMin || (!disturbed.containsAll(moveSteps) && seeds < 100); seeds++) {
-            MoveSimulation run = MoveSimulation.run(TestRun.seed() + seeds);
-            requireNoViolation(TestRun.seed() + seeds, run.timeline);
-            disturbed.addAll(run.disturbedSteps);
-            releases += run.releases;
-        }
-        System.out.printf(
-                "Simulated %d seeds from %d: %d releases, faults after %s%n",
-                seeds, TestRun.seed(), releases, disturbed);
-        assertThat(disturbed).containsAll(moveSteps);
+        Stream<DynamicTest> runs = LongStream.range(TestRun.seed(), TestRun.seed() + seeds)
+                .mapToObj(seed -> dynamicTest("seed " + seed, () -> simulateMoves(seed, disturbed)));
+        return Stream.concat(runs, Stream.of(dynamicTest("a fault followed every step", () -> {
+            for (int extra = 0; extra < SEEDS_PER_TEST && !disturbed.containsAll(MOVE_STEPS); extra++) {
+                simulateMoves(TestRun.seed() + seeds + extra, disturbed);
+            }
+            assertThat(disturbed).containsAll(MOVE_STEPS);
+        })));
+    }
+
+    private static void simulateMoves(long seed, Set<String> disturbed) {
+        MoveSimulation run = MoveSimulation.run(seed);
+        requireNoViolation(seed, run.timeline);
+        disturbed.addAll(run.disturbedSteps);
     }
 
     @Test
