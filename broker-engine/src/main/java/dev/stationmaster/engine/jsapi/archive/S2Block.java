@@ -55,7 +55,7 @@ final class S2Block {
                 position += length;
             }
             case SHORT_COPY -> {
-                long distance = (value >> 3) << 8 | number(1);
+                long distance = ((long) (value >> 3) << 8) | number(1);
                 if (distance == 0) {
                     copy(offset, repeatLength(value & 7));
                 } else {
@@ -102,7 +102,7 @@ final class S2Block {
     private long number(int bytes) {
         long number = 0;
         for (int i = 0; i < bytes; i++) {
-            number |= (source.get() & 0xffL) << 8 * i;
+            number |= (source.get() & 0xffL) << (8 * i);
         }
         return number;
     }

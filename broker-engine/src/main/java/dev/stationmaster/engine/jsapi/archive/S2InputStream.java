@@ -56,7 +56,7 @@ final class S2InputStream extends InputStream {
                 return false;
             }
             ByteBuffer size = readExactly(3);
-            ByteBuffer chunk = readExactly((size.getShort() & 0xffff) | (size.get() & 0xff) << 16);
+            ByteBuffer chunk = readExactly((size.getShort() & 0xffff) | ((size.get() & 0xff) << 16));
             if (type == IDENTIFIER) {
                 String identifier = new String(chunk.array(), StandardCharsets.ISO_8859_1);
                 if (!identifier.equals("S2sTwO") && !identifier.equals("sNaPpY")) {
