@@ -13,7 +13,6 @@ import dev.stationmaster.desktop.cluster.SupervisorLog;
 import dev.stationmaster.desktop.cluster.TlsChoice;
 import dev.stationmaster.gateway.Environment;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,16 +148,15 @@ final class UpCommand implements Callable<Integer> {
             return 0;
         }
         SupervisorLog log = new SupervisorLog(options);
-        PrintStream terminal = System.err;
         // The standard error of a detached supervisor is a log file already.
-        System.setErr(stopsOnInput ? terminal : log.tee(terminal));
+        Runnable endCapture = stopsOnInput ? () -> {} : log.captureStandardError();
         try {
             return supervise(options, log);
         } catch (ClusterException failure) {
             log.onStartFailed(failure);
             throw failure;
         } finally {
-            System.setErr(terminal);
+            endCapture.run();
         }
     }
 

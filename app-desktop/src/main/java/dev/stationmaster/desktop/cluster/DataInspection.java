@@ -1,13 +1,11 @@
 package dev.stationmaster.desktop.cluster;
 
-import dev.stationmaster.engine.image.UnsupportedFormatException;
-import dev.stationmaster.engine.storage.CheckpointFile;
+import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.metadata.MetadataStores;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,24 +96,9 @@ public record DataInspection(DataDirectory data) {
             }
             return Optional.of(failure.text());
         }
-        for (Path node : nodeDirectories()) {
-            File[] groups =
-                    Objects.requireNonNullElse(node.resolve("streams").toFile().listFiles(), new File[0]);
-            for (File group : groups) {
-                // A checkpoint is read whole, and a large one would not fit in a command's heap.
-                if (new File(group, "checkpoint").length()
-                        < Runtime.getRuntime().maxMemory() / 16) {
-                    try {
-                        new CheckpointFile(group.toPath()).read();
-                    } catch (UnsupportedFormatException newer) {
-                        return Optional.ofNullable(newer.getMessage());
-                    } catch (IOException _) {
-                        // Damage is not a matter of versions; the node reports or repairs it.
-                    }
-                }
-            }
-        }
-        return Optional.empty();
+        return nodeDirectories().stream()
+                .flatMap(node -> ClusterStorage.newerFormat(node).stream())
+                .findFirst();
     }
 
     public boolean hasExternalDatabase() {

@@ -22,8 +22,14 @@ public final class SupervisorLog {
         this.log = new BoundedLog(options.data().log("supervisor"));
     }
 
-    /// A stream that writes to `terminal` and to `logs/supervisor.log`.
-    public PrintStream tee(PrintStream terminal) {
+    /// Copies standard error to `logs/supervisor.log` until the result is run.
+    public Runnable captureStandardError() {
+        PrintStream terminal = System.err;
+        System.setErr(tee(terminal));
+        return () -> System.setErr(terminal);
+    }
+
+    private PrintStream tee(PrintStream terminal) {
         OutputStream both = new OutputStream() {
             @Override
             public void write(int value) {

@@ -45,6 +45,8 @@ class CommandPathTest {
     @Test
     void theSupervisorKnowsOnlyTheFacesOfOtherModules() {
         noClasses()
+                // These two run a node or a gateway in their own process, without a supervisor.
+                .that(not(belongToAnyOf(NodeService.class, GatewayService.class)))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                                 "dev.stationmaster.engine.*..",

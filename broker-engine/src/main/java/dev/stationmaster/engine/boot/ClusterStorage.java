@@ -4,13 +4,17 @@ import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.group.GroupLayout;
 import dev.stationmaster.engine.group.ScalePhase;
 import dev.stationmaster.engine.group.Topology;
+import dev.stationmaster.engine.image.UnsupportedFormatException;
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.storage.CheckpointFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -140,6 +144,24 @@ public final class ClusterStorage {
             directory.deleteReplaced();
         }
         finishFormatting(directory);
+    }
+
+    /// Describes the first checkpoint in a node's directory that a newer release wrote.
+    public static Optional<String> newerFormat(Path node) {
+        File[] groups = node.resolve("streams").toFile().listFiles();
+        for (File group : Objects.requireNonNullElse(groups, new File[0])) {
+            // A checkpoint is read whole, and a large one would not fit in a command's heap.
+            if (new File(group, "checkpoint").length() < Runtime.getRuntime().maxMemory() / 16) {
+                try {
+                    new CheckpointFile(group.toPath()).read();
+                } catch (UnsupportedFormatException newer) {
+                    return Optional.ofNullable(newer.getMessage());
+                } catch (IOException _) {
+                    // Damage is not a matter of versions; the node reports or repairs it.
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /// Gives a replaced or recovered directory the cluster's topology and its new disk ID.
