@@ -30,8 +30,15 @@ import org.junit.jupiter.api.Test;
 @NeedsPosix
 @UsesSharedClusters
 class CommandsTest {
-    private static final Set<Action> CHECKED_APART =
-            Set.of(Action.SAMPLE_START, Action.ORDER_CHECK, Action.NOTIFY, Action.OPEN, Action.LETTERS_KEEP);
+    private static final Set<Action> CHECKED_APART = Set.of(
+            Action.SAMPLE_START,
+            Action.ORDER_CHECK,
+            Action.NOTIFY,
+            Action.OPEN,
+            Action.LETTERS_KEEP,
+            Action.CLUSTER_REBALANCE,
+            Action.BACKUP,
+            Action.RESTORE);
 
     private static final int COUNT = 1000;
     private final RunningCluster cluster = SharedClusters.singleNode();
@@ -128,8 +135,8 @@ class CommandsTest {
                 .containsPattern("Tags: +eu$");
     }
 
-    /// Who copies the command of a button gets what the button does. Left to other tests
-    /// are stopping the cluster and sample traffic, which goes on; two actions only open a window.
+    /// A button's copied command does what the button does. Other tests cover sample traffic and the actions on the
+    /// whole cluster; two actions only open a window.
     @Test
     void aCopiedCommandDoesWhatItsButtonDoes() throws Exception {
         try (CopiedCommands commands = new CopiedCommands(cluster);

@@ -58,7 +58,7 @@ final class S2InputStream extends InputStream {
             ByteBuffer size = readExactly(3);
             ByteBuffer chunk = readExactly((size.getShort() & 0xffff) | ((size.get() & 0xff) << 16));
             if (type == IDENTIFIER) {
-                String identifier = new String(chunk.array(), StandardCharsets.ISO_8859_1);
+                String identifier = StandardCharsets.ISO_8859_1.decode(chunk).toString();
                 if (!identifier.equals("S2sTwO") && !identifier.equals("sNaPpY")) {
                     throw new IOException("the archive is not an S2 stream");
                 }
