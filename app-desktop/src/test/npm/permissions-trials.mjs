@@ -10,7 +10,7 @@ const trial = (scene, attempt, effect) => async (c) => {
 const api = (call, scene, body, effect, rest = "") => trial(scene, (c) => c.send(`$JS.API.${call}.${c.name}${rest}`, body?.(c)), effect);
 const sdk = (request, scene, more, effect) => trial(scene, (c, set) => c.send(`$memphis_${request}`, c.form(more?.(c, set))), effect);
 const hears = (words) => (c) => c.hears(words);
-const answered = (c) => () => c.heard !== "" && !/permissions violation|not.allowed|only root|"code":403/i.test(c.heard);
+const answered = (c) => () => c.heard !== "" && !/permissions violation|not.allowed|only root|only the gateway|"code":403/i.test(c.heard);
 const publishing = (subject) => trial((c) => c.watch(subject(c)), (c) => c.send(subject(c), "forged"), (c, reached) => reached);
 const listening = (subject, { pattern = subject, queue, scene } = {}) => async (c) => {
   await scene?.(c);
