@@ -23,6 +23,7 @@ final class SnapshotSender {
     private static final long PATIENCE_NANOS = 2_000_000_000L;
     private static final long SUBSCRIBER_POLL_NANOS = 10_000_000L;
     private static final int SUBSCRIBER_POLLS = 1000;
+    private static final int WILDCARD_POLLS = 200;
     private static final int MESSAGES_PER_TURN = 4096;
     private static final byte[] NOTHING = {};
 
@@ -74,16 +75,18 @@ final class SnapshotSender {
     }
 
     void start() {
-        awaitSubscriber(SUBSCRIBER_POLLS);
+        awaitSubscriber(0);
     }
 
-    /// The `nats` command subscribes only after it has the response to its request.
-    private void awaitSubscriber(int pollsLeft) {
-        if (pollsLeft == 0 || router.hasInterest(deliverSubject)) {
+    /// The `nats` command subscribes only after it has the response to its request. Until then the subject matches the
+    /// wildcard subscription for its responses, which would discard the chunks.
+    private void awaitSubscriber(int polls) {
+        int pollsMax = router.hasInterest(deliverSubject) ? WILDCARD_POLLS : SUBSCRIBER_POLLS;
+        if (polls >= pollsMax || router.hasPatternUnder(deliverSubject)) {
             waitForAnswer();
             later();
         } else {
-            timer = context.schedule(SUBSCRIBER_POLL_NANOS, () -> awaitSubscriber(pollsLeft - 1));
+            timer = context.schedule(SUBSCRIBER_POLL_NANOS, () -> awaitSubscriber(polls + 1));
         }
     }
 
