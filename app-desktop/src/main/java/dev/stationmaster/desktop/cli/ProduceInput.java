@@ -6,23 +6,16 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.engine.input.TextFiles;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// The options of `produce` that select its payloads and headers.
 final class ProduceInput {
-    private static final String HEADER = "--header";
-
-    @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandSpec spec;
-
     @Option(names = "--file", paramLabel = "FILE", description = "Send this file as one message, byte for byte.")
     private @Nullable Path file;
 
@@ -34,12 +27,12 @@ final class ProduceInput {
     @Option(names = "--count", paramLabel = "N", description = "Send MESSAGE or FILE this many times (default: 1).")
     private int count = 1;
 
-    /// Declared as a map so that picocli checks the syntax. See [#headers].
     @Option(
-            names = HEADER,
+            names = "--header",
+            converter = KeyValue.Converter.class,
             paramLabel = "KEY=VALUE",
             description = "Add a header to each message. Repeatable, even with the same key.")
-    private @Nullable Map<String, String> lastHeaderValues;
+    private List<KeyValue> headers = new ArrayList<>();
 
     void validate(@Nullable String message) {
         TypedValues.requireAtLeast("--count", count, 1);
@@ -53,12 +46,8 @@ final class ProduceInput {
 
     /// In the order given, including repeated keys.
     List<Map.Entry<String, String>> headers() {
-        if (lastHeaderValues == null) {
-            return List.of();
-        }
-        return spec.findOption(HEADER).originalStringValues().stream()
-                .map(header -> header.split("=", 2))
-                .map(parts -> Map.entry(parts[0], parts[1]))
+        return headers.stream()
+                .map(header -> Map.entry(header.key(), header.value()))
                 .toList();
     }
 

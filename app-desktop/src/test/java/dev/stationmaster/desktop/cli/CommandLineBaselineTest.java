@@ -68,6 +68,9 @@ class CommandLineBaselineTest {
 
     /// A user cannot tell `int` from `Integer`, and does not see the name of an enum.
     private static String typeName(Class<?> type) {
+        if (type == KeyValue.class) {
+            return "String=String";
+        }
         return type.isEnum()
                 ? "enum"
                 : MethodType.methodType(type).wrap().returnType().getSimpleName();

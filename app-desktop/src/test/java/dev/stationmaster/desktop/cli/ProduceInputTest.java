@@ -31,6 +31,18 @@ class ProduceInputTest {
     }
 
     @Test
+    void quotesInHeadersAreOrdinaryCharacters() {
+        assertThat(parse("--header=a\"b=c\"d", "--header", "\"e=f\"", "--header=g=\"h")
+                        .headers())
+                .containsExactly(Map.entry("a\"b", "c\"d"), Map.entry("\"e", "f\""), Map.entry("g", "\"h"));
+    }
+
+    @Test
+    void headerWithoutValueIsRefused() {
+        assertThatThrownBy(() -> parse("--header=Via")).hasMessageContainingAll("--header", "'Via'", "KEY=VALUE");
+    }
+
+    @Test
     void fileIsSentByteForByte() throws IOException {
         byte[] content = "\uFEFFa\r\n\r\n".getBytes(Charset.forName("UTF-16LE"));
         Path file = Files.write(directory.resolve("saved.txt"), content);
