@@ -10,6 +10,7 @@ import dev.stationmaster.engine.jsapi.archive.ArchiveWriter;
 import dev.stationmaster.engine.leader.InfoAnswers.StreamDetails;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.subject.SubjectPattern;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,10 @@ final class SnapshotCalls {
     private static final int CHUNK_BYTES = 128 * 1024;
     private static final int CHUNK_BYTES_MIN = 1024;
     private static final int CHUNK_BYTES_MAX = 512 * 1024;
+    private static final Duration NATS_FLOW_TIMEOUT = Duration.ofSeconds(2);
+
+    /// A backup acknowledges a chunk only after writing it, possibly to a slow disk or across a network.
+    private static final Duration BACKUP_FLOW_TIMEOUT = Duration.ofMinutes(1);
 
     private final Answers answers;
     private final InfoAnswers infos;
@@ -64,6 +69,7 @@ final class SnapshotCalls {
                 id,
                 deliverSubject,
                 chunk,
+                natsFormat ? NATS_FLOW_TIMEOUT : BACKUP_FLOW_TIMEOUT,
                 natsFormat ? ArchiveWriter.nats(state) : ArchiveWriter.stationmaster(),
                 !body.flag("no_consumers"),
                 () -> {

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.io.ByteArrayOutputStream;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotSender {
     static final String ACK = "$JS.SNAPSHOT.ACK.";
     private static final int WINDOW = 8 << 20;
-    private static final long PATIENCE_NANOS = 2_000_000_000L;
     private static final long SUBSCRIBER_POLL_NANOS = 10_000_000L;
     private static final int SUBSCRIBER_POLLS = 1000;
     private static final int WILDCARD_POLLS = 200;
@@ -34,6 +34,7 @@ final class SnapshotSender {
     private final String deliverSubject;
     private final String ackPrefix;
     private final int chunkBytes;
+    private final Duration flowTimeout;
     private final Runnable onEnd;
     private final ArchiveWriter writer;
     private final ByteArrayOutputStream made = new ByteArrayOutputStream();
@@ -49,6 +50,7 @@ final class SnapshotSender {
     private boolean queued;
 
     /// @param id tells this snapshot from others of the stream
+    /// @param flowTimeout how long a full window may stay unacknowledged
     /// @param onEnd runs once, however it ends
     SnapshotSender(
             GroupScope context,
@@ -57,6 +59,7 @@ final class SnapshotSender {
             String id,
             String deliverSubject,
             int chunkBytes,
+            Duration flowTimeout,
             ArchiveWriter writer,
             boolean withConsumers,
             Runnable onEnd) {
@@ -68,6 +71,7 @@ final class SnapshotSender {
         this.ackPrefix = ACK + partition.config().name() + "." + id + ".";
         this.chunkBytes = chunkBytes;
         this.writer = writer;
+        this.flowTimeout = flowTimeout;
         this.onEnd = onEnd;
         this.next = partition.stats().firstSequence();
         this.through = partition.stats().lastSequence();
@@ -171,7 +175,7 @@ final class SnapshotSender {
         if (timer != null) {
             timer.cancel();
         }
-        timer = context.schedule(PATIENCE_NANOS, () -> {
+        timer = context.schedule(flowTimeout.toNanos(), () -> {
             if (unanswered >= WINDOW) {
                 end("408 No Flow Response");
             } else if (!ended) {

@@ -144,6 +144,43 @@ class BareSnapshotTest {
         assertThat(restored.getConfiguration().getSealed()).isFalse();
     }
 
+    /// The `nats` command receives all responses through one wildcard subscription, which also matches the chunks.
+    @Test
+    void aWildcardSubscriptionAloneDelaysTheSnapshot() throws Exception {
+        jsm.addStream(
+                StreamConfiguration.builder().name("late").subjects("late").build());
+        js.publish("late", "payload".getBytes());
+        Subscription responses = connection.subscribe("inbox.late.*");
+        long start = System.nanoTime();
+        call("STREAM.SNAPSHOT.late", "{\"deliver_subject\":\"inbox.late.chunks\"}");
+
+        assertThat(responses.nextMessage(PATIENCE).getData()).isNotEmpty();
+        // The broker first waits 2 s for a literal subscription. A slow machine only adds to that.
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aBackupThatPausesLongerThanTheNatsFlowTimeoutCompletes() throws Exception {
+        jsm.addStream(
+                StreamConfiguration.builder().name("slow").subjects("slow").build());
+        for (int i = 0; i < 12; i++) {
+            js.publish("slow", new byte[900_000]);
+        }
+        Subscription chunks = connection.subscribe(connection.createInbox());
+        call(
+                "STREAM.SNAPSHOT.slow",
+                "{\"format\":\"stationmaster\",\"deliver_subject\":\"" + chunks.getSubject() + "\"}");
+        Thread.sleep(2500);
+
+        long bytes = 0;
+        Message chunk;
+        while ((chunk = chunks.nextMessage(PATIENCE)).getData().length > 0) {
+            bytes += chunk.getData().length;
+            connection.publish(chunk.getReplyTo(), null);
+        }
+        assertThat(bytes).isGreaterThan(12 * 900_000);
+    }
+
     @Test
     void aConsumerLargerThanALogEntryIsRestored() throws Exception {
         int pending = 70_000;
