@@ -138,7 +138,7 @@ final class GroupMoves {
         return switch (step.step()) {
             case MARK, FREEZE, SEAL -> export(step, groupTimeNanos);
             case ADOPT -> adopt(step);
-            case RELEASE -> release(step);
+            case RELEASE -> release(step, groupTimeNanos);
             case ABORT -> abort(step);
         };
     }
@@ -233,10 +233,14 @@ final class GroupMoves {
         return served ? Outcome.Done.EMPTY : new Outcome.Refused(MoveProtocol.INCOMPLETE_COPY);
     }
 
-    private Outcome release(MoveStep step) {
+    private Outcome release(MoveStep step, long groupTimeNanos) {
         MoveRecord move = find(step.streamId());
         if (move == null || move.epoch != step.epoch() || move.stage != Stage.SEALED) {
-            return Outcome.Done.EMPTY;
+            // A power cut may have undone the seal. The leader must close the stream before its files are deleted.
+            MoveStep seal = new MoveStep(step.streamId(), step.epoch(), PartitionCommand.Step.SEAL);
+            return export(seal, groupTimeNanos) instanceof Outcome.Done
+                    ? refused("the source was not sealed")
+                    : Outcome.Done.EMPTY;
         }
         long letters = streams.deadLetters(step.streamId());
         if (letters > 0) {

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.NullSource;
 
 /// A source and a target of one replica each, and a driver that does only what a test says.
 class GroupMovesTest {
@@ -186,6 +189,38 @@ class GroupMovesTest {
         assertThat(source.node(1).stream("s")).isNull();
         assertThat(commit(source, new PartitionCommand.CreateStream(ID, CONFIG)))
                 .isEqualTo(MOVING);
+    }
+
+    /// With `sync` set to `interval`, a power cut can undo the source's steps after the meta group has switched.
+    @ParameterizedTest
+    @NullSource
+    @EnumSource(names = {"MARK", "FREEZE"})
+    void aSourceThatHasLostItsSealIsReleased(Step lastDurable) {
+        if (lastDurable != null) {
+            step(source, EPOCH, lastDurable);
+        }
+
+        assertThat(step(source, EPOCH, Step.RELEASE)).isInstanceOf(Outcome.Refused.class);
+        assertThat(publish(source, "c")).isEqualTo(MOVING);
+        assertThat(step(source, EPOCH, Step.RELEASE)).isEqualTo(Outcome.Done.EMPTY);
+
+        assertThat(source.node(1).stream("s")).isNull();
+        assertThat(commit(source, new PartitionCommand.BeginImport(ID, EPOCH + 1, 1, CONFIG)))
+                .isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void aLateReleaseLeavesAStreamThatHasReturned() {
+        beginImport(EPOCH);
+        copy(0, 2);
+        step(source, EPOCH, Step.SEAL);
+        copy(2, 2);
+
+        step(target, EPOCH - 1, Step.RELEASE);
+        step(target, EPOCH, Step.ADOPT);
+        step(target, EPOCH - 1, Step.RELEASE);
+
+        assertThat(publish(target, "c")).isEqualTo(new Outcome.Stored(3));
     }
 
     /// The fixtures never change. Each line is a command's header and payload.
