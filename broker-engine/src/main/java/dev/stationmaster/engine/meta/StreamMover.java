@@ -25,7 +25,7 @@ public final class StreamMover {
     /// Between undoing a move and starting it again.
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /// How often a waiting move looks whether a deposed leader has frozen its source.
+    /// How often a waiting move checks whether a deposed leader has frozen its source.
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /// What this leader has tried for one stream.
@@ -108,6 +108,7 @@ public final class StreamMover {
                 attempt(move, one, MoveAttempt::run);
             } else if (now - one.probeTicks >= 0) {
                 one.probeTicks = now + PROBE_NANOS;
+                host.schedule(PROBE_NANOS, this::wake);
                 attempt(move, one, MoveAttempt::runIfFrozen);
             }
         }
@@ -176,6 +177,7 @@ public final class StreamMover {
         long backoff = one.frozen ? RETRY_NANOS : Math.min(RETRY_NANOS << Math.min(one.failures, 8), RETRY_NANOS_MAX);
         one.failures++;
         one.retryTicks = now + backoff;
+        one.probeTicks = one.retryTicks;
         host.schedule(backoff, this::wake);
     }
 }
