@@ -19,7 +19,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +64,9 @@ final class GroupLoop implements LogReplica, GroupScope {
     private final Ticker ticker;
     private final List<Item> items = new ArrayList<>(TURN_ITEMS_MAX);
     private final CountDownLatch stopped = new CountDownLatch(1);
+
+    /// Those that are not complete. A call from this node has no timeout, and a loop that stops drops its tasks.
+    private final Queue<CompletableFuture<byte[]>> replicaResponses = new ConcurrentLinkedQueue<>();
 
     /// The thread that runs the turns. Any other reads null or this one, so it needs no fence.
     private @Nullable Thread thread;
@@ -426,12 +431,18 @@ final class GroupLoop implements LogReplica, GroupScope {
     /// Has the machine answer another replica's request. From any thread.
     CompletableFuture<byte[]> answerReplica(byte[] request) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        replicaResponses.add(answer);
+        var _ = answer.whenComplete((_, _) -> replicaResponses.removeIf(CompletableFuture::isDone));
         Executor onLoop = task -> {
             if (broken || !execute(task)) {
-                answer.completeExceptionally(new IOException("the replica of group " + group + " has stopped"));
+                failAsStopped(answer);
             }
         };
         return answer.completeAsync(() -> machine.onReplicaRequest(request), onLoop);
+    }
+
+    private void failAsStopped(CompletableFuture<byte[]> response) {
+        response.completeExceptionally(new IOException("the replica of group " + group + " has stopped"));
     }
 
     /// Hands a request to the machine while this node leads.
@@ -785,6 +796,7 @@ final class GroupLoop implements LogReplica, GroupScope {
             proposer.stop();
         }
         skip(queue.close());
+        replicaResponses.forEach(this::failAsStopped);
         reportHeap(0);
         try {
             machine.close();

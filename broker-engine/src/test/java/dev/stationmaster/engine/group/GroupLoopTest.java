@@ -119,6 +119,20 @@ class GroupLoopTest {
     }
 
     @Test
+    void aReplicaRequestThatIsQueuedWhenTheLoopStopsFails(@TempDir Path files) {
+        GroupLoop stopping = new GroupLoop(
+                GROUP, 1, false, files, (_, _) -> new Machine(), new Checkpointer(), new Deaf(), GroupRuntime.SYSTEM);
+        stopping.restore();
+        stopping.close(0);
+        CompletableFuture<byte[]> response = stopping.answerReplica(new byte[1]);
+
+        stopping.step();
+
+        assertThat(response).isCompletedExceptionally();
+        assertThat(response.exceptionNow()).hasMessage("the replica of group r3-1 has stopped");
+    }
+
+    @Test
     void publishersAreAnsweredBeforeTheLeaderDoesItsPart() {
         lead();
 
