@@ -133,11 +133,15 @@ public final class Fields {
     }
 
     public static <E extends Enum<E>> E readEnum(DataInput in, Class<E> type) throws IOException {
-        String name = readText(in);
+        byte[] bytes = readBytes(in);
+        String name = new String(bytes, StandardCharsets.UTF_8);
         try {
             return Enum.valueOf(type, name);
-        } catch (IllegalArgumentException e) {
-            throw new IOException("'" + name + "' is not a " + type.getSimpleName(), e);
+        } catch (IllegalArgumentException _) {
+            // After a damaged length, the name holds the bytes that follow it, which may be payloads.
+            String shown =
+                    name.matches("[A-Z_]{1,32}") ? "'" + name + "'" : "a stored name of " + bytes.length + " bytes";
+            throw new IOException(shown + " is not a valid " + type.getSimpleName());
         }
     }
 

@@ -11,10 +11,13 @@ import tools.jackson.databind.json.JsonMapper;
 final class MetadataBudget {
     private static final long BYTES_MAX = 32 << 20;
 
+    /// About the heap that an empty entry uses.
+    private static final int ENTRY_BYTES_MIN = 256;
+
     private long used;
 
     byte[] charge(byte[] content) throws IOException {
-        used += content.length;
+        used += Math.max(content.length, ENTRY_BYTES_MIN);
         if (used > BYTES_MAX) {
             throw new IOException("the consumers of the archive exceed the limit of " + BYTES_MAX + " bytes");
         }

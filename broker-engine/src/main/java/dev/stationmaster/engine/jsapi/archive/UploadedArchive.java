@@ -12,11 +12,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /// A validated archive file in any supported format, positioned at its first message. Not thread-safe.
 public final class UploadedArchive implements Closeable {
+    private static final int ERROR_LENGTH_MAX = 300;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+
     private final StreamArchive.Head head;
     private final ArchiveReader reader;
 
@@ -49,9 +53,17 @@ public final class UploadedArchive implements Closeable {
             return new UploadedArchive(head, format.open(decompress(file)));
         } catch (EOFException e) {
             throw new IOException("the archive is truncated", e);
+        } catch (IOException e) {
+            throw failure(String.valueOf(e.getMessage()), e);
         } catch (JacksonException | DateTimeException | IllegalArgumentException e) {
-            throw new IOException("the archive has an invalid value: " + e.getMessage(), e);
+            throw failure("the archive has an invalid value: " + e.getMessage(), e);
         }
+    }
+
+    /// Errors may quote names and text from the archive, and are logged.
+    private static IOException failure(String error, Exception cause) {
+        String line = error.length() > ERROR_LENGTH_MAX ? error.substring(0, ERROR_LENGTH_MAX) + "..." : error;
+        return new IOException(UNPRINTABLE.matcher(line).replaceAll("?"), cause);
     }
 
     private static Format detect(Path file, StreamConfig config) throws IOException {
