@@ -109,7 +109,7 @@ public record NodeConfig(
     /// TLS on the ports of clients.
     ///
     /// @param host address that those bind to
-    /// @param reachableHost where clients are told to find the other nodes; `""` leaves that to [Network]
+    /// @param reachableHost host of the other nodes that is advertised to clients; `""` leaves that to [Network]
     public record Tls(String host, String reachableHost, TlsFiles files) {}
 
     /// Port 0: any free one; -1: not served.
@@ -272,56 +272,26 @@ public record NodeConfig(
 
     /// The same with its data in another folder.
     public NodeConfig in(Path folder) {
-        return new NodeConfig(
-                node,
-                serverName,
-                clusterName,
-                secret,
-                folder,
-                host,
-                ports,
-                members,
-                sync,
-                syncInterval,
-                maxPayload,
-                access,
-                metadata,
-                allowedOrigins,
-                tls,
-                timeouts,
-                network);
+        return copy(folder, timeouts, network);
     }
 
     /// Returns a copy with other timeouts.
     public NodeConfig withTimeouts(Timeouts replacement) {
-        return new NodeConfig(
-                node,
-                serverName,
-                clusterName,
-                secret,
-                directory,
-                host,
-                ports,
-                members,
-                sync,
-                syncInterval,
-                maxPayload,
-                access,
-                metadata,
-                allowedOrigins,
-                tls,
-                replacement,
-                network);
+        return copy(directory, replacement, network);
     }
 
     /// Returns a copy with another network.
     public NodeConfig withNetwork(Network replacement) {
+        return copy(directory, timeouts, replacement);
+    }
+
+    private NodeConfig copy(Path newDirectory, Timeouts newTimeouts, Network newNetwork) {
         return new NodeConfig(
                 node,
                 serverName,
                 clusterName,
                 secret,
-                directory,
+                newDirectory,
                 host,
                 ports,
                 members,
@@ -332,8 +302,8 @@ public record NodeConfig(
                 metadata,
                 allowedOrigins,
                 tls,
-                timeouts,
-                replacement);
+                newTimeouts,
+                newNetwork);
     }
 
     /// Address that the Raft and link ports bind to.

@@ -5,7 +5,6 @@ import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupClient;
-import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.partition.StoredMessage;
@@ -129,9 +128,7 @@ final class PartitionLoader {
             }
         });
         if (isReplicaCountInvalid(state.config().replicas())) {
-            ConsumerDraft inheriting = new ConsumerDraft(state.config());
-            inheriting.replicas = 0;
-            state.update(inheriting.build());
+            state.update(state.config().withReplicas(0));
         }
         ByteArrayOutputStream adapted = new ByteArrayOutputStream();
         state.write(new DataOutputStream(adapted));

@@ -5,7 +5,7 @@ import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
 
-/// Follows the topology on the clients' side of a node: tells clients where the nodes are, accepts them once a new node
+/// Applies the topology to a node's clients: advertises the nodes' addresses, accepts clients once a new node
 /// has joined, and closes them when the node departs. Thread-safe.
 final class ClientAdmission implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofMillis(50);

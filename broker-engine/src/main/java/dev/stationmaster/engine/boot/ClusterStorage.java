@@ -63,7 +63,7 @@ public final class ClusterStorage {
                 .toList();
     }
 
-    /// Empty if the directory does not tell the size of this cluster.
+    /// Empty if the directory does not record the size of this cluster.
     private static Optional<Topology> storedTopology(NodeConfig config) {
         try {
             return TopologyFile.read(config.directory())
@@ -150,7 +150,7 @@ public final class ClusterStorage {
     public static Optional<String> newerFormat(Path node) {
         File[] groups = node.resolve("streams").toFile().listFiles();
         for (File group : Objects.requireNonNullElse(groups, new File[0])) {
-            // A checkpoint is read whole, and a large one would not fit in a command's heap.
+            // A checkpoint is read whole, and a large one would exceed a command's heap.
             if (new File(group, "checkpoint").length() < Runtime.getRuntime().maxMemory() / 16) {
                 try {
                     new CheckpointFile(group.toPath()).read();

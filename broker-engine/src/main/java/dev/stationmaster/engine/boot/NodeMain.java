@@ -9,8 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// One node of a cluster as a process. A supervisor starts it with `--config FILE`, and it ends when its stdin ends or
-/// on
-/// a signal; supervisors of earlier releases rely on both.
+/// on a signal; supervisors of earlier releases rely on both.
 public final class NodeMain {
     public static void main(String[] arguments) {
         ProcessLog.tellMore();

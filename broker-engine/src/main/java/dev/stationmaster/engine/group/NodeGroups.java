@@ -217,7 +217,7 @@ public final class NodeGroups implements GroupHost {
                 .toList();
     }
 
-    /// The voters of a group as this node's replica knows them; empty if it has none.
+    /// The voters of a group according to this node's replica; empty if it has none.
     public List<Integer> voters(GroupId id) {
         ReplicatedLog own = group(id).replica().log();
         return own == null ? List.of() : own.voters().nodes();

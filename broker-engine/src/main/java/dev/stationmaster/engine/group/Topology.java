@@ -29,7 +29,7 @@ public record Topology(long epoch, List<Member> members, int from, int to, Scale
         return new Topology(0, members, members.size(), members.size(), ScalePhase.STABLE, false);
     }
 
-    /// What a new node knows until the cluster contacts it.
+    /// The topology of a new node until the cluster contacts it.
     public static Topology waiting(List<Member> members) {
         return new Topology(0, members, 0, 0, ScalePhase.WAITING, false);
     }
@@ -39,7 +39,7 @@ public record Topology(long epoch, List<Member> members, int from, int to, Scale
         return new Topology(epoch + 1, all, to, all.size(), ScalePhase.GROWING.getFirst(), false);
     }
 
-    /// The first phase of shrinking to so many nodes.
+    /// The first phase of shrinking to this number of nodes.
     public Topology shrinkTo(int nodes, boolean mayLoseReplicas) {
         return new Topology(epoch + 1, members, to, nodes, ScalePhase.SHRINKING.getFirst(), mayLoseReplicas);
     }
@@ -91,7 +91,7 @@ public record Topology(long epoch, List<Member> members, int from, int to, Scale
         return !joins(node) && (!departs(node) || phase.isBefore(ScalePhase.CLEANING_UP));
     }
 
-    /// Whether clients are told about the node. A new one serves them from an earlier phase on, and a departing one
+    /// Whether the node is advertised to clients. A new one serves them from an earlier phase on, and a departing one
     /// until a later phase.
     public boolean advertises(int node) {
         return !departs(node) && (node <= from || !phase.isBefore(ScalePhase.ADDING_REPLICAS));

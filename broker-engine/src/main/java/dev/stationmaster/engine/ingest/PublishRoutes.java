@@ -16,13 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+
 /// Sends this node's publishes to the group that serves their stream, in order also while the stream moves.
 /// Thread-safe.
 ///
 /// A moving stream refuses a publish, and then all later ones of this node. The refused ones and the new ones wait here
 /// until none is in flight and the stream's group accepts `ResumePublishing`; then they are sent again in their first
 /// order. A refusal is final, so nothing is stored twice.
-
 public final class PublishRoutes {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 

@@ -14,8 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads a JSON file that people edit into a record. Unknown, repeated, missing and mistyped fields are errors that
-/// name
-/// the field; a component is optional if it is `@Nullable`. Errors never quote a string, which may be a secret.
+/// name the field; a component is optional if it is `@Nullable`. Errors never quote a string, which may be a secret.
 public final class JsonSettings {
     private static final int BYTES_MAX = 1 << 20;
     private static final JsonMapper JSON = JsonMapper.builder()

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+
 /// Requests for streams that are moving from or to this group. They wait, in order, until the stream is served here or
 /// the meta group names another group. Confined to the group loop.
-
 final class MovingRequests {
     private static final int WAITING_MAX = 65_536;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

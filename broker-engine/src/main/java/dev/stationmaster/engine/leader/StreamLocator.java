@@ -6,8 +6,8 @@ import dev.stationmaster.engine.replication.GroupId;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-/// Where streams are, according to this node's replica of the meta group. Thread-safe; nothing blocks.
 
+/// Where streams are, according to this node's replica of the meta group. Thread-safe; nothing blocks.
 public interface StreamLocator {
     @Nullable
     StreamRef stream(String name);

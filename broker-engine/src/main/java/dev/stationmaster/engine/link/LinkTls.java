@@ -16,8 +16,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 
 /// Mutual TLS on the link's connections, if the cluster uses it. The node number in a peer's first frame must be the
-/// one
-/// in its certificate. Immutable.
+/// one in its certificate. Immutable.
 final class LinkTls {
     static final LinkTls NONE = new LinkTls(Optional.empty());
 

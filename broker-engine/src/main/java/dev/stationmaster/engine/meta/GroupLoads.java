@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-/// Asks the leaders of data groups for the size and publish rate of their streams. Thread-safe; nothing blocks.
 
+/// Asks the leaders of data groups for the size and publish rate of their streams. Thread-safe; nothing blocks.
 public final class GroupLoads {
     /// A stream weighs its bytes, plus what is published to it in this time.
     private static final long RATE_SECONDS = 600;

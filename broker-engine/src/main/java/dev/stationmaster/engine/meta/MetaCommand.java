@@ -88,8 +88,7 @@ sealed interface MetaCommand {
     }
 
     /// Each stream is to be in the given group. One that is already moving elsewhere goes there next. From feature
-    /// level 3,
-    /// like the next three.
+    /// level 3, like the next three.
     record BeginMoves(List<Move.Goal> goals) implements MetaCommand {}
 
     /// The target has the complete copy and becomes the stream's group. Refused once the move is being undone.

@@ -11,7 +11,6 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -22,7 +21,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Pure state of the meta group. Confined to the group's loop; deterministic: reads nothing but itself and the command.
@@ -167,7 +165,7 @@ final class MetaState {
     private final Map<String, Owner> streamsByName = new HashMap<>();
     private final Map<String, Owner> stationsByName = new HashMap<>();
     private final Map<String, TakenSubjects> subjectsByFirstToken = new HashMap<>();
-    private final Map<String, Integer> streamCount = new HashMap<>();
+    private final StreamCounts streamCounts = new StreamCounts();
     /// Owners that were put or removed since [#takeChanged], by id; as they are now, or null for gone.
     private final Map<Long, @Nullable Owner> changed = new TreeMap<>();
 
@@ -266,7 +264,7 @@ final class MetaState {
             return new Answer.Refused(TopologyState.NO_GROUP);
         }
         long id = nextId++;
-        GroupId group = place(topology.accepting(create.groups()));
+        GroupId group = streamCounts.leastUsed(topology.accepting(create.groups()));
         StreamRef stream = new StreamRef(id, config.name(), config.subjects(), group, config.replicas(), "", 0);
         Owner owner = new Owner(id, config.name(), Phase.CREATING, now, config, List.of(stream), null, "", now, null);
         put(owner);
@@ -296,12 +294,14 @@ final class MetaState {
             if (overlaps(subjects, "")) {
                 return new Answer.Refused(JetStreamErrors.SUBJECTS_OVERLAP_WITH_AN_EXISTING_STREAM);
             }
-            GroupId group = place(spread(topology.accepting(create.groups()), streams));
-            streamCount.merge(group.name(), 1, Integer::sum);
+            List<String> allowed = topology.accepting(create.groups());
+            GroupId group = streamCounts.leastUsed(
+                    featureLevel < StreamMoves.FEATURE_LEVEL ? allowed : StreamCounts.withFewestOf(streams, allowed));
+            streamCounts.add(group);
             streams.add(new StreamRef(
                     nextId++, name, subjects, group, create.settings().replicas(), internal, partition));
         }
-        streams.forEach(stream -> streamCount.merge(stream.group().name(), -1, Integer::sum));
+        streams.forEach(stream -> streamCounts.remove(stream.group()));
         Owner owner = new Owner(
                 id,
                 create.name(),
@@ -508,30 +508,6 @@ final class MetaState {
         }
     }
 
-    /// From feature level 3: the groups that have the fewest partitions of a new station so far.
-    private List<String> spread(List<String> groups, List<StreamRef> partitions) {
-        if (featureLevel < StreamMoves.FEATURE_LEVEL) {
-            return groups;
-        }
-        Map<String, Long> counts = partitions.stream()
-                .collect(Collectors.groupingBy(stream -> stream.group().name(), Collectors.counting()));
-        long fewest = groups.stream()
-                .mapToLong(group -> counts.getOrDefault(group, 0L))
-                .min()
-                .orElse(0);
-        return groups.stream()
-                .filter(group -> counts.getOrDefault(group, 0L) == fewest)
-                .toList();
-    }
-
-    /// The allowed group with the fewest streams; the first by name among equals.
-    private GroupId place(List<String> groups) {
-        return new GroupId(groups.stream()
-                .min(Comparator.<String>comparingInt(group -> streamCount.getOrDefault(group, 0))
-                        .thenComparing(Comparator.naturalOrder()))
-                .orElseThrow(() -> new IllegalStateException("a stream needs at least one allowed group")));
-    }
-
     private boolean overlaps(List<String> subjects, String exceptStream) {
         for (String subject : subjects) {
             String first = firstToken(subject);
@@ -565,7 +541,7 @@ final class MetaState {
         for (StreamRef stream : owner.streams()) {
             streamsByName.put(stream.name(), owner);
             if (before == null) {
-                streamCount.merge(stream.group().name(), 1, Integer::sum);
+                streamCounts.add(stream.group());
                 for (String subject : owner.taken(stream)) {
                     subjectsByFirstToken
                             .computeIfAbsent(firstToken(subject), token -> new TakenSubjects())
@@ -583,7 +559,7 @@ final class MetaState {
         }
         for (StreamRef stream : owner.streams()) {
             streamsByName.remove(stream.name());
-            streamCount.merge(stream.group().name(), -1, Integer::sum);
+            streamCounts.remove(stream.group());
             for (String subject : owner.taken(stream)) {
                 TakenSubjects taken = subjectsByFirstToken.get(firstToken(subject));
                 if (taken != null) {
@@ -617,12 +593,7 @@ final class MetaState {
 
     /// Groups with a stream in any phase, or with a part in a move.
     Set<GroupId> groupsInUse() {
-        Set<GroupId> used = new HashSet<>();
-        streamCount.forEach((group, count) -> {
-            if (count > 0) {
-                used.add(new GroupId(group));
-            }
-        });
+        Set<GroupId> used = new HashSet<>(streamCounts.groupsWithStreams());
         moves.all().forEach(move -> used.addAll(List.of(move.from(), move.to(), move.destination())));
         return used;
     }
@@ -671,7 +642,7 @@ final class MetaState {
         streamsByName.clear();
         stationsByName.clear();
         subjectsByFirstToken.clear();
-        streamCount.clear();
+        streamCounts.clear();
         nextId = image.nextId();
         topology.restore(image.topology());
         image.owners().forEach(this::put);

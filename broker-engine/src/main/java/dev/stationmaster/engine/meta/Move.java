@@ -2,11 +2,11 @@ package dev.stationmaster.engine.meta;
 
 import dev.stationmaster.engine.replication.GroupId;
 import org.jspecify.annotations.Nullable;
+
 /// A stream's move between two groups, as the meta group records it. Immutable.
 ///
 /// @param epoch higher than that of every earlier move
 /// @param next where the stream moves when this move has ended, null for nowhere
-
 public record Move(
         long streamId,
         String stream,
@@ -30,7 +30,7 @@ public record Move(
     /// The group that a stream is to be in.
     public record Goal(long streamId, String stream, GroupId group) {}
 
-    /// Where the stream is when all has ended.
+    /// The stream's group after this move and the next.
     public GroupId destination() {
         if (next != null) {
             return next;

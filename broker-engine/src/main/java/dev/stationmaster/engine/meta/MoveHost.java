@@ -7,8 +7,8 @@ import dev.stationmaster.engine.replication.PartitionCommand;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-/// What moves need of the node. Thread-safe; nothing blocks, and callbacks must not block either.
 
+/// What moves need of the node. Thread-safe; nothing blocks, and callbacks must not block either.
 public interface MoveHost {
     /// Proposes through this node's origin.
     void propose(GroupId group, PartitionCommand command, OutcomeHandler handler);

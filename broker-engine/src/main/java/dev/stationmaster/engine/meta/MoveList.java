@@ -11,9 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import tools.jackson.core.type.TypeReference;
+
 /// Describes planned and recorded moves. Progress is asked of the data groups, problems of the meta group's leader.
 /// Thread-safe; nothing blocks.
-
 public final class MoveList {
     private static final String PROBLEMS = "moves/problems";
 
@@ -31,7 +31,7 @@ public final class MoveList {
         this.node = node;
     }
 
-    /// Lets the other nodes ask for the problems.
+    /// Serves the problems of moves to the other nodes.
     public void serve() {
         groups.peers()
                 .register(

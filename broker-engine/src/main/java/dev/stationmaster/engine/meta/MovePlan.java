@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+
 /// Chooses target groups for streams by the groups' weights, counting each choice toward the next. A stream that is
 /// already moving counts at its destination. Confined to one thread.
-
 final class MovePlan {
     /// Added to each stream's weight, so that empty streams are spread too.
     private static final long STREAM_WEIGHT = 1L << 20;

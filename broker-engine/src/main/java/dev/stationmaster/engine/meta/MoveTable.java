@@ -6,8 +6,8 @@ import dev.stationmaster.engine.replication.GroupId;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-/// The moves in progress, at most one for each stream. Part of [MetaState].
 
+/// The moves in progress, at most one for each stream. Part of [MetaState].
 final class MoveTable {
     private static final JetStreamError ENDED = JetStreamErrors.STREAM_GENERAL_ERROR.with("err", "the move has ended");
 

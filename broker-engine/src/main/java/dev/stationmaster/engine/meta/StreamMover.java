@@ -9,9 +9,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /// Carries out the recorded moves while this node leads the meta group: a few copy at a time, and each is attempted
 /// until it has ended. It keeps nothing that the next leader needs. Thread-safe; nothing blocks.
-
 public final class StreamMover {
     private static final Logger LOG = LoggerFactory.getLogger(StreamMover.class);
 

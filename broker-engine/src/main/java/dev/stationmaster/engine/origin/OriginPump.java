@@ -43,7 +43,7 @@ public final class OriginPump {
         everyTurn = turn;
     }
 
-    /// Serves these origins from now on. Commands that wait in a dropped one are answered.
+    /// Serves these origins from now on. Commands that wait in a dropped one fail.
     public void replaceOrigins(List<Origin> served) {
         List<Origin> before = origins;
         origins = List.copyOf(served);

@@ -544,7 +544,7 @@ public final class DataMachine implements GroupMachine, Partitions {
         return change.apply(held);
     }
 
-    private static Outcome refused(String reason) {
+    static Outcome refused(String reason) {
         return new Outcome.Refused(JetStreamErrors.STREAM_GENERAL_ERROR.with("err", reason));
     }
 

@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.partition;
 
+import static dev.stationmaster.engine.partition.DataMachine.refused;
+
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.partition.MoveRecord.Stage;
 import dev.stationmaster.engine.replication.Outcome;
@@ -25,7 +27,7 @@ final class GroupMoves {
 
     /// The group's streams.
     interface Streams {
-        /// Also one that is not served.
+        /// Includes streams that are not served.
         @Nullable
         Partition find(long streamId);
 
@@ -267,7 +269,7 @@ final class GroupMoves {
         return Outcome.Done.EMPTY;
     }
 
-    /// Answers [MoveProtocol#pageRequest]. No part of apply.
+    /// Responds to [MoveProtocol#pageRequest]. Not part of apply.
     ///
     /// @throws IllegalStateException if this replica has not reached the requested state
     byte[] readPage(ByteBuffer request) {
@@ -299,9 +301,5 @@ final class GroupMoves {
         for (int left = in.readInt(); left > 0; left--) {
             moves.put(in.readLong(), MoveRecord.read(in));
         }
-    }
-
-    private static Outcome refused(String reason) {
-        return new Outcome.Refused(JetStreamErrors.STREAM_GENERAL_ERROR.with("err", reason));
     }
 }

@@ -3,8 +3,8 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.storage.IdLog;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
-/// Reads a stream's message IDs in the order of their sequences, within one turn of the group loop.
 
+/// Reads a stream's message IDs in the order of their sequences, within one turn of the group loop.
 final class IdCursor {
     private final IdLog ids;
     private final ArrayDeque<Long> files;

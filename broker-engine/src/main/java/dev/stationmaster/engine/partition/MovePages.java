@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /// The pages in which a moving stream is read from its source and written to its target. They are stored in the
 /// target's log, so the format is part of the command `ImportPart`.
 ///
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
 ///  ID       3:u8 | hash:16 bytes | sequence:u64 | time:i64
 ///  STATE    4:u8 | group time:i64 | stream state | erased sequences | consumers
 /// ```
-
 final class MovePages {
     private static final Logger LOG = LoggerFactory.getLogger(MovePages.class);
 

@@ -1,9 +1,9 @@
 package dev.stationmaster.engine.partition;
 
 import java.util.concurrent.TimeUnit;
+
 /// Bytes published to a stream in the last minute, estimated from two windows. Not replicated. Confined to the group
 /// loop.
-
 final class PublishRate {
     private static final long WINDOW_SECONDS = 60;
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(WINDOW_SECONDS);

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-/// The size and publish rate of a stream on one replica. A stream that is being copied there is included.
 
+/// The size and publish rate of a stream on one replica. A stream that is being copied there is included.
 public record StreamLoad(long streamId, long bytes, long bytesPerSecond) {
     /// The request for [DataMachine#onReplicaRequest].
     public static byte[] request() {

@@ -50,7 +50,7 @@ final class ScaleDriver {
         return duty.worker().isPresent();
     }
 
-    /// The latest committed topology that this node knows. That of its directory is the later one after a recovery
+    /// The latest committed topology on this node. The one in its directory is newer after a recovery
     /// from a meta replica that was behind.
     Topology topology() {
         Topology own = local.current();

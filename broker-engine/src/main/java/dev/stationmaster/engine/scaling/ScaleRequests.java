@@ -146,7 +146,7 @@ final class ScaleRequests {
         return new ScaleReply(status(), moves, "", "");
     }
 
-    /// On any node, with the status as far as that node knows it.
+    /// On any node, with that node's view of the status.
     ScaleReply refused(String code, String error) {
         return new ScaleReply(status(), List.of(), code, error);
     }

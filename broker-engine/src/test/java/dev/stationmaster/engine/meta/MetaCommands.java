@@ -4,8 +4,8 @@ import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.util.List;
-/// Encoded commands of the meta group, for tests in other packages.
 
+/// Encoded commands of the meta group, for tests in other packages.
 public final class MetaCommands {
     private MetaCommands() {}
 

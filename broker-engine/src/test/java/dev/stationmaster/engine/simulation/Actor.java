@@ -2,8 +2,8 @@ package dev.stationmaster.engine.simulation;
 
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-/// A thread of the product. It runs one step after a random latency whenever it has work.
 
+/// A thread of the product. It runs one step after a random latency whenever it has work.
 final class Actor {
     static final long NEVER = Long.MAX_VALUE;
 
