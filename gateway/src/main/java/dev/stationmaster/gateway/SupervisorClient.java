@@ -71,6 +71,13 @@ public final class SupervisorClient {
                 .asString("");
     }
 
+    /// Sends one request of a failure drill and returns the reply.
+    public <T> T drill(Map<String, ?> fields, Class<T> replyType) {
+        Map<String, Object> request = new LinkedHashMap<>(fields);
+        request.put("op", "drill");
+        return Json.mapper().treeToValue(ask(request, Patience.READ), replyType);
+    }
+
     /// Makes this root's password, in the metadata and for the programs of who owns the data directory. Does nothing
     /// where no supervisor runs.
     public void maybeSetRootPassword(String password) {

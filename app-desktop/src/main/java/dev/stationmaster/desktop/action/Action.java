@@ -24,6 +24,10 @@ public enum Action {
     NODE_START(Glyph.PLAY, Guard.NONE, null, "node start {0}"),
     NODE_STOP(Glyph.STOP, Guard.CONFIRM, null, "node stop {0}"),
     NODE_KILL(Glyph.CROSS, Guard.CONFIRM, null, "node kill {0}"),
+    NODE_RESTART(Glyph.LIVE, Guard.CONFIRM, null, "node restart {0}"),
+    NODE_STEP_DOWN(Glyph.DOWN_RIGHT, Guard.NONE, null, "node step-down {0}"),
+    /// Its dialog asks for the options and describes the consequences.
+    DRILL(Glyph.TRIANGLE, Guard.NONE, null, "drill {0} {1*} --yes"),
     NODE_REPLACE(Glyph.LIVE, Guard.CONFIRM, null, "node replace {0} --yes"),
     DOCTOR_FIX(Glyph.CHECK, Guard.NONE, null, "doctor {0} --fix"),
     STATION_CREATE(Glyph.PLUS, Guard.NONE, KeyCode.N, "station create {0}"),
@@ -123,13 +127,16 @@ public enum Action {
                 || this == NODE_START
                 || this == NODE_STOP
                 || this == NODE_KILL
+                || this == NODE_RESTART
+                || this == DRILL
                 || this == NODE_REPLACE;
     }
 
     /// Whether the console can do it only for a local cluster. The gateway relays the commands for single nodes.
     public boolean needsDataDirectory() {
         return isLocal()
-                && !List.of(NODE_START, NODE_STOP, NODE_KILL, NODE_REPLACE).contains(this);
+                && !List.of(NODE_START, NODE_STOP, NODE_KILL, NODE_RESTART, NODE_REPLACE)
+                        .contains(this);
     }
 
     /// Whether it is offered to somebody. The gateway has the last word, and knows more where the stations are not
@@ -141,7 +148,7 @@ public enum Action {
             case OPEN, MESSAGES_EXPORT -> true;
             case BACKUP, RESTORE -> rights.kind() == UserKind.ROOT;
             // They connect to the brokers, which no other user of the console does.
-            case SAMPLE_START, ORDER_CHECK -> rights.kind() == UserKind.ROOT;
+            case SAMPLE_START, ORDER_CHECK, DRILL -> rights.kind() == UserKind.ROOT;
             case USER_PASSWORD -> rights.kind() == UserKind.ROOT || on.isEmpty() || on.contains(rights.user());
             case CLUSTER_STOP,
                     CLUSTER_RESTART,
@@ -150,6 +157,8 @@ public enum Action {
                     NODE_START,
                     NODE_STOP,
                     NODE_KILL,
+                    NODE_RESTART,
+                    NODE_STEP_DOWN,
                     NODE_REPLACE,
                     NOTIFY,
                     DOCTOR_FIX,

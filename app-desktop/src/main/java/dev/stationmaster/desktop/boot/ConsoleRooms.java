@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.drill.LocalDrills;
 import dev.stationmaster.desktop.feature.activity.ActivityModel;
 import dev.stationmaster.desktop.feature.activity.ActivityScreen;
 import dev.stationmaster.desktop.feature.backup.BackupCommands;
@@ -19,6 +20,8 @@ import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersScreen;
 import dev.stationmaster.desktop.feature.doctor.DoctorModel;
 import dev.stationmaster.desktop.feature.doctor.DoctorPane;
+import dev.stationmaster.desktop.feature.drill.DrillsModel;
+import dev.stationmaster.desktop.feature.drill.DrillsScreen;
 import dev.stationmaster.desktop.feature.firstrun.FirstRunModel;
 import dev.stationmaster.desktop.feature.firstrun.FirstRunScreen;
 import dev.stationmaster.desktop.feature.groups.GroupModel;
@@ -93,6 +96,7 @@ public final class ConsoleRooms {
     private final StationScreens stationScreens;
     private final ClusterScreen.Beginning beginning;
     private final UpgradeModel upgrade;
+    private final DrillsModel drills;
     private final ShellView shell;
     private FirstRunModel firstRun;
     private LocalCluster.@Nullable Running running;
@@ -124,6 +128,11 @@ public final class ConsoleRooms {
         this.stationScreens = new StationScreens(desk, stationDeeds::edit, clock);
         this.firstRun = newFirstRun();
         this.upgrade = new UpgradeModel(local, this::localData, session::link, runner, clock);
+        this.drills = new DrillsModel(
+                session::link,
+                () -> session.dataDirectory().map(data -> new LocalDrills(data, session.link())),
+                runner,
+                clock);
         this.beginning = new ClusterScreen.Beginning(
                 new FirstStepsModel(session, shellModel, preferences, runner, clock),
                 new SampleModel(
@@ -263,6 +272,7 @@ public final class ConsoleRooms {
         return switch (place) {
             case Place.FirstRun() -> new FirstRunScreen(desk, life, firstRun, stationScreens::showSent);
             case Place.Cluster() -> cluster(life);
+            case Place.Drills() -> new DrillsScreen(desk, life, drills);
             case Place.Stations() -> new StationsScreen(desk, life, stations, stationDeeds, this::nodes);
             case Place.Station station -> stationScreens.overview(station, life);
             case Place.Messages messages -> stationScreens.messages(messages, life);

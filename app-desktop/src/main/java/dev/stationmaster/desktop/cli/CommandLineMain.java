@@ -62,6 +62,7 @@ import tools.jackson.databind.json.JsonMapper;
             DefinitionsCommand.class,
             DeleteCommand.class,
             BenchCommand.class,
+            DrillCommand.class,
             SampleCommand.class,
             CheckCommand.class
         })
@@ -69,7 +70,7 @@ public final class CommandLineMain extends CommandGroup {
     static final JsonMapper JSON = JsonMapper.builder().build();
 
     /// Words of the contract that are not built yet.
-    private static final List<String> PLANNED = List.of("drill", "scenario");
+    private static final List<String> PLANNED = List.of("scenario");
 
     /// @return the exit code
     public static int run(String[] words, PrintStream out, PrintStream err) {

@@ -3,7 +3,10 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
 import dev.stationmaster.desktop.cluster.NodeService;
+import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.gateway.api.ClusterEndpoints;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,6 +41,32 @@ final class NodeCommand extends CommandGroup {
             @Mixin Common common,
             @Parameters(paramLabel = "NODE", description = "Node number, starting at 1.") int node) {
         return act(common, node, "start", "started");
+    }
+
+    @Command(
+            name = "restart",
+            mixinStandardHelpOptions = true,
+            description = "Stop a node gracefully and start it again.")
+    int restart(
+            @Mixin Common common,
+            @Parameters(paramLabel = "NODE", description = "Node number, starting at 1.") int node) {
+        LocalSupervisor.require(common.data()).node("node-stop", node);
+        return act(common, node, "start", "restarted");
+    }
+
+    @Command(
+            name = "step-down",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Transfer a node's leaderships to other nodes. It gets none back by rebalancing for a minute.")
+    int stepDown(
+            @Mixin Remote remote,
+            @Parameters(paramLabel = "NODE", description = "Node number, starting at 1.") int node) {
+        try (ApiClient api = remote.connect()) {
+            api.execute(ClusterEndpoints.CHANGE_NODE.call(node, "step-down"));
+        }
+        remote.report(Map.of("ok", true, "node", node), "Node " + node + " stepped down.");
+        return 0;
     }
 
     @Command(

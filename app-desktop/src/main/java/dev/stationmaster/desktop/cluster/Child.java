@@ -9,10 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// A started process of ours. Its stdin is a pipe that nobody writes to: when we die it closes, and the child ends
+/// A started process of ours. Its stdin is a pipe that only we hold: when we die it closes, and the child ends
 /// itself. Its first line on stdout says that it is ready or why not. Thread-safe.
 final class Child {
     private static final int FIRST_LINE_BYTES_MAX = 64 << 10;
@@ -90,6 +91,22 @@ final class Child {
             process.getOutputStream().close();
         } catch (IOException notClosed) {
             process.toHandle().destroy();
+        }
+    }
+
+    /// Whether it is a node that carries out [#sendCommand]; those of earlier releases ignore their input.
+    boolean readsCommands() {
+        return ready.state() == Future.State.SUCCESS
+                && ready.resultNow().path("readsCommands").asBoolean(false);
+    }
+
+    /// Writes a line to its stdin. Does nothing if it is ending.
+    void sendCommand(String line) {
+        try {
+            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+            process.getOutputStream().flush();
+        } catch (IOException _) {
+            // The pipe is closed only when the process ends.
         }
     }
 

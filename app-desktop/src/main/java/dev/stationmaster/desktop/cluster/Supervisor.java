@@ -60,6 +60,7 @@ public final class Supervisor {
     private final Programs programs;
     private final Installation installation;
     private final AtomicBoolean restarting = new AtomicBoolean();
+    private final DrillRequests drills = new DrillRequests(restarting);
     private final SupervisorLoop loop = new SupervisorLoop();
     private final long startedNanos = System.nanoTime();
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -141,6 +142,7 @@ public final class Supervisor {
             }
             Cluster made = cluster;
             if (made != null) {
+                drills.onClusterStopping();
                 made.scaler().close();
                 stopAll(List.of(made.gateway()), GATEWAY_STOP_PATIENCE);
                 stopAll(made.nodes().values(), NODE_STOP_PATIENCE);
@@ -475,6 +477,7 @@ public final class Supervisor {
             case "node-replace" -> replace(made, request);
             case "node-replace-plan" ->
                 Map.of("ok", true, "message", made.replacement().describe(number(made, request)));
+            case "drill" -> drills.handle(request, () -> drillTarget(made));
             case "root-password" -> {
                 String password = request.path("password").asString("");
                 Secrets.requirePassword(options, password);
@@ -489,7 +492,7 @@ public final class Supervisor {
                 throw ClusterException.failed(
                         "SM-USAGE",
                         "unknown operation '" + op
-                                + "' (expected: status, restart, scale, node-kill, node-stop, node-start, node-replace, node-replace-plan, root-password or stop)");
+                                + "' (expected: status, restart, scale, node-kill, node-stop, node-start, node-replace, node-replace-plan, drill, root-password or stop)");
         };
     }
 
@@ -515,13 +518,14 @@ public final class Supervisor {
         if (!state.equals("running")) {
             throw ClusterException.failed(Scaler.CODE, "cannot scale while the cluster is " + state);
         }
+        drills.requireIdle();
         return made.scaler().scale(Json.mapper().convertValue(request.withObject("change"), ScaleChange.class));
     }
 
     private SupervisorStatus restart(Cluster made) {
         made.scaler().requireIdle();
         if (!restarting.compareAndSet(false, true)) {
-            throw ClusterException.failed("SM-RESTART", "a restart is already in progress");
+            throw ClusterException.failed("SM-RESTART", "a restart or a drill is already in progress");
         }
         try {
             RollingRestart.requireWhole(status(made));
@@ -531,6 +535,20 @@ public final class Supervisor {
         } finally {
             restarting.set(false);
         }
+    }
+
+    private NodeFault.Cluster drillTarget(Cluster made) {
+        Map<Integer, Child> children = onLoop(() -> {
+            Map<Integer, Child> ready = new LinkedHashMap<>();
+            made.nodes()
+                    .forEach((number, node) -> node.child()
+                            .filter(_ -> running && node.state() == Supervised.State.HEALTHY)
+                            .ifPresent(child -> ready.put(number, child)));
+            return ready;
+        });
+        NodeProcesses nodes = new NodeProcesses(made.members());
+        return new NodeFault.Cluster(
+                made.plan(), nodes, made.replacement(), children, node -> endNode(nodes.process(node), true));
     }
 
     private static Supervised node(Cluster made, JsonNode request) {
@@ -597,7 +615,7 @@ public final class Supervisor {
         // Scaling waits for all nodes, so a lost disk must be replaceable during it.
         if (restarting.get() && made.scaler().progress().isEmpty()) {
             throw ClusterException.failed(
-                    "SM-RESTART", "a rolling restart is in progress; replace the node when it has finished");
+                    "SM-RESTART", "a rolling restart or a drill is in progress; replace the node when it has finished");
         }
         made.replacement().replace(number(made, request));
         HealthProbe.awaitInSync(status(made).nodes(), () -> stopping);

@@ -45,6 +45,7 @@ import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -59,7 +60,14 @@ public interface ConsoleLink {
         KILL,
         STOP,
         START,
-        REPLACE
+        REPLACE,
+        RESTART,
+        STEP_DOWN;
+
+        /// The name in the API and on the command line.
+        public String id() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     /// What can be done to a job that has not ended.

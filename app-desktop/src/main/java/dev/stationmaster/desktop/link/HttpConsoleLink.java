@@ -103,7 +103,7 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
 
     @Override
     public void node(int node, NodeAction action) {
-        api.execute(ClusterEndpoints.CHANGE_NODE.call(node, action.name().toLowerCase(Locale.ROOT)));
+        api.execute(ClusterEndpoints.CHANGE_NODE.call(node, action.id()));
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -46,10 +47,20 @@ public final class StationClient implements AutoCloseable {
     }
 
     public static StationClient connect(ConnectView view, Credentials own) throws InterruptedException {
+        return connect(view, own, servers(view, own, _ -> true));
+    }
+
+    /// Connects only to the brokers whose address is accepted, also when it reconnects.
+    public static StationClient connect(ConnectView view, Credentials own, Predicate<String> addresses)
+            throws InterruptedException {
+        return connect(view, own, servers(view, own, addresses).ignoreDiscoveredServers());
+    }
+
+    private static StationClient connect(ConnectView view, Credentials own, Options.Builder servers)
+            throws InterruptedException {
         String user = own.user();
         String id = UUID.randomUUID().toString();
-        Options.Builder options = servers(view, own)
-                .userInfo(user, own.password())
+        Options.Builder options = servers.userInfo(user, own.password())
                 .connectionName(id + "::" + user)
                 .connectionTimeout(Patience.READ)
                 .reconnectWait(RECONNECT_WAIT)
@@ -68,15 +79,17 @@ public final class StationClient implements AutoCloseable {
         }
     }
 
-    private static Options.Builder servers(ConnectView view, Credentials own) {
+    private static Options.Builder servers(ConnectView view, Credentials own, Predicate<String> addresses) {
         if (view.tls() == null) {
             return new Options.Builder()
                     .servers(view.clients().stream()
+                            .filter(addresses)
                             .map(client -> client.contains("://") ? client : "nats://" + client)
                             .toArray(String[]::new));
         }
         return new Options.Builder()
                 .servers(view.clients().stream()
+                        .filter(addresses)
                         .map(client -> "tls://" + tlsAddress(client, view, own))
                         .toArray(String[]::new))
                 // The mode that both resolves a name and keeps it for the certificate check.

@@ -13,6 +13,9 @@ public sealed interface Place {
 
     record Cluster() implements Place {}
 
+    /// Failure drills.
+    record Drills() implements Place {}
+
     record Stations() implements Place {}
 
     record Station(String name) implements Place {}
@@ -111,6 +114,7 @@ public sealed interface Place {
     default Entry entry() {
         return switch (this) {
             case FirstRun(), Cluster() -> Entry.CLUSTER;
+            case Drills() -> Entry.CLUSTER;
             case Stations() -> Entry.STATIONS;
             case Station(var _) -> Entry.STATIONS;
             case Messages(var _, var _, var _, var _) -> Entry.STATIONS;
@@ -132,6 +136,7 @@ public sealed interface Place {
     /// The place that this one is a part of; itself at the top.
     default Place up() {
         return switch (this) {
+            case Drills() -> new Cluster();
             case Station(var _) -> new Stations();
             case Messages(var station, var _, var _, var _) -> new Station(station);
             case Group(var _, var _) -> new Groups();
@@ -149,6 +154,7 @@ public sealed interface Place {
         Address address = switch (this) {
             case FirstRun() -> Address.of("first-run");
             case Cluster() -> Address.of("cluster");
+            case Drills() -> Address.of("drills");
             case Stations() -> Address.of("stations");
             case Station(var name) -> Address.of("stations", name);
             case Messages(var station, var partition, var from, var where) -> {
@@ -196,6 +202,7 @@ public sealed interface Place {
             case 1 ->
                 switch (path.getFirst()) {
                     case "cluster" -> Optional.of(new Cluster());
+                    case "drills" -> Optional.of(new Drills());
                     case "stations" -> Optional.of(new Stations());
                     case "groups" -> Optional.of(new Groups());
                     case "dead-letters" ->

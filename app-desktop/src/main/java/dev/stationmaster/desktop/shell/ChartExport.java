@@ -23,15 +23,15 @@ import javafx.stage.FileChooser;
 import javax.imageio.ImageIO;
 
 /// Saves charts as PNG or CSV files, in the background.
-final class ChartExport {
+public final class ChartExport {
     private final Desk desk;
 
-    ChartExport(Desk desk) {
+    public ChartExport(Desk desk) {
         this.desk = desk;
     }
 
     /// Asks for a file with the system's save dialog, which also confirms overwriting.
-    static Optional<Path> showSaveDialog(Node owner, String name, String extension) {
+    public static Optional<Path> showSaveDialog(Node owner, String name, String extension) {
         FileChooser chooser = new FileChooser();
         chooser.setInitialFileName(name.replaceAll("[^\\p{L}\\p{N}._-]", "_") + "." + extension);
         chooser.getExtensionFilters()
@@ -44,7 +44,11 @@ final class ChartExport {
         save(file, _ -> ChartCsv.of(charts).getBytes(StandardCharsets.UTF_8));
     }
 
-    void savePng(Node charts, Path file) {
+    public void saveText(String text, Path file) {
+        save(file, _ -> text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void savePng(Node charts, Path file) {
         SnapshotParameters parameters = new SnapshotParameters();
         parameters.setFill(desk.theme().palette().get("surface"));
         Image image = charts.snapshot(parameters, null);

@@ -12,10 +12,7 @@ import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.gateway.contract.ClusterView;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -72,6 +69,7 @@ final class StatusBar extends HBox {
             return;
         }
         state.best().ifPresent(view -> figures(view, ShellModel.health(state), ShellModel.trouble(state)));
+        ports.setVisible(ShellModel.isCurrent(state));
         figures.setOpacity(ShellModel.isCurrent(state) ? 1 : 0.55);
     }
 
@@ -100,7 +98,7 @@ final class StatusBar extends HBox {
         inFigure.setText(floor + Figures.rate(totals.inPerSecond()));
         outFigure.setText(floor + Figures.rate(totals.outPerSecond()));
         lagFigure.setText(Figures.count(totals.lag()));
-        ports.setText(ports(view));
+        ports.setText(health.equals("unknown") ? NO_PORTS : String.join(" ", OpenPorts.of(view)));
     }
 
     private static void see(Node node, boolean isSeen) {
@@ -123,21 +121,6 @@ final class StatusBar extends HBox {
         button.setAccessibleText(place.entry().label());
         button.setOnAction(event -> desk.navigator().go(place));
         return button;
-    }
-
-    private static String ports(ClusterView view) {
-        Set<String> numbers = new LinkedHashSet<>();
-        view.nodes().stream().limit(1).forEach(node -> numbers.add(port(node.client())));
-        view.services().forEach(service -> service.ports().forEach(port -> numbers.add(String.valueOf(port))));
-        view.nodes().stream().limit(1).forEach(node -> {
-            numbers.add(port(node.websocket()));
-            numbers.add(port(node.monitor()));
-        });
-        return numbers.stream().filter(number -> !number.isEmpty()).collect(Collectors.joining(" "));
-    }
-
-    private static String port(String address) {
-        return address.substring(address.lastIndexOf(':') + 1);
     }
 
     private void showTasks() {

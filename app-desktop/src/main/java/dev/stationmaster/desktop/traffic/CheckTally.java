@@ -2,10 +2,14 @@ package dev.stationmaster.desktop.traffic;
 
 import dev.stationmaster.gateway.OrderJudge;
 import dev.stationmaster.gateway.contract.OrderFinding;
+import io.nats.client.Message;
+import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
 
 /// What became of numbered messages, as those who got them tell. Thread-safe.
 public final class CheckTally {
@@ -17,19 +21,30 @@ public final class CheckTally {
     private final Map<Integer, Place> places = new HashMap<>();
     private final BitSet storedTwice = new BitSet();
     private final BitSet deliveredAgain = new BitSet();
+    private final BitSet deliveredLate = new BitSet();
+    private final Map<Integer, Long> highestDelivered = new HashMap<>();
     /// Members tell in an order of their own, so this one is asked for keys alone.
     private final OrderJudge judge = new OrderJudge((partition, first, last) -> true);
 
-    private final int messages;
     private long lastNanos;
     private long longestPauseNanos;
 
-    /// @param messages that are sent, numbered from 0
-    CheckTally(int messages) {
-        this.messages = messages;
+    /// Counts and acknowledges a message whose payload is its number.
+    ///
+    /// @param keys the partition key of each number, `""` for none
+    /// @return whether the number arrived for the first time
+    public boolean accept(Message message, String member, int partition, IntFunction<String> keys) {
+        int number = Integer.parseInt(new String(message.getData(), StandardCharsets.US_ASCII));
+        long sequence = message.metaData().streamSequence();
+        long deliveries = message.metaData().deliveredCount();
+        boolean isNew =
+                delivered(number, partition, sequence, deliveries, member, keys.apply(number), System.nanoTime());
+        settled(partition, sequence, member, System.nanoTime());
+        message.ack();
+        return isNew;
     }
 
-    synchronized void delivered(
+    synchronized boolean delivered(
             int number, int partition, long sequence, long deliveries, String member, String key, long nowNanos) {
         Place place = new Place(partition, sequence);
         Place before = places.putIfAbsent(number, place);
@@ -43,18 +58,18 @@ public final class CheckTally {
         seen.set(number);
         judge.delivered(
                 partition, sequence, (int) deliveries, member, key.isEmpty() ? null : key, nowNanos / 1_000_000);
+        if (before == null && deliveries == 1 && highestDelivered.merge(partition, sequence, Math::max) > sequence) {
+            deliveredLate.set(number);
+        }
+        return before == null;
     }
 
     synchronized void settled(int partition, long sequence, String member, long nowNanos) {
         judge.settled(partition, sequence, member, nowNanos / 1_000_000);
     }
 
-    synchronized int seen() {
+    public synchronized int seen() {
         return seen.cardinality();
-    }
-
-    synchronized boolean isComplete() {
-        return seen.cardinality() == messages;
     }
 
     /// Nothing new for so long.
@@ -62,19 +77,34 @@ public final class CheckTally {
         return nowNanos - lastNanos > nanos;
     }
 
-    synchronized Numbers lost() {
+    /// @param messages that were acknowledged, numbered from 0
+    public synchronized Numbers lost(int messages) {
         BitSet lost = new BitSet(messages);
         lost.set(0, messages);
         lost.andNot(seen);
         return Numbers.of(lost);
     }
 
-    synchronized Numbers storedTwice() {
+    public synchronized Numbers storedTwice() {
         return Numbers.of(storedTwice);
     }
 
-    synchronized Numbers deliveredAgain() {
+    public synchronized Numbers deliveredAgain() {
         return Numbers.of(deliveredAgain);
+    }
+
+    /// Messages that were stored behind a later one of their partition, or first delivered after one. Meaningful only
+    /// for one member and a producer that waits for each ack.
+    public synchronized Numbers outOfOrder() {
+        BitSet late = (BitSet) deliveredLate.clone();
+        Map<Integer, Long> lowestLater = new HashMap<>();
+        for (int number = seen.length() - 1; number >= 0; number = seen.previousSetBit(number - 1)) {
+            Place place = Objects.requireNonNull(places.get(number));
+            if (lowestLater.merge(place.partition, place.sequence, Math::min) < place.sequence) {
+                late.set(number);
+            }
+        }
+        return Numbers.of(late);
     }
 
     synchronized long longestPauseMillis() {

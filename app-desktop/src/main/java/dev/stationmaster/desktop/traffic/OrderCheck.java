@@ -91,7 +91,7 @@ public final class OrderCheck implements AutoCloseable {
     private final ConsoleLink link;
     private final Shape shape;
     private final String station = "check-" + Long.toString(System.nanoTime(), 36);
-    private final CheckTally tally;
+    private final CheckTally tally = new CheckTally();
     private final Set<OrderFinding> findings = new LinkedHashSet<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
@@ -103,7 +103,6 @@ public final class OrderCheck implements AutoCloseable {
     public OrderCheck(ConsoleLink link, Shape shape) {
         this.link = link;
         this.shape = shape;
-        this.tally = new CheckTally(shape.messages);
     }
 
     public Report run(Progress progress) throws InterruptedException {
@@ -153,7 +152,7 @@ public final class OrderCheck implements AutoCloseable {
     private Report watch(Progress progress) throws InterruptedException {
         Integer killed = null;
         long begun = System.nanoTime();
-        while (!tally.isComplete() && failure.get() == null) {
+        while (tally.seen() < shape.messages && failure.get() == null) {
             long now = System.nanoTime();
             if (now - begun > SILENCE_MAX.toNanos() && tally.isSilentFor(SILENCE_MAX.toNanos(), now)) {
                 break;
@@ -176,7 +175,7 @@ public final class OrderCheck implements AutoCloseable {
                 .collect(Collectors.groupingBy(OrderFinding::kind, TreeMap::new, Collectors.counting()));
         return new Report(
                 shape.messages,
-                tally.lost(),
+                tally.lost(shape.messages),
                 tally.storedTwice(),
                 tally.deliveredAgain(),
                 Guarantee.of(tally.seen(), shape.members, shape.isStrict ? 1 : -1, counts.keySet()),
@@ -271,25 +270,14 @@ public final class OrderCheck implements AutoCloseable {
         while (!Thread.interrupted()) {
             for (Map.Entry<Integer, JetStreamSubscription> entry : subscriptions.entrySet()) {
                 for (Message message : entry.getValue().fetch(shape.isStrict ? 1 : BATCH, FETCH_WAIT)) {
-                    take(message, member, entry.getKey());
+                    tally.accept(message, member, entry.getKey(), this::key);
                 }
             }
         }
     }
 
-    private void take(Message message, String member, int partition) {
-        int number = Integer.parseInt(new String(message.getData(), StandardCharsets.US_ASCII));
-        long sequence = message.metaData().streamSequence();
-        tally.delivered(
-                number,
-                partition,
-                sequence,
-                message.metaData().deliveredCount(),
-                member,
-                shape.keys == 0 ? "" : "key " + number % shape.keys,
-                System.nanoTime());
-        tally.settled(partition, sequence, member, System.nanoTime());
-        message.ack();
+    private String key(int number) {
+        return shape.keys == 0 ? "" : "key " + number % shape.keys;
     }
 
     /// Starts the killed node again and deletes the station, also after a failure or a cancellation.

@@ -130,7 +130,7 @@ class CommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"drill", "scenario run"})
+    @ValueSource(strings = {"scenario run"})
     void wordsThatAreNotBuiltYetSaySo(String words) {
         assertThat(run(words)).isEqualTo(1);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("is not available in this release");

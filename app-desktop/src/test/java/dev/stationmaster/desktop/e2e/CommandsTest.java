@@ -37,6 +37,7 @@ class CommandsTest {
             Action.OPEN,
             Action.LETTERS_KEEP,
             Action.CLUSTER_REBALANCE,
+            Action.NODE_STEP_DOWN,
             Action.BACKUP,
             Action.RESTORE);
 

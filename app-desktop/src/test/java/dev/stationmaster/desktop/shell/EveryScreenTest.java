@@ -5,14 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.control.CanvasControl;
+import dev.stationmaster.desktop.control.DiagramView;
 import dev.stationmaster.desktop.control.JourneyChart;
 import dev.stationmaster.desktop.control.LanesChart;
 import dev.stationmaster.desktop.control.LineChart;
 import dev.stationmaster.desktop.control.RailwayMap;
 import dev.stationmaster.desktop.feature.cluster.ClusterScreen;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.gateway.contract.GroupsView;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,6 +53,7 @@ class EveryScreenTest extends WindowTest {
 
     private static final List<Place> PLACES = List.of(
             new Place.Cluster(),
+            new Place.Drills(),
             new Place.Stations(),
             new Place.Station("orders"),
             Place.Messages.newest("orders"),
@@ -70,8 +74,9 @@ class EveryScreenTest extends WindowTest {
 
     /// TestFX looks for it in the class itself.
     @Start
-    void start(Stage stage) {
+    void start(Stage stage) throws IOException {
         open(stage);
+        rooms.desk().session().setDataDirectory(PreviewDrills.dataDirectory(folder));
     }
 
     /// One visit for all checks: opening a screen costs more than any of them.
@@ -92,7 +97,8 @@ class EveryScreenTest extends WindowTest {
         }
         assertThat(faults).isEmpty();
         assertThat(chartKinds)
-                .containsExactlyInAnyOrder(LineChart.class, LanesChart.class, JourneyChart.class, RailwayMap.class);
+                .containsExactlyInAnyOrder(
+                        LineChart.class, LanesChart.class, JourneyChart.class, RailwayMap.class, DiagramView.class);
     }
 
     private void whatCanBeUsedOrSeenHasAName(Place place) {
@@ -252,7 +258,7 @@ class EveryScreenTest extends WindowTest {
                 .contains("act-connect")
                 .allMatch(
                         id -> id.matches(
-                                "logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|messages-columns|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
+                                "banner-partitions|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|messages-columns|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
                                         + "|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.LongNames;
+import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
@@ -53,6 +54,7 @@ class TruncatedTextTest {
         link.wounded = true;
         try (OffscreenConsole opened = new OffscreenConsole(LongNames.of(link), folder)) {
             console = opened;
+            console.desk().session().setDataDirectory(PreviewDrills.dataDirectory(folder));
             // Notices cover the screen for a few seconds by design.
             console.act(() -> console.desk().notices().node().setVisible(false));
             for (Place place : places()) {
@@ -63,7 +65,7 @@ class TruncatedTextTest {
                         .map(fault -> fault.getValue() + ": " + fault.getKey())
                         .collect(Collectors.joining("\n")))
                 .isEmpty();
-        assertThat(dialogs).containsAll(OTHER_DIALOGS).hasSizeGreaterThan(10);
+        assertThat(dialogs).containsAll(OTHER_DIALOGS).contains("act-drill").hasSizeGreaterThan(10);
     }
 
     private static List<Place> places() throws ReflectiveOperationException {

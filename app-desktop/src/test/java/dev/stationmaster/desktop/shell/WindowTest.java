@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.shell;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.boot.ConsoleRooms;
@@ -14,7 +15,9 @@ import dev.stationmaster.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.TraversalDirection;
 import javafx.scene.control.TableView;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +30,8 @@ import org.testfx.framework.junit5.ApplicationExtension;
 @ExtendWith(ApplicationExtension.class)
 @IntegrationTest
 public abstract class WindowTest {
+    private static final int TAB_STOPS_MAX = 100;
+
     @TempDir
     static Path folder;
 
@@ -61,6 +66,17 @@ public abstract class WindowTest {
     protected static void seen(FxRobot robot, String id) {
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> robot.lookup(id).tryQuery().isPresent());
+    }
+
+    /// Follows the Tab order without the cost of a key event for each stop.
+    protected static void tabTo(FxRobot robot, String id) {
+        Node wanted = robot.lookup(id).query();
+        robot.interact(() -> {
+            for (int stops = 0; stops < TAB_STOPS_MAX && !wanted.isFocused(); stops++) {
+                wanted.getScene().getFocusOwner().requestFocusTraversal(TraversalDirection.NEXT);
+            }
+        });
+        assertThat(wanted.isFocused()).as("Tab reaches %s", id).isTrue();
     }
 
     /// A table once it has rows.

@@ -48,6 +48,7 @@ public final class NodeMain {
         ready.put("monitor", config.host() + ":" + node.monitorPort());
         ready.put("cluster", config.peerHost() + ":" + config.ports().cluster());
         ready.put("link", config.peerHost() + ":" + config.ports().link());
+        ready.put("readsCommands", true);
         return new Program.Running(node, ready);
     }
 

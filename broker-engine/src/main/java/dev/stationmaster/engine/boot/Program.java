@@ -76,7 +76,7 @@ final class Program {
         CountDownLatch stop = new CountDownLatch(1);
         CountDownLatch stopped = new CountDownLatch(1);
         if (supervised) {
-            ParentWatch.start(System.in, stop::countDown);
+            ParentWatch.start(System.in, SupervisorCommands::run, stop::countDown);
         }
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(

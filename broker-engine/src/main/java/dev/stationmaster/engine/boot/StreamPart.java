@@ -37,6 +37,7 @@ import dev.stationmaster.engine.nodeapi.LeaderFront;
 import dev.stationmaster.engine.nodeapi.MovesApi;
 import dev.stationmaster.engine.nodeapi.NodeApi;
 import dev.stationmaster.engine.nodeapi.RaftPage;
+import dev.stationmaster.engine.nodeapi.StepDownApi;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.scaling.ScaleApi;
@@ -91,6 +92,7 @@ final class StreamPart {
     private final Optional<ResentAcks> acks;
     private final HealthMonitor health;
     private final GroupReport report;
+    private final StepDownApi stepDowns = new StepDownApi();
 
     /// Empty where the nodes are fixed: in a bare broker.
     private final Optional<NodeTopology> topology;
@@ -202,7 +204,8 @@ final class StreamPart {
             first.addDuty(RowSweep.duty(open, Instant::now));
         });
         if (!isAlone() || topology.isPresent()) {
-            first.addDuty(LeaderBalancer.duty(groups(), this::mayLead, this::handOver, Ticker.system()));
+            first.addDuty(LeaderBalancer.duty(
+                    groups(), node -> mayLead(node) && !stepDowns.isRecent(node), this::handOver, Ticker.system()));
             stores.ifPresent(open -> first.addDuty(LostNodes.duty(open, this::lostNodes)));
             roster.ifPresent(open -> parts.timer().scheduleWithFixedDelay(() -> confirm(open), 5, 5, TimeUnit.SECONDS));
         }
@@ -270,6 +273,7 @@ final class StreamPart {
         if (!config.isBare()) {
             new FeedApi(parts.board(), config.serverName()).start(parts.timer());
         }
+        stepDowns.serve(parts.board(), groups(), group -> handOver(group, 0));
         new LeaderFront(first.router(), directory, groups()).start();
         new MovesApi(first.router(), first.moves()).start();
     }

@@ -178,6 +178,7 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
                         taken.add(fresh);
                         Heartbeat heartbeat = new Heartbeat(beat);
                         fresh.pipeline()
+                                .addLast("isolation", new IsolationFilter())
                                 .addLast("heartbeat", heartbeat)
                                 .addLast("codec", new LinkCodec())
                                 .addLast(

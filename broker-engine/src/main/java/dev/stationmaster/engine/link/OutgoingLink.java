@@ -134,6 +134,7 @@ final class OutgoingLink {
                     protected void initChannel(Channel fresh) {
                         Heartbeat heartbeat = new Heartbeat(beat);
                         fresh.pipeline()
+                                .addLast("isolation", new IsolationFilter())
                                 .addLast("heartbeat", heartbeat)
                                 .addLast("codec", new LinkCodec())
                                 .addLast("dialler", new Dialler(heartbeat));

@@ -17,7 +17,8 @@ public final class ClusterEndpoints {
             .or("whole")
             .means("With `brief`, `groups`, `partitions` and `events` are empty");
     public static final Parameter.Whole NODE = Parameter.count("node");
-    public static final Parameter.Text NODE_ACTION = Parameter.oneOf("action", "kill", "stop", "start", "replace");
+    public static final Parameter.Text NODE_ACTION =
+            Parameter.oneOf("action", "kill", "stop", "start", "replace", "restart", "step-down");
     public static final Parameter.Text AFTER =
             Parameter.text("after").means("Alternative to Last-Event-ID for clients that cannot set headers");
 
@@ -30,7 +31,7 @@ public final class ClusterEndpoints {
                     "/api/console/nodes/{node}/{action}",
                     MANAGE,
                     AuditEvent.of("node-{action}", "Node {node}: {action}", "node"))
-            .summary("Stop, kill or start a node, or replace its disk")
+            .summary("Stop, kill, start or restart a node, replace its disk, or transfer its leaderships")
             .parameters(NODE, NODE_ACTION)
             .returns(DoneView.class)
             .errors(400, 404, 406, 501);

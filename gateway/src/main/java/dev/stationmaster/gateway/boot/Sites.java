@@ -16,6 +16,7 @@ import dev.stationmaster.gateway.backup.MetadataTransfer;
 import dev.stationmaster.gateway.backup.RestorePlanner;
 import dev.stationmaster.gateway.broker.Brokers;
 import dev.stationmaster.gateway.cluster.ClusterQuery;
+import dev.stationmaster.gateway.cluster.NodeAdmin;
 import dev.stationmaster.gateway.cluster.NodesHistoryQuery;
 import dev.stationmaster.gateway.cluster.OverviewQuery;
 import dev.stationmaster.gateway.compat.ClientsQuery;
@@ -190,7 +191,7 @@ final class Sites {
                 .with(compatStations::addTo)
                 .with(new TagRoutes(stations, metadata)::addTo)
                 .with(monitoring::addTo)
-                .with(new ClusterRoutes(cluster, supervisor(), this::connect)::addTo)
+                .with(new ClusterRoutes(cluster, new NodeAdmin(supervisor(), brokers.internal()), this::connect)::addTo)
                 .with(new ScaleRoutes(supervisor(), new Moves(brokers.internal()))::addTo)
                 .with(stationRoutes(list, stations, deadLetters)::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)

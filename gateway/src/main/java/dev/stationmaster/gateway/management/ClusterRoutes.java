@@ -1,8 +1,8 @@
 package dev.stationmaster.gateway.management;
 
-import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.cluster.ClusterQuery;
+import dev.stationmaster.gateway.cluster.NodeAdmin;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.DoneView;
@@ -11,13 +11,13 @@ import java.util.function.Function;
 /// Serves the cluster and node endpoints of [ClusterEndpoints].
 public final class ClusterRoutes {
     private final ClusterQuery cluster;
-    private final SupervisorClient supervisor;
+    private final NodeAdmin nodes;
     private final Function<String, ConnectView> connect;
 
     /// @param connect returns the connection details for a user
-    public ClusterRoutes(ClusterQuery cluster, SupervisorClient supervisor, Function<String, ConnectView> connect) {
+    public ClusterRoutes(ClusterQuery cluster, NodeAdmin nodes, Function<String, ConnectView> connect) {
         this.cluster = cluster;
-        this.supervisor = supervisor;
+        this.nodes = nodes;
         this.connect = connect;
     }
 
@@ -34,7 +34,7 @@ public final class ClusterRoutes {
     }
 
     private DoneView changeNode(ApiRequest<Void> request) {
-        supervisor.node("node-" + ClusterEndpoints.NODE_ACTION.of(request), ClusterEndpoints.NODE.countOf(request));
+        nodes.run(ClusterEndpoints.NODE_ACTION.of(request), ClusterEndpoints.NODE.countOf(request));
         return DoneView.OK;
     }
 }

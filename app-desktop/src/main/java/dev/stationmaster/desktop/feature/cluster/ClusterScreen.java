@@ -54,7 +54,7 @@ public final class ClusterScreen implements Screen {
     public record Beginning(FirstStepsModel steps, SampleModel sample, Runnable sendFirst) {}
 
     /// @param missing nodes that can be started
-    private record Banner(ClusterModel.Sentence sentence, List<Integer> missing) {}
+    private record Banner(ClusterModel.Sentence sentence, List<Integer> missing, boolean affectsPartitions) {}
 
     private static final int ASKING_BEATS = 5;
     private static final double SERVICES_ROOM = 240;
@@ -77,6 +77,7 @@ public final class ClusterScreen implements Screen {
     private final Drawing headDrawing = new Drawing();
     private final Drawing servicesDrawing = new Drawing();
     private final TableView<EventView> events = Tables.table("cluster-events");
+    private final PlainScroll page;
     private final VBox root;
     private @Nullable Banner shown;
     private int beats;
@@ -113,13 +114,13 @@ public final class ClusterScreen implements Screen {
                         beginning.sample()::start,
                         Step.KILL,
                         this::killOne));
-        grid = new PartitionGrid(station -> desk.navigator().go(new Place.Station(station)));
+        grid = new PartitionGrid(life, station -> desk.navigator().go(new Place.Station(station)));
         VBox content = new VBox(12, banner, nodes(), lower());
         if (desk.session().local() && desk.actions().isOpen(Action.SAMPLE_START)) {
             content.getChildren().add(1, steps.node());
         }
         VBox.setVgrow(content.getChildren().getLast(), Priority.ALWAYS);
-        PlainScroll page = new PlainScroll(content);
+        page = new PlainScroll(content);
         page.setFitToHeight(true);
         StatePane<ClusterView> states = new StatePane<>(life, page, model.live(), Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);
@@ -140,9 +141,21 @@ public final class ClusterScreen implements Screen {
     @Override
     public List<Deed> deeds() {
         Stream<Deed> ofNodes = model.live().state().best().stream()
-                .flatMap(view -> view.nodes().stream())
-                .flatMap(node -> NodeCard.actions(node).stream().map(action -> deed(node.id(), action)));
+                .flatMap(view -> view.nodes().stream()
+                        .flatMap(node -> NodeCard.actions(node, view.nodes().size()).stream()
+                                .map(action -> deed(node.id(), action))));
         return Stream.concat(toolbar.commands().stream(), ofNodes).toList();
+    }
+
+    @Override
+    public void find() {
+        page.setVvalue(page.getVmax());
+        grid.focusFilter();
+    }
+
+    private void showAffectedPartitions() {
+        page.setVvalue(page.getVmax());
+        grid.showProblems();
     }
 
     /// The picture of the cluster comes without asking.
@@ -206,7 +219,7 @@ public final class ClusterScreen implements Screen {
         eventCard.setPrefWidth(480);
         eventCard.setMinWidth(240);
         grid.card().setMinWidth(450);
-        row.setMinHeight(160);
+        row.setMinHeight(240);
         return row;
     }
 
@@ -220,6 +233,7 @@ public final class ClusterScreen implements Screen {
                 List.of(trouble, all, state, facts),
                 () -> head.beside(healthPill(state, trouble, all), Labels.text(facts, "key-value")));
         boolean current = ShellModel.isCurrent(model.live().state());
+        grid.show(view, state.equals("unknown"));
         banner(view);
         steps.show(all);
         line.show(view.nodes(), current, model.busy(), clock.millis());
@@ -230,7 +244,6 @@ public final class ClusterScreen implements Screen {
                 .limit(1)
                 .toList();
         servicesDrawing.of(List.of(view.services(), doors, current), () -> services(view, current));
-        grid.show(view, state.equals("unknown"));
     }
 
     private static @Nullable Icon mark(EventView event) {
@@ -260,10 +273,11 @@ public final class ClusterScreen implements Screen {
     private void banner(ClusterView view) {
         ClusterModel.Sentence sentence = ClusterModel.sentence(view);
         List<Integer> missing = view.nodes().stream()
-                .filter(node -> NodeCard.actions(node).contains(NodeAction.START))
+                .filter(_ -> desk.actions().isOpen(Action.NODE_START))
+                .filter(node -> NodeCard.actions(node, view.nodes().size()).contains(NodeAction.START))
                 .map(ClusterView.Node::id)
                 .toList();
-        Banner next = new Banner(sentence, missing);
+        Banner next = new Banner(sentence, missing, grid.hasProblems());
         if (next.equals(shown)) {
             // One of its buttons may have the focus.
             return;
@@ -287,10 +301,15 @@ public final class ClusterScreen implements Screen {
                         t("cluster.start.node", node),
                         () -> model.act(node, NodeAction.START),
                         "link")));
+        if (next.affectsPartitions()) {
+            actions.getChildren()
+                    .add(Labels.button(
+                            "banner-partitions", t("cluster.filter.show"), this::showAffectedPartitions, "link"));
+        }
         TextFlow flow = new TextFlow(lead, rest);
         banner.setAccessibleText(view.sentence());
         banner.getChildren().setAll(flow);
-        if (actions.getChildren().size() > 1 && desk.actions().isOpen(Action.NODE_START)) {
+        if (actions.getChildren().size() > 1) {
             banner.getChildren().add(actions);
         }
     }
@@ -336,10 +355,12 @@ public final class ClusterScreen implements Screen {
             case STOP -> Action.NODE_STOP;
             case KILL -> Action.NODE_KILL;
             case REPLACE -> Action.NODE_REPLACE;
+            case RESTART -> Action.NODE_RESTART;
+            case STEP_DOWN -> Action.NODE_STEP_DOWN;
         };
         String consequence = switch (action) {
-            case START -> "";
-            case STOP, KILL ->
+            case START, STEP_DOWN -> "";
+            case STOP, KILL, RESTART ->
                 NodeOutage.describe(model.live().state(), node) + "\n\n" + known.text(".text", connections);
             case REPLACE -> known.text(".text", connections);
         };

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.Desk;
 import java.util.List;
@@ -60,17 +61,20 @@ final class ClusterToolbar {
         Button stopButton = desk.actions().button(stop);
         stopButton.setGraphic(new Icon(Glyph.STOP, 11));
         MenuButton manage = desk.actions().menuButton("cluster-manage", t("cluster.manage"), this::menuCommands);
+        Button drills = Labels.button("cluster-drills", t("cluster.drills"), this::openDrills);
         return new Node[] {
             startSample,
             stopSample,
             stopButton,
             desk.actions().leadingTo(Action.CLUSTER_RESTART, manage),
+            desk.actions().leadingTo(Action.DRILL, drills),
             desk.actions().button(create, "main")
         };
     }
 
     List<Deed> commands() {
-        return Stream.concat(Stream.of(create, stop, sample), menuCommands().stream())
+        Deed drill = Deed.of(Action.DRILL, List.of("kill-leader"), this::openDrills);
+        return Stream.concat(Stream.of(create, stop, sample, drill), menuCommands().stream())
                 .toList();
     }
 
@@ -94,6 +98,10 @@ final class ClusterToolbar {
                         Stream.of(restart.unless(desk.session().local() ? "" : t("cluster.local.only"))),
                         extensions.stream().flatMap(extension -> extension.commands().stream()))
                 .toList();
+    }
+
+    private void openDrills() {
+        desk.navigator().go(new Place.Drills());
     }
 
     private static void showWhile(Button button, ObservableValue<Boolean> condition) {

@@ -12,7 +12,6 @@ import dev.stationmaster.desktop.link.ConsoleLink.NodeAction;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Node;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.BiConsumer;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -45,14 +44,16 @@ final class NodeCard extends VBox {
     private final Label repairText = Labels.text("", "key-value", "tone-text-warn");
     private final Meter repairMeter = new Meter();
     private final VBox repair = new VBox(4, repairText, repairMeter);
-    private final HBox actions = Labels.row(10);
+    private final FlowPane actions = new FlowPane(10, 2);
     private final Tooltip why = new Tooltip();
     private final int id;
+    private final int clusterSize;
     private final BiConsumer<Integer, NodeAction> act;
     private final HBox head;
     private boolean narrow;
 
-    NodeCard(int id, BiConsumer<Integer, NodeAction> act, boolean mayAct) {
+    NodeCard(int id, int clusterSize, BiConsumer<Integer, NodeAction> act, boolean mayAct) {
+        this.clusterSize = clusterSize;
         actions.setVisible(mayAct);
         this.id = id;
         this.act = act;
@@ -66,6 +67,7 @@ final class NodeCard extends VBox {
         star.setAccessibleText(t("cluster.meta"));
         leads.setMinWidth(Region.USE_PREF_SIZE);
         second.setMinWidth(0);
+        actions.setMinWidth(0);
         leads.managedProperty().bind(leads.textProperty().isNotEmpty());
         repairText.setId("node-" + id + "-repair");
         repair.managedProperty().bind(repair.visibleProperty());
@@ -125,7 +127,7 @@ final class NodeCard extends VBox {
         meter(1, node.memoryBytes() == null ? null : node.memoryBytes() / MEMORY, Figures.bytes(node.memoryBytes()));
         meter(2, disk(node), Figures.bytes(node.diskBytes()));
         showRepair(NodeRepair.of(node).filter(_ -> current).orElse(null));
-        actions(actions(node), busy);
+        actions(actions(node, clusterSize), busy);
         String reason = node.reason().isEmpty() ? "" : ", " + node.reason();
         setAccessibleText(t("cluster.node", node.id()) + ", " + words + reason);
         why.setText(getAccessibleText());
@@ -139,10 +141,6 @@ final class NodeCard extends VBox {
         repairMeter.set(fraction == null ? 0 : fraction);
     }
 
-    boolean showsRepair() {
-        return repair.isVisible();
-    }
-
     static boolean serves(Node node) {
         return node.state().equals("healthy") || node.state().equals("degraded");
     }
@@ -153,12 +151,16 @@ final class NodeCard extends VBox {
     }
 
     /// What can be done to a node in its state.
-    static List<NodeAction> actions(Node node) {
+    static List<NodeAction> actions(Node node, int clusterSize) {
         if (node.state().equals("crashed")) {
             return List.of(NodeAction.START, NodeAction.REPLACE);
         }
-        boolean runs = serves(node)
-                || node.state().equals("starting")
+        if (serves(node)) {
+            return clusterSize == 1
+                    ? List.of(NodeAction.STOP, NodeAction.KILL, NodeAction.RESTART)
+                    : List.of(NodeAction.STOP, NodeAction.KILL, NodeAction.RESTART, NodeAction.STEP_DOWN);
+        }
+        boolean runs = node.state().equals("starting")
                 || node.state().equals("unreachable")
                 || node.state().equals("unknown");
         return runs ? List.of(NodeAction.STOP, NodeAction.KILL) : List.of(NodeAction.START);
@@ -173,7 +175,7 @@ final class NodeCard extends VBox {
     }
 
     private Button action(NodeAction action) {
-        String name = action.name().toLowerCase(Locale.ROOT);
+        String name = action.id();
         return Labels.button(
                 "act-node-" + id + "-" + name,
                 t("action.node-" + name + ".button"),

@@ -17,7 +17,6 @@ final class NodeLine extends Pane {
     private static final double ROOMY = 220;
     private static final double GAP = 12;
     private static final double HEIGHT = 172;
-    private static final double REPAIR_HEIGHT = 34;
     private static final double LINK_Y = 50;
 
     private final BiConsumer<Integer, NodeAction> act;
@@ -60,7 +59,7 @@ final class NodeLine extends Pane {
         cards.clear();
         links.clear();
         for (int i = 0; i < nodes.size(); i++) {
-            cards.add(new NodeCard(nodes.get(i).id(), act, mayAct));
+            cards.add(new NodeCard(nodes.get(i).id(), nodes.size(), act, mayAct));
             if (mayAct) {
                 cards.getLast().addToHead(logs.ofNode(nodes.get(i).id()));
             }
@@ -85,12 +84,15 @@ final class NodeLine extends Pane {
         if (count > 1) {
             gap = Math.clamp((getWidth() - width * count) / (count - 1), GAP, 62);
         }
-        // A narrow card tells its state in two lines.
-        double height = width < ROOMY ? HEIGHT + 18 : HEIGHT;
-        setPrefHeight(cards.stream().anyMatch(NodeCard::showsRepair) ? height + REPAIR_HEIGHT : height);
+        // The state and the actions of a narrow card wrap.
+        double height = HEIGHT;
+        for (NodeCard card : cards) {
+            card.narrow(width < ROOMY);
+            height = Math.max(height, card.prefHeight(Math.floor(width)));
+        }
+        setPrefHeight(Math.ceil(height));
         for (int i = 0; i < count; i++) {
             double x = Math.floor(i * (width + gap));
-            cards.get(i).narrow(width < ROOMY);
             cards.get(i).resizeRelocate(x, 0, Math.floor(width), getPrefHeight());
             if (i > 0) {
                 Line link = links.get(i - 1);

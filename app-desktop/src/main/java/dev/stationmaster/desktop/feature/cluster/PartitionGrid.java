@@ -8,33 +8,57 @@ import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
-import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Placement;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import javafx.geometry.Insets;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
 import javafx.scene.input.MouseButton;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /// Partitions by nodes: who leads, whose copy is in step, whose is not. Virtual.
 final class PartitionGrid {
     private final TableView<Placement> table = Tables.table("partition-grid");
     private final Label nothing = Labels.text("", "faint");
+    private final TextField filter = new TextField();
+    private final CheckBox onlyProblems = new CheckBox(t("cluster.filter.problems"));
     private final Card card;
+    private List<Placement> partitions = List.of();
+    private String emptyText = "";
     private List<Integer> nodes = List.of();
     private Set<Integer> silent = Set.of();
 
-    PartitionGrid(Consumer<String> openStation) {
+    PartitionGrid(Lifetime life, Consumer<String> openStation) {
+        filter.setId("partition-filter");
+        filter.setPromptText(t("cluster.filter"));
+        filter.setAccessibleText(t("cluster.filter"));
+        HBox.setHgrow(filter, Priority.ALWAYS);
+        onlyProblems.setId("partition-problems");
+        onlyProblems.setMinWidth(Region.USE_PREF_SIZE);
+        HBox filters = Labels.row(12, filter, onlyProblems);
+        filters.setPadding(new Insets(6, 13, 6, 13));
+        life.onChange(filter.textProperty(), this::showRows);
+        life.onChange(onlyProblems.selectedProperty(), this::showRows);
         card = Card.titled(
                         t("cluster.partitions"),
                         legend(Glyph.STAR, "tone-text", "cluster.copy.LEADER"),
                         legend(Glyph.DOT, "tone-text", "cluster.copy.IN_STEP"),
                         legend(Glyph.HALF, "tone-warn", "cluster.copy.CATCHING_UP"),
                         legend(Glyph.RING, "tone-bad", "cluster.copy.ABSENT"))
-                .with(table);
+                .with(new VBox(filters, table));
+        VBox.setVgrow(table, Priority.ALWAYS);
         table.setPlaceholder(nothing);
         table.setOnMouseClicked(event -> {
             Placement chosen = table.getSelectionModel().getSelectedItem();
@@ -64,16 +88,36 @@ final class PartitionGrid {
             columns();
         }
         // A view that names no Raft group is a brief one, or no broker has answered.
-        nothing.setText(view.groups().isEmpty() ? Figures.UNKNOWN : t("cluster.no.partitions"));
-        Tables.update(table, view.partitions(), placement -> placement.station() + "/" + placement.partition());
+        emptyText = view.groups().isEmpty() ? Figures.UNKNOWN : t("cluster.no.partitions");
+        partitions = view.partitions();
+        showRows();
+    }
+
+    boolean hasProblems() {
+        return partitions.stream().anyMatch(new PartitionFilter("", true, silent)::matches);
+    }
+
+    void showProblems() {
+        filter.clear();
+        onlyProblems.setSelected(true);
+        table.requestFocus();
+    }
+
+    void focusFilter() {
+        filter.requestFocus();
+    }
+
+    private void showRows() {
+        nothing.setText(partitions.isEmpty() ? emptyText : t("cluster.filter.none"));
+        PartitionFilter wanted = new PartitionFilter(filter.getText(), onlyProblems.isSelected(), silent);
+        Tables.update(
+                table,
+                partitions.stream().filter(wanted::matches).toList(),
+                placement -> placement.station() + "/" + placement.partition());
     }
 
     private void columns() {
-        table.getColumns()
-                .setAll(List.of(Tables.text(
-                        t("cluster.column.partition"),
-                        170,
-                        place -> StationName.of(place.station()) + " / " + place.partition())));
+        table.getColumns().setAll(List.of(Tables.text(t("cluster.column.partition"), 170, PartitionFilter::label)));
         for (int node : nodes) {
             table.getColumns().add(Tables.column(t("cluster.node", node), 86, (cell, place) -> {
                 ClusterModel.Copy copy = ClusterModel.copy(place, node, silent);
@@ -85,7 +129,7 @@ final class PartitionGrid {
                 .add(Tables.text(t("cluster.column.in"), 90, place -> Figures.rate(place.inPerSecond()), "figure"));
     }
 
-    private static javafx.scene.@org.jspecify.annotations.Nullable Node mark(ClusterModel.Copy copy) {
+    private static @Nullable Node mark(ClusterModel.Copy copy) {
         return switch (copy) {
             case LEADER -> new Icon(Glyph.STAR, 13, "tone-text");
             case IN_STEP -> new Icon(Glyph.DOT, 13, "tone-text");
@@ -96,7 +140,7 @@ final class PartitionGrid {
         };
     }
 
-    private static javafx.scene.Node legend(Glyph glyph, String tone, String key) {
+    private static Node legend(Glyph glyph, String tone, String key) {
         return Labels.row(5, new Icon(glyph, 10, tone), Labels.text(t(key), "key-value"));
     }
 }

@@ -118,6 +118,7 @@ public final class RatisLogs implements ReplicatedLogs {
                         .intercept(leaderCommits)
                         .intercept(new NoSnapshotWhileOpening(id -> id.equals(opening)))
                         .intercept(new RecipientCheck(names.peer(config.node()).getId()))
+                        .intercept(new IsolationCheck(names))
                         .intercept(new SenderCheck())
                         .intercept(new PeersOnly()));
         try {

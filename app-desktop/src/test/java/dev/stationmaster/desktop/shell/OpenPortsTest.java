@@ -1,0 +1,29 @@
+package dev.stationmaster.desktop.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.contract.ClusterView;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+class OpenPortsTest {
+    @Test
+    void portsOfANodeOrServiceThatIsDownAreNotListed() {
+        JsonNode json = Json.mapper().valueToTree(new PreviewLink().briefCluster());
+        ((ObjectNode) json.at("/nodes/0")).put("state", "healthy").put("client", "localhost:1001");
+        ((ObjectNode) json.at("/nodes/1")).put("state", "healthy").put("client", "localhost:1002");
+        ((ObjectNode) json.at("/services/1")).putArray("ports").add(1003);
+        assertThat(OpenPorts.of(Json.mapper().treeToValue(json, ClusterView.class)))
+                .contains("1001", "1003")
+                .doesNotContain("1002");
+
+        ((ObjectNode) json.at("/nodes/0")).put("state", "killed");
+        ((ObjectNode) json.at("/services/1")).put("state", "down");
+        assertThat(OpenPorts.of(Json.mapper().treeToValue(json, ClusterView.class)))
+                .contains("1002")
+                .doesNotContain("1001", "1003");
+    }
+}
