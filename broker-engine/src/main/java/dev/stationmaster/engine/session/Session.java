@@ -4,7 +4,6 @@ import dev.stationmaster.engine.auth.Credentials;
 import dev.stationmaster.engine.auth.Credentials.Proof;
 import dev.stationmaster.engine.auth.Inboxes;
 import dev.stationmaster.engine.auth.Permissions;
-import dev.stationmaster.engine.auth.Permissions.Responses;
 import dev.stationmaster.engine.auth.SubjectSpace;
 import dev.stationmaster.engine.auth.Verdict;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -20,7 +19,6 @@ import dev.stationmaster.engine.subject.SubjectPattern;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,6 +57,7 @@ public final class Session {
     private final Outbox outbox;
     private final ReadGate gate;
     private final ClientSubscriptions subscriptions;
+    private final SessionAccess access;
     private final KeepAlive keepAlive;
     private final OperationTimeout operationTimeout;
     private final ClientOpDecoder decoder;
@@ -76,8 +75,6 @@ public final class Session {
     private ClosedReason closedReason = ClosedReason.CLIENT_CLOSED;
     private long chunkMessages;
     private long chunkBytes;
-    /// Null where the permissions say all.
-    private @Nullable Inboxes inboxes;
 
     /// Written by the event loop, read by deliverers and reports.
     private volatile ConnectOptions options = ConnectOptions.DEFAULTS;
@@ -86,12 +83,6 @@ public final class Session {
     /// How it was let in; null before.
     private volatile Verdict.@Nullable Granted granted;
 
-    private volatile Permissions permissions = Permissions.ALL;
-    private volatile @Nullable ReplyPermits replyPermits;
-    /// Requests of other accounts, which may be answered there.
-    private final ReplyPermits answers;
-
-    private volatile SubjectSpace space = SubjectSpace.ALONE;
     private volatile long lastInboundNanos;
     private volatile long inMessages;
     private volatile long inBytes;
@@ -101,7 +92,7 @@ public final class Session {
         this.clientId = services.registry().nextId();
         this.services = services;
         this.transport = transport;
-        this.answers = new ReplyPermits(Responses.of(-1, Duration.ZERO), services.ticker());
+        this.access = new SessionAccess(services.ticker());
         this.nonce = services.authenticator().challenges() ? Nonce.next() : "";
         this.start = services.clock().now();
         this.startNanos = services.ticker().nanos();
@@ -135,7 +126,7 @@ public final class Session {
                     .schedule(
                             this::onAuthTimeout, services.limits().authTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } else {
-            services.authenticator().guest().ifPresent(guest -> restrict(guest.permissions(), guest.space()));
+            services.authenticator().guest().ifPresent(guest -> access.restrict(guest.permissions(), guest.space()));
             // Who never says CONNECT must not stay for ever.
             keepAlive.start(this);
         }
@@ -238,7 +229,7 @@ public final class Session {
                 said.lang(),
                 said.version(),
                 identity.user(),
-                space.account(),
+                access.space().account(),
                 stalls.get(),
                 subscriptions.added(),
                 tls(),
@@ -253,16 +244,7 @@ public final class Session {
 
     /// Puts a delivery into the outbox. Any thread.
     void send(Delivery delivery) {
-        ReplyPermits permits = replyPermits;
-        if (permits != null
-                && delivery.message().hasReply()
-                && !permissions.mayPublish(delivery.message().reply())
-                && permissions.mayAnswer(delivery.message().subject())) {
-            permits.grant(delivery.message().reply());
-        }
-        if (SubjectSpace.isApart(delivery.message().reply())) {
-            answers.grant(delivery.message().reply());
-        }
+        access.onDelivery(delivery.message());
         outbox.put(delivery);
         if (outbox.isStalling()) {
             services.stalls().note(outbox);
@@ -275,7 +257,7 @@ public final class Session {
     }
 
     public Permissions permissions() {
-        return permissions;
+        return access.permissions();
     }
 
     boolean wantsEcho() {
@@ -372,15 +354,15 @@ public final class Session {
         if (options.pedantic() && !SubjectPattern.isValidSubject(message.subject())) {
             error("Invalid Publish Subject");
             okIfVerbose();
-        } else if (!mayPublish(message.subject())) {
+        } else if (!access.mayPublish(message.subject(), identity.internal())) {
             error("Permissions Violation for Publish to \"" + message.subject() + "\"");
-        } else if (message.hasReply() && !mayAskAnswerOn(message.reply())) {
+        } else if (message.hasReply() && !access.mayRequestReplyOn(message.reply())) {
             error("Permissions Violation for Publish with Reply of \"" + message.reply() + "\"");
         } else if (isOnlyTraced(message.headers())) {
             okIfVerbose();
         } else {
             okIfVerbose();
-            services.router().publish(space.isAlone() ? message : routed(message), identity);
+            services.router().publish(access.routed(message), identity);
         }
     }
 
@@ -390,44 +372,6 @@ public final class Session {
     private static boolean isOnlyTraced(byte[] headers) {
         @Nullable String only = headers.length == 0 ? null : HeaderBlock.value(headers, "Nats-Trace-Only");
         return only != null && ONLY_TRACED.contains(only.toLowerCase(Locale.ROOT));
-    }
-
-    /// The message as the router sees it, where accounts have subjects of their own.
-    private Message routed(Message message) {
-        return new Message(
-                space.outgoing(message.subject()),
-                space.replyTo(message.reply()),
-                message.headers(),
-                message.payload());
-    }
-
-    private boolean mayPublish(String subject) {
-        if (SubjectSpace.isApart(subject)) {
-            return identity.internal() || answers.use(subject);
-        }
-        if (permissions.mayPublish(subject) || isOwnInbox(subject)) {
-            return true;
-        }
-        ReplyPermits permits = replyPermits;
-        return permits != null && permits.use(subject);
-    }
-
-    private boolean mayAskAnswerOn(String reply) {
-        // A subscriber may publish to the reply subject, so one in another account can only be passed on, not made up.
-        if (SubjectSpace.isApart(reply)) {
-            return answers.use(reply);
-        }
-        return !isReserved(reply) && (isOwnInbox(reply) || permissions.mayAskAnswerOn(reply));
-    }
-
-    private boolean isOwnInbox(String pattern) {
-        return inboxes != null && inboxes.isOpen(pattern);
-    }
-
-    private static boolean isReserved(String reply) {
-        char first = reply.charAt(0);
-        return (first == '$' && (reply.startsWith("$JS.ACK.") || reply.startsWith("$GNR.")))
-                || (first == '_' && reply.startsWith("_R_."));
     }
 
     private void onPing() {
@@ -445,7 +389,8 @@ public final class Session {
         String pattern = subscribe.subject();
         String queue = subscribe.queue();
         int most = services.limits().subscriptionsMax();
-        String mark = inboxes != null && inboxes.isOpen(pattern) ? inboxes.mark(pattern) : null;
+        String mark = access.inboxMark(pattern);
+        Permissions permissions = access.permissions();
         if (!SubjectPattern.isValidPattern(pattern) || (SubjectSpace.isApart(pattern) && !identity.internal())) {
             error("Invalid Subject");
         } else if (mark == null && !permissions.maySubscribe(pattern, queue)) {
@@ -457,7 +402,7 @@ public final class Session {
             var subscription =
                     new ClientSubscription(this, pattern, queue, subscribe.sid(), permissions.filters(pattern));
             if (mark == null) {
-                subscriptions.add(subscription, space);
+                subscriptions.add(subscription, access.space());
             } else {
                 subscriptions.addMarked(subscription, mark);
             }
@@ -520,8 +465,8 @@ public final class Session {
             case Verdict.Granted(String user, Permissions rights, boolean internal, SubjectSpace seen, var _) -> {
                 stage = Stage.OPEN;
                 options = said;
-                restrict(rights, seen);
-                inboxes = rights.hasOwnInboxes() ? new Inboxes(services.router(), user) : null;
+                access.restrict(rights, seen);
+                access.setInboxes(rights.hasOwnInboxes() ? new Inboxes(services.router(), user) : null);
                 identity = new ClientIdentity(
                         clientId,
                         services.node(),
@@ -544,14 +489,6 @@ public final class Session {
                 }
             }
         }
-    }
-
-    private void restrict(Permissions rights, SubjectSpace subjects) {
-        permissions = rights;
-        space = subjects;
-        replyPermits = rights.responses()
-                .map(allowed -> new ReplyPermits(allowed, services.ticker()))
-                .orElse(null);
     }
 
     private void onAuthTimeout() {
