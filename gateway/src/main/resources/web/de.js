@@ -272,7 +272,7 @@ export const de = {
       case 'HALTED': return `Partitionen dieser Stationen haben kein Quorum: ${stations(trouble)}. Ausgefallen oder nicht synchron: ${nodes(trouble.nodes)}.`;
       case 'NO_CHANGES': return `Ohne Quorum kann keine Station angelegt, geändert oder gelöscht werden. Ausgefallen oder nicht synchron: ${nodes(trouble.nodes)}.`;
       case 'NO_LEADER': return `Ein neuer Leader wird gewählt. Nachrichten von ${stations(trouble)} warten einen Moment.`;
-      case 'DISK_FULL': return `Eine Platte ist voll. In ${stations(trouble)} wird nichts gespeichert, bis Platz ist. Gelesen wird weiter.`;
+      case 'DISK_FULL': return `Eine Platte ist voll oder ihr Limit ist erreicht. In ${stations(trouble)} wird nichts gespeichert, bis Platz ist. Gelesen wird weiter.`;
       case 'AWAY':
       case 'REPLICAS': return `Alle Stationen sind verfügbar, mit weniger Redundanz. ${trouble.kind === 'AWAY' ? 'Ausgefallen' : 'Ausgefallen, im Rückstand oder beschädigt'}: ${nodes(trouble.nodes)}.${
         trouble.stations.length === 0 ? '' : ` Fällt ein weiterer Knoten aus, können diese Stationen anhalten: ${stations(trouble)}.`}`;

@@ -135,7 +135,19 @@ final class NodeChecks {
                 .findFirst()
                 .map(node -> Check.DISK.failed(
                         "The disk of node " + node.id() + " is full, so it rejects new messages.",
-                        MachineChecks.FREE_SPACE));
+                        MachineChecks.FREE_SPACE))
+                .or(() -> atDiskLimit(nodes));
+    }
+
+    private static Optional<Finding> atDiskLimit(List<NodeFacts> nodes) {
+        return nodes.stream()
+                .filter(node -> node.problem(NodeHealth.Finding.DISK_LIMIT).isPresent())
+                .findFirst()
+                .map(node -> Check.DISK.failed(
+                        "Node " + node.id() + " has reached its disk limit, so it rejects new messages.",
+                        Remedy.manual(
+                                "Purge a large station with `station purge`, or restart the cluster with a larger `up --disk-limit`.",
+                                List.of(List.of("station", "ls")))));
     }
 
     /// @param commands restart the nodes with a larger heap

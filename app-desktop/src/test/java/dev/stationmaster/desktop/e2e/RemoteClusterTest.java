@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.stationmaster.desktop.boot.WindowDriver;
 import dev.stationmaster.desktop.link.Credentials;
+import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.LoginResult;
 import dev.stationmaster.desktop.link.RemoteLogin;
 import dev.stationmaster.desktop.link.ServerCertificate;
+import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.PreviewCluster;
 import dev.stationmaster.engine.contract.PemFiles;
@@ -133,6 +135,16 @@ class RemoteClusterTest {
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> cluster.run("produce", "bulk", large).exit() != 0);
         assertThat(cluster.run("produce", "bulk", "small").exit()).isNotZero();
+        try (HttpConsoleLink link = new HttpConsoleLink(new SupervisedCluster(cluster.data())
+                .running(cluster.data())
+                .orElseThrow()
+                .credentials())) {
+            await().pollInterval(Duration.ofMillis(500))
+                    .atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() ->
+                            assertThat(link.cluster().sentence()).startsWith("The disk limit is reached on node 1."));
+        }
+        assertThat(cluster.run("doctor", "disk").out()).contains("has reached its disk limit", "--disk-limit");
         succeeds("station", "purge", "bulk", "--yes");
         await().pollInSameThread()
                 .pollInterval(Duration.ofSeconds(1))

@@ -24,6 +24,9 @@ public record NodeHealth(List<Finding> problems, List<Replica> replicas) {
         public static final String DISK_FULL = "disk-full";
         public static final String MEMORY_FULL = "memory-full";
 
+        /// The stored messages have reached the configured limit, while the disk has room.
+        public static final String DISK_LIMIT = "disk-limit";
+
         /// Users or schemas did not reach the nodes.
         public static final String METADATA = "metadata";
 

@@ -69,6 +69,9 @@ public interface GroupHost extends GroupClient, AutoCloseable {
     /// Whether a node's disk is too full for more messages, as far as this node has heard.
     boolean isDiskFull(int node);
 
+    /// Whether this node rejects messages only because of its configured disk limit.
+    boolean isAtDiskLimit();
+
     /// Whether a group stores messages now: its leader and a majority of its nodes have room on their disks.
     boolean hasRoom(GroupId group);
 

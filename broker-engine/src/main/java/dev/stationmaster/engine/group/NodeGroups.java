@@ -484,6 +484,12 @@ public final class NodeGroups implements GroupHost {
     }
 
     @Override
+    public boolean isAtDiskLimit() {
+        DiskSpace disk = diskSpace;
+        return disk != null && disk.isFull() && !disk.isVolumeFull();
+    }
+
+    @Override
     public boolean hasRoom(GroupId group) {
         return room.isEverywhere() || room.isThere(members(group), leader(group));
     }

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.nodeapi;
 
-import dev.stationmaster.engine.DiskLimit;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
 import dev.stationmaster.engine.contract.NodeHealth.Replica;
@@ -32,6 +31,7 @@ public final class HealthMonitor {
     /// Kinds of problems, the most severe first.
     private static final List<String> SEVERITY = List.of(
             Finding.DISK_FULL,
+            Finding.DISK_LIMIT,
             Replica.SNAPSHOT,
             Replica.STOPPED,
             Replica.NO_LEADER,
@@ -73,9 +73,10 @@ public final class HealthMonitor {
                 }
             }
         }
-        if (groups.isDiskFull(node)) {
-            String cause = DiskLimit.bytes() > 0 ? "its disk limit is reached or its disk is full" : "its disk is full";
-            problems.add(new Finding(Finding.DISK_FULL, cause + ", so it rejects new messages"));
+        if (groups.isAtDiskLimit()) {
+            problems.add(new Finding(Finding.DISK_LIMIT, "its disk limit is reached, so it rejects new messages"));
+        } else if (groups.isDiskFull(node)) {
+            problems.add(new Finding(Finding.DISK_FULL, "its disk is full, so it rejects new messages"));
         }
         otherProblems.get().forEach(problems::add);
         problems.sort(Comparator.comparingInt(problem -> SEVERITY.indexOf(problem.kind())));

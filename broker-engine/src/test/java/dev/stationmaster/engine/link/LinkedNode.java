@@ -184,6 +184,11 @@ final class LinkedNode {
         }
 
         @Override
+        public boolean isAtDiskLimit() {
+            return false;
+        }
+
+        @Override
         public boolean isDiskFull(int node) {
             return fullDisks.contains(node);
         }

@@ -155,6 +155,7 @@ class HealthMonitorTest {
                     case "members" -> List.of(1, 2);
                     case "isJoining" -> joining;
                     case "isDiskFull" -> diskFull;
+                    case "isAtDiskLimit" -> false;
                     case "peers" -> new PeerRpc(transport);
                     case "status" -> open ? List.of(status()) : List.of();
                     default -> throw new UnsupportedOperationException(method.getName());

@@ -62,7 +62,7 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                     .or(this::withoutLeader)
                     .or(() -> withoutQuorum(this::isInSync))
                     .or(this::withoutDiskSpace)
-                    .or(() -> withDegradedNode(Assessment::isOutOfMemory))
+                    .or(() -> withDegradedNode(node -> has(node, NodeHealth.Finding.MEMORY_FULL)))
                     .or(this::withoutRedundancy)
                     .or(() -> withDegradedNode(_ -> true))
                     .orElse(new Health("healthy", "All nodes are up, and all replicas are in sync.", null));
@@ -116,12 +116,25 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
 
         private Optional<Health> withoutDiskSpace() {
             Trouble trouble = Trouble.of(TroubleKind.DISK_FULL, stationsOn(groups(Group::refusesMessages)), List.of());
-            return trouble.stations().isEmpty()
-                    ? Optional.empty()
-                    : degraded(
-                            trouble,
-                            "A disk is full. New messages for " + names(trouble)
-                                    + " are rejected until you free space or purge messages. Consumers are not affected.");
+            if (trouble.stations().isEmpty()) {
+                return Optional.empty();
+            }
+            List<Integer> atLimit = nodesWith(NodeHealth.Finding.DISK_LIMIT);
+            boolean isOnlyLimit = !atLimit.isEmpty()
+                    && nodesWith(NodeHealth.Finding.DISK_FULL).isEmpty();
+            String cause = isOnlyLimit ? "The disk limit is reached on " + list(atLimit, " and ") : "A disk is full";
+            String remedy = isOnlyLimit ? "purge messages or raise the limit" : "free space or purge messages";
+            return degraded(
+                    trouble,
+                    cause + ". New messages for " + names(trouble) + " are rejected until you " + remedy
+                            + ". Consumers are not affected.");
+        }
+
+        private List<Integer> nodesWith(String problem) {
+            return nodes.stream()
+                    .filter(node -> has(node, problem))
+                    .map(ClusterView.Node::id)
+                    .toList();
         }
 
         /// Nodes are down, or replicas are behind or damaged, but every station has a quorum.
@@ -208,9 +221,9 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                             node.state().equals("healthy") || node.state().equals("degraded"));
         }
 
-        private static boolean isOutOfMemory(ClusterView.Node node) {
+        private static boolean has(ClusterView.Node node, String problem) {
             NodeHealth health = node.health();
-            return health != null && health.has(NodeHealth.Finding.MEMORY_FULL);
+            return health != null && health.has(problem);
         }
 
         private boolean isRunning(Member member) {

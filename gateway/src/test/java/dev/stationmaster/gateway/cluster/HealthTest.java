@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Trouble;
@@ -50,6 +51,10 @@ class HealthTest {
     }
 
     private static ClusterView.Node node(int id, String state) {
+        return node(id, state, null);
+    }
+
+    private static ClusterView.Node node(int id, String state, NodeHealth health) {
         return new ClusterView.Node(
                 id,
                 "",
@@ -73,7 +78,7 @@ class HealthTest {
                 "",
                 "",
                 "",
-                null);
+                health);
     }
 
     private static ClusterReply.Group group(String id, int leader, Set<Integer> away, int... members) {
@@ -155,6 +160,22 @@ class HealthTest {
     void aDegradedNodeIsNamedWithItsReason() {
         Health health = Health.of(List.of(node(1, "degraded")), List.of(), stations, true);
         assertThat(health.sentence()).isEqualTo("Node 1 is degraded: its disk is almost full: 9 MiB left.");
+    }
+
+    @Test
+    void theDiskLimitIsNotReportedAsAFullDisk() {
+        assertThat(rejectingBecause(NodeHealth.Finding.DISK_LIMIT))
+                .startsWith("The disk limit is reached on node 1.")
+                .contains("orders", "raise the limit");
+        assertThat(rejectingBecause(NodeHealth.Finding.DISK_FULL)).startsWith("A disk is full.");
+    }
+
+    private String rejectingBecause(String problem) {
+        NodeHealth health = new NodeHealth(List.of(new NodeHealth.Finding(problem, "")), List.of());
+        List<ClusterReply.Member> members = List.of(new ClusterReply.Member(1, 0, "leader", true, "in-sync"));
+        ClusterReply.Group group = new ClusterReply.Group("r3-1", 1, 1, members, 9, false, 0L);
+        return Health.of(List.of(node(1, "degraded", health)), List.of(group), stations, true)
+                .sentence();
     }
 
     @Test
