@@ -28,9 +28,14 @@ public final class SystemPasswordStore implements PasswordStore {
     /// Reads the password back, because a store may alter or drop it without reporting an error.
     @Override
     public boolean tryWrite(String account, String password) {
-        return call(store -> store.add(PREFIX + account, new StoredCredential(account, password.toCharArray())))
-                        .orElse(false)
-                && read(account).equals(Optional.of(password));
+        boolean isStored =
+                call(store -> store.add(PREFIX + account, new StoredCredential(account, password.toCharArray())))
+                                .orElse(false)
+                        && read(account).equals(Optional.of(password));
+        if (!isStored) {
+            delete(account);
+        }
+        return isStored;
     }
 
     @Override
