@@ -386,19 +386,22 @@ public final class RailwayMap extends CanvasControl {
                 y,
                 columns.platform(),
                 PLATFORM_HEIGHT);
+        String leader = columns.isNarrow() ? platform.node() : platform.node() + " · " + platform.copies();
+        double room = columns.platform() - 34 - Ellipsis.width(leader, Fonts.text(12));
+        String name = t("map.partition", platform.partition());
         left(
                 graphics,
                 Fonts.strong(13),
                 palette.get("text"),
-                t("map.partition", platform.partition()),
+                Ellipsis.width(name, Fonts.strong(13)) <= room ? name : String.valueOf(platform.partition()),
                 x + 16,
                 y + 18,
-                110);
+                room);
         right(
                 graphics,
                 Fonts.text(12),
                 palette.get(platform.sound() ? "muted" : "warn"),
-                columns.isNarrow() ? platform.node() : platform.node() + " · " + platform.copies(),
+                leader,
                 x + columns.platform() - 16,
                 y + 18);
         PlatformStrip.track(graphics, palette, x + 16, y + 33, columns.platform() - 32);

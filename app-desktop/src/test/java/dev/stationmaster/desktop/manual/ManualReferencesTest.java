@@ -54,7 +54,7 @@ class ManualReferencesTest {
         assertThat(targets(pages.getFirst()))
                 .containsAll(pages.stream().skip(1).map(ManualPage::file).toList());
         try (Stream<Path> images = Files.list(ROOT.resolve("docs/images"))) {
-            assertThat(images)
+            assertThat(images.filter(Files::isRegularFile))
                     .isSubsetOf(pages.stream()
                             .flatMap(ManualReferencesTest::targets)
                             .toList());

@@ -37,6 +37,10 @@ public final class OffscreenConsole implements AutoCloseable {
     private final ConsoleRooms rooms;
 
     public OffscreenConsole(ConsoleLink link, Path folder) throws Exception {
+        this(link, folder, Clock.fixed(Instant.ofEpochMilli(PreviewLink.NOW), ZoneId.systemDefault()));
+    }
+
+    public OffscreenConsole(ConsoleLink link, Path folder, Clock clock) throws Exception {
         FxToolkit.registerPrimaryStage();
         rooms = Camera.onFx(() -> {
             Session session = new Session();
@@ -48,7 +52,7 @@ public final class OffscreenConsole implements AutoCloseable {
                     theme,
                     runner,
                     Preferences.read(folder.resolve("preferences")),
-                    Clock.fixed(Instant.ofEpochMilli(PreviewLink.NOW), ZoneId.systemDefault()));
+                    clock);
             console.shell().setManaged(false);
             console.shell().resize(1280, 800);
             theme.dress(new Scene(new Group(console.shell())));

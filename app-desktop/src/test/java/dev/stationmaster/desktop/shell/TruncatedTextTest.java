@@ -68,7 +68,7 @@ class TruncatedTextTest {
         assertThat(dialogs).containsAll(OTHER_DIALOGS).contains("act-drill").hasSizeGreaterThan(10);
     }
 
-    private static List<Place> places() throws ReflectiveOperationException {
+    static List<Place> places() throws ReflectiveOperationException {
         List<Place> places = new ArrayList<>();
         for (Class<?> kind : Place.class.getPermittedSubclasses()) {
             RecordComponent[] parts = kind.getRecordComponents();

@@ -245,7 +245,7 @@ public final class SchemasScreen implements Screen {
         head.beside(
                 Labels.pill(t("schemas.kind." + schema.kind()), "accent"),
                 Labels.pill(Glyph.DOT, t("schemas.version.active", String.valueOf(activeVersion(schema))), "ok"),
-                Labels.text(t("schemas.rule", schema.rule().word()), "key-value"));
+                Labels.text(t("schemas.rule." + schema.rule().word()), "key-value"));
         stations.getChildren()
                 .setAll(schema.stations().stream().map(this::station).toList());
         if (schema.stations().isEmpty()) {

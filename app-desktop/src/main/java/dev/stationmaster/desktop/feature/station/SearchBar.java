@@ -97,9 +97,6 @@ final class SearchBar {
         wrong.setId("messages-where-wrong");
         wrong.managedProperty().bind(wrong.visibleProperty());
         wrong.setVisible(false);
-        words.setMinHeight(22);
-        words.setPrefHeight(22);
-        words.setMaxHeight(22);
         title.setId("search-progress");
         HBox.setHgrow(line, Priority.ALWAYS);
         HBox row = Labels.row(24, new VBox(2, title, detail), line, goOn);
