@@ -308,7 +308,7 @@ public final class ConsoleRooms {
                         clock.millis());
             case Place.Users() ->
                 new UsersScreen(desk, life, new UsersModel(desk.session()::link, desk.runner(), clock));
-            case Place.Settings() -> new SettingsScreen(desk, notifying(life));
+            case Place.Settings() -> new SettingsScreen(desk, life, notifying(life));
         };
     }
 

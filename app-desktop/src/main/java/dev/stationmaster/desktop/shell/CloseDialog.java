@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.layout.VBox;
-/// Handles a request to close the window: keeps or stops the local cluster, and lists the tasks that would stop.
 
+/// Handles a request to close the window: keeps or stops the local cluster, and lists the tasks that would stop.
 public final class CloseDialog {
     private final Desk desk;
     private final DialogService dialogs;

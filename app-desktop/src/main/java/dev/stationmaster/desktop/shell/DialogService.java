@@ -31,6 +31,7 @@ public final class DialogService {
                 event.consume();
             }
         });
+        FocusTrap.install(layer);
     }
 
     /// Makes every confirmation one level stricter, and names the host in it.
@@ -57,7 +58,9 @@ public final class DialogService {
 
     /// Shows a dialog with a body and buttons of its own; the first focus goes to `focus`.
     public void show(String title, Node body, Node focus, Node... buttons) {
-        focusBefore = layer.getScene() == null ? null : layer.getScene().getFocusOwner();
+        if (!open()) {
+            focusBefore = layer.getScene() == null ? null : layer.getScene().getFocusOwner();
+        }
         HBox foot = new HBox(10, buttons);
         foot.setAlignment(Pos.CENTER_RIGHT);
         foot.getStyleClass().add("dialog-foot");

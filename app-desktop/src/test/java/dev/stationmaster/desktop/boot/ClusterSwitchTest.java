@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.cluster.DataDirectory;
+import dev.stationmaster.desktop.cluster.NodeLimits;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.LinkException;
@@ -19,6 +21,7 @@ import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.theme.Palette;
 import dev.stationmaster.desktop.theme.Tone;
+import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.metadata.Release;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
@@ -34,12 +37,15 @@ import java.util.function.Consumer;
 import javafx.application.ColorScheme;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// The switcher, remote clusters, settings, and the window's own dialogs, by keyboard alone.
 @IntegrationTest
 class ClusterSwitchTest {
     @TempDir
@@ -84,8 +90,13 @@ class ClusterSwitchTest {
 
     @Test
     void aRemoteClusterIsMarkedGuardedAndSharesNothingWithTheLocalOne() throws Exception {
+        driver.auditText("screen-settings");
+        Node row = driver.find("setting-masked").getParent();
+        assertThat(Camera.onFx(() -> row.getLayoutBounds().getHeight()))
+                .as("a title and a few lines")
+                .isLessThan(120);
         driver.type("setting-zone", "+09:00");
-        driver.press("setting-zone-save");
+        driver.press(KeyCode.ENTER);
         driver.type("setting-masked", "card, iban");
         driver.press("setting-masked-save");
         assertThat(Figures.clock(1_000)).isEqualTo("09:00:01");
@@ -119,6 +130,8 @@ class ClusterSwitchTest {
         driver.press("remote-reconnect");
         driver.awaitText("Failed to connect to " + far.api().getAuthority());
 
+        driver.press(KeyCode.ESCAPE);
+
         driver.press("cluster-badge");
         driver.press("clusters-open-0");
         driver.press("cluster-badge");
@@ -128,6 +141,11 @@ class ClusterSwitchTest {
     }
 
     private void logIn() throws Exception {
+        driver.press("cluster-badge");
+        driver.press("clusters-add-remote");
+        driver.auditDialog();
+        driver.press(KeyCode.ESCAPE);
+        assertThat(driver.focusedId()).isEqualTo("cluster-badge");
         driver.press("cluster-badge");
         driver.press("clusters-add-remote");
         driver.type("remote-address", "not an address");
@@ -161,6 +179,7 @@ class ClusterSwitchTest {
         driver.run(() -> run.accept(Action.GROUP_REMOVE));
         assertThat(driver.find("dialog-act").isDisabled()).isTrue();
         driver.type("dialog-typed", "127.0.0.1");
+        driver.auditDialog();
         driver.press("dialog-act");
         driver.run(() -> run.accept(Action.STATION_REMOVE));
         driver.type("dialog-typed", "orders");
@@ -168,6 +187,24 @@ class ClusterSwitchTest {
         driver.type("dialog-typed", "127.0.0.1/orders");
         driver.press("dialog-act");
         assertThat(done).containsExactly(Action.LETTERS_DROP, Action.GROUP_REMOVE, Action.STATION_REMOVE);
+    }
+
+    @Test
+    void aPasswordThatIsNotSavedIsAskedForEachTime() throws Exception {
+        driver.run(() -> driver.window.open(
+                new ConsoleRequest(new KnownCluster.Remote(far.api(), "root", new TlsFiles("", "", "")), "")));
+        for (int time = 0; time < 2; time++) {
+            driver.awaitText("Connect to a remote cluster");
+            assertThat(driver.focusedId()).isEqualTo("remote-password");
+            driver.type("remote-password", PreviewGateway.PASSWORD);
+            driver.press(KeyCode.ENTER);
+            driver.awaitText("logged in as root");
+            driver.press("cluster-badge");
+            driver.press("clusters-open-0");
+            driver.press("cluster-badge");
+            driver.press("clusters-open-1");
+        }
+        assertThat(driver.passwords).isEmpty();
     }
 
     @Test
@@ -191,10 +228,36 @@ class ClusterSwitchTest {
     }
 
     @Test
+    void theLimitsAndTheChoiceForClosingAreStoredForTheOpenCluster() throws Exception {
+        Path other = folder.resolve("other");
+        driver.run(() -> driver.window.open(new ConsoleRequest(new KnownCluster.Local(other), "")));
+        driver.awaitText("other · 3 nodes");
+        driver.press("nav-settings");
+        TextInputControl disk = (TextInputControl) driver.tabTo("setting-disk");
+        await().atMost(Duration.ofSeconds(60)).until(() -> Camera.onFx(disk::getText), "none"::equals);
+        driver.type("setting-memory", "512m");
+        driver.type("setting-disk", "5KB");
+        driver.press(KeyCode.ENTER);
+        driver.awaitText("Disk limit must be at least 1MB");
+        driver.type("setting-disk", "10GB");
+        driver.press(KeyCode.ENTER);
+        driver.awaitText("Restart the cluster");
+        assertThat(NodeLimits.read(new DataDirectory(other))).isEqualTo(new NodeLimits("512m", "10GB"));
+
+        driver.tabTo("on-close-ask");
+        driver.press(KeyCode.RIGHT);
+        AtomicInteger closed = new AtomicInteger();
+        driver.run(() -> driver.window.requestClose(closed::incrementAndGet));
+        assertThat(closed).hasValue(1);
+        assertThat(stopped).isEmpty();
+    }
+
+    @Test
     void anUnexpectedErrorIsShownOnceAndWithoutItsMessage() throws Exception {
         RuntimeException error = new IllegalStateException("password=hunter2", new IOException("hunter2"));
         driver.run(() -> driver.window.showError(error));
         driver.run(() -> driver.window.showError(new ArithmeticException()));
+        driver.auditDialog();
         driver.press("error-copy");
         assertThat(Camera.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .contains("IllegalStateException", "Caused by: java.io.IOException", "ClusterSwitchTest")
@@ -211,7 +274,9 @@ class ClusterSwitchTest {
         assertThat(driver.find("screen-settings")).isSameAs(screen);
         assertThat(((Labeled) screen.lookup(".card-title")).getTextFill())
                 .isEqualTo(Palette.of(Tone.DARK).get("muted"));
-        driver.press("tone-dark");
+        driver.tabTo("tone-system");
+        driver.press(KeyCode.RIGHT);
+        driver.press(KeyCode.RIGHT);
         driver.run(() -> driver.scheme.set(ColorScheme.LIGHT));
         assertThat(driver.window.desk().theme().tone()).isEqualTo(Tone.DARK);
     }

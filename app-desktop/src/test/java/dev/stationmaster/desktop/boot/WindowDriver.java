@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.shots.TextAudit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,14 +25,16 @@ import javafx.application.ColorScheme;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
-import javafx.scene.TraversalDirection;
-import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
-/// Operates a [ConsoleWindow] that is not shown, with passwords stored in memory.
+/// Operates a [ConsoleWindow] by keyboard, with passwords stored in memory. The window is not shown and has the
+/// smallest
+/// supported size. Each step checks the open dialog and the remote stripe for truncated text.
 public final class WindowDriver implements AutoCloseable {
     public final Map<String, String> passwords = new ConcurrentHashMap<>();
     public final ObjectProperty<ColorScheme> scheme = new SimpleObjectProperty<>(ColorScheme.LIGHT);
@@ -56,23 +59,62 @@ public final class WindowDriver implements AutoCloseable {
                 .orElse(null));
     }
 
+    /// Tabs to a button and presses Space.
     public void press(String id) throws Exception {
-        run(((ButtonBase) awaitEnabled(id))::fire);
+        tabTo(id);
+        run(() -> stroke(KeyCode.SPACE, false));
     }
 
+    /// Tabs to a field and replaces its text.
     public void type(String id, String text) throws Exception {
-        TextInputControl field = (TextInputControl) awaitEnabled(id);
-        run(() -> field.setText(text));
+        TextInputControl field = (TextInputControl) tabTo(id);
+        run(() -> {
+            field.selectAll();
+            field.fireEvent(new KeyEvent(KeyEvent.KEY_TYPED, text, "", KeyCode.UNDEFINED, false, false, false, false));
+        });
+    }
+
+    public void press(KeyCode key) throws Exception {
+        run(() -> stroke(key, false));
+    }
+
+    public String focusedId() throws Exception {
+        return Camera.onFx(() -> window.scene().getFocusOwner().getId());
+    }
+
+    public Node tabTo(String id) throws Exception {
+        Node target = awaitEnabled(id);
+        auditText();
+        Set<Node> reached = new LinkedHashSet<>();
+        run(() -> {
+            Node focused = window.scene().getFocusOwner();
+            if (focused == null || focused.getScene() == null) {
+                // A window that is shown does this by itself.
+                window.scene().getRoot().lookup("#cluster-badge").requestFocus();
+            }
+            while (reached.add(window.scene().getFocusOwner()) && !reached.contains(target)) {
+                stroke(KeyCode.TAB, false);
+            }
+        });
+        assertThat(reached).as("Tab stops").contains(target);
+        return target;
+    }
+
+    private void stroke(KeyCode key, boolean isShiftDown) {
+        Node focused = window.scene().getFocusOwner();
+        Stream.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_RELEASED)
+                .forEach(type -> focused.fireEvent(new KeyEvent(type, "", "", key, isShiftDown, false, false, false)));
     }
 
     /// Refreshes until a label contains the text.
-    public void awaitText(String text) {
+    public void awaitText(String text) throws Exception {
         await().pollInterval(Duration.ofMillis(100))
                 .atMost(Duration.ofSeconds(90))
                 .untilAsserted(() -> {
                     run(window::tick);
                     assertThat(text()).contains(text);
                 });
+        auditText();
     }
 
     public String text() throws Exception {
@@ -82,23 +124,42 @@ public final class WindowDriver implements AutoCloseable {
                 .collect(Collectors.joining("\n")));
     }
 
-    /// Checks the text of the open dialog, and that Tab reaches each of its controls.
+    /// Checks that Tab and Shift+Tab reach each control of the open dialog, and nothing behind it.
     public void auditDialog() throws Exception {
-        run(() -> {
-            var _ = visibleNodes();
-            Node dialog = window.desk().dialogs().node();
-            assertThat(TextAudit.faults(window.scene().getRoot(), dialog)).isEmpty();
-            List<Node> controls = TextAudit.visibleNodes(dialog)
-                    .filter(node ->
-                            (node instanceof ButtonBase || node instanceof TextInputControl) && !node.isDisabled())
-                    .toList();
-            controls.getFirst().requestFocus();
+        auditText();
+        for (boolean isBackward : List.of(false, true)) {
             Set<Node> reached = new HashSet<>();
-            while (reached.add(window.scene().getFocusOwner())) {
-                window.scene().getFocusOwner().requestFocusTraversal(TraversalDirection.NEXT);
-            }
-            assertThat(reached).containsAll(controls);
-        });
+            List<Node> inside = Camera.onFx(() -> {
+                while (reached.add(window.scene().getFocusOwner())) {
+                    stroke(KeyCode.TAB, isBackward);
+                }
+                return TextAudit.visibleNodes(dialogs().getLast())
+                        .filter(node -> node.isFocusTraversable() && !node.isDisabled())
+                        .toList();
+            });
+            assertThat(reached).containsExactlyInAnyOrderElementsOf(inside);
+        }
+    }
+
+    /// Checks the part of the window with an ID for truncated text.
+    public void auditText(String id) throws Exception {
+        Node part = find(id);
+        assertThat(Camera.onFx(() -> TextAudit.faults(window.scene().getRoot(), part)))
+                .isEmpty();
+    }
+
+    private void auditText() throws Exception {
+        assertThat(Camera.onFx(() -> Stream.concat(
+                                dialogs().stream(), visibleNodes().filter(node -> "remote-stripe".equals(node.getId())))
+                        .flatMap(part -> TextAudit.faults(window.scene().getRoot(), part).stream())
+                        .toList()))
+                .isEmpty();
+    }
+
+    private List<Node> dialogs() {
+        return visibleNodes()
+                .filter(node -> node.getStyleClass().contains("dialog"))
+                .toList();
     }
 
     private Node awaitEnabled(String id) {

@@ -19,8 +19,8 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-/// Asks for the address and login of a remote cluster, and explains why a login failed.
 
+/// Asks for the address and login of a remote cluster, and explains why a login failed.
 public final class LoginDialog {
     private static final double WIDTH = 600;
     private static final double LABEL_WIDTH = 130;
@@ -136,6 +136,10 @@ public final class LoginDialog {
     }
 
     private void logIn(KnownCluster.Remote cluster) {
+        if (result.getChildren().contains(result.getScene().getFocusOwner())) {
+            // The focus would leave the dialog with the button that is removed.
+            password.requestFocus();
+        }
         result.getChildren().clear();
         model.logIn(
                 new LoginModel.Attempt(cluster, password.getText(), savesPassword.isSelected(), acceptsOtherVersion),

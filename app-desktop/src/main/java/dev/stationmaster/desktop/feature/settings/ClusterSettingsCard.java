@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.cluster.NodeLimits;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.masking.FieldMask;
 import dev.stationmaster.desktop.preferences.ClusterPreferences;
 import dev.stationmaster.desktop.shell.Desk;
@@ -18,23 +19,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
-import javafx.scene.control.ToggleButton;
-import org.controlsfx.control.SegmentedButton;
+import javafx.scene.layout.Region;
 
 /// The settings that are stored for each cluster.
 final class ClusterSettingsCard {
     private static final double FIELD_WIDTH = 220;
 
     private final Desk desk;
+    private final Lifetime life;
     private final ClusterPreferences preferences;
     private final TextField memory = field("memory");
     private final TextField disk = field("disk");
     private final Card card = Card.titled(t("settings.cluster"));
 
-    ClusterSettingsCard(Desk desk) {
+    ClusterSettingsCard(Desk desk, Lifetime life) {
+        this.life = life;
         this.desk = desk;
         this.preferences = desk.clusterPreferences();
         TextField zone = field("zone");
@@ -114,26 +115,26 @@ final class ClusterSettingsCard {
                             return limits;
                         })
                         .onSuccess(_ -> desk.notices().done(t("settings.limits.saved")))
-                        .onFailure(failure ->
-                                desk.notices().warn(Problem.of(failure).message())));
+                        .onFailure(failure -> desk.notices()
+                                .warn(withLabels(Problem.of(failure).message()))));
+    }
+
+    /// The limits are validated by the code of `up`, whose messages name its options.
+    private static String withLabels(String message) {
+        return message.replace("--node-memory", t("settings.memory")).replace("--disk-limit", t("settings.disk"));
     }
 
     private static String valueOr(TextField field, String otherwise) {
         return field.getText().isBlank() ? otherwise : field.getText().strip();
     }
 
-    private Node closeChoices() {
-        SegmentedButton segments = new SegmentedButton();
+    private Region closeChoices() {
+        SettingChoices<ClusterPreferences.OnClose> choices =
+                new SettingChoices<>(life, preferences.onClose(), preferences::setOnClose);
         for (ClusterPreferences.OnClose choice : ClusterPreferences.OnClose.values()) {
-            ToggleButton button = new ToggleButton(t("settings.close." + choice));
-            button.setId("on-close-" + choice.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-            button.setSelected(choice == preferences.onClose());
-            button.setOnAction(_ -> {
-                button.setSelected(true);
-                preferences.setOnClose(choice);
-            });
-            segments.getButtons().add(button);
+            String id = choice.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            choices.add("on-close-" + id, t("settings.close." + choice), choice);
         }
-        return segments;
+        return choices;
     }
 }

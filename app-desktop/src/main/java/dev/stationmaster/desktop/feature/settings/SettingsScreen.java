@@ -6,20 +6,18 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.PlainScroll;
+import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
 import java.util.List;
+import java.util.Locale;
 import javafx.application.ColorScheme;
 import javafx.application.Platform;
-import javafx.scene.Node;
-import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.controlsfx.control.SegmentedButton;
 
 /// What the user can choose: the settings of this cluster and the look; and where things are kept.
 public final class SettingsScreen implements Screen {
@@ -27,12 +25,12 @@ public final class SettingsScreen implements Screen {
     private final VBox root;
 
     /// @param notifying lets the user be told elsewhere of what needs him
-    public SettingsScreen(Desk desk, Deed notifying) {
+    public SettingsScreen(Desk desk, Lifetime life, Deed notifying) {
         this.desk = desk;
         PageHead head = new PageHead(t("nav.settings"), List.of(new PageHead.Crumb(t("nav.settings"), () -> {})));
         Card look = Card.titled(t("settings.look"));
-        look.getChildren().add(new SettingRow(t("settings.theme"), t("settings.theme.detail"), tones()));
-        look.getChildren().add(new SettingRow(t("settings.size"), t("settings.size.detail"), sizes()));
+        look.getChildren().add(new SettingRow(t("settings.theme"), t("settings.theme.detail"), tones(life)));
+        look.getChildren().add(new SettingRow(t("settings.size"), t("settings.size.detail"), sizes(life)));
         Card kept = Card.titled(t("settings.kept"));
         desk.session()
                 .dataDirectory()
@@ -49,7 +47,7 @@ public final class SettingsScreen implements Screen {
                         t("notify.title"),
                         t("settings.notify.detail"),
                         desk.actions().button(notifying)));
-        PlainScroll page = new PlainScroll(new VBox(12, new ClusterSettingsCard(desk).node(), look, told, kept));
+        PlainScroll page = new PlainScroll(new VBox(12, new ClusterSettingsCard(desk, life).node(), look, told, kept));
         VBox.setVgrow(page, Priority.ALWAYS);
         root = new VBox(12, head, page);
         root.setId("screen-settings");
@@ -60,39 +58,27 @@ public final class SettingsScreen implements Screen {
         return root;
     }
 
-    private Node tones() {
-        ToggleGroup group = new ToggleGroup();
-        SegmentedButton segments = new SegmentedButton();
-        String kept = desk.preferences().get("tone", "");
+    private Region tones(Lifetime life) {
+        SettingChoices<String> choices =
+                new SettingChoices<>(life, desk.preferences().get("tone", ""), choice -> {
+                    desk.preferences().put("tone", choice);
+                    desk.theme().toneProperty().set(choice.isEmpty() ? system() : Tone.valueOf(choice));
+                });
         for (String choice : List.of("", Tone.LIGHT.name(), Tone.DARK.name())) {
-            ToggleButton button = new ToggleButton(t("settings.tone." + choice));
-            button.setId("tone-" + (choice.isEmpty() ? "system" : choice.toLowerCase(java.util.Locale.ROOT)));
-            button.setToggleGroup(group);
-            button.setSelected(choice.equals(kept));
-            button.setOnAction(event -> {
-                button.setSelected(true);
-                desk.preferences().put("tone", choice);
-                desk.theme().toneProperty().set(choice.isEmpty() ? system() : Tone.valueOf(choice));
-            });
-            segments.getButtons().add(button);
+            String id = choice.isEmpty() ? "system" : choice.toLowerCase(Locale.ROOT);
+            choices.add("tone-" + id, t("settings.tone." + choice), choice);
         }
-        return segments;
+        return choices;
     }
 
-    private Node sizes() {
-        SegmentedButton segments = new SegmentedButton();
-        for (int size : Theme.SIZES) {
-            ToggleButton button = new ToggleButton(t("settings.size.percent", size));
-            button.setId("size-" + size);
-            button.setSelected(size == desk.theme().sizeProperty().get());
-            button.setOnAction(event -> {
-                button.setSelected(true);
-                desk.preferences().put("size", String.valueOf(size));
-                desk.theme().sizeProperty().set(size);
-            });
-            segments.getButtons().add(button);
-        }
-        return segments;
+    private Region sizes(Lifetime life) {
+        SettingChoices<Integer> choices =
+                new SettingChoices<>(life, desk.theme().sizeProperty().get(), size -> {
+                    desk.preferences().put("size", String.valueOf(size));
+                    desk.theme().sizeProperty().set(size);
+                });
+        Theme.SIZES.forEach(size -> choices.add("size-" + size, t("settings.size.percent", size), size));
+        return choices;
     }
 
     private static Tone system() {
