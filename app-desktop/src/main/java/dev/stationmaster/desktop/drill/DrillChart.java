@@ -85,7 +85,8 @@ public final class DrillChart {
                 diagram.add(new Diagram.Box(x(from), y - 0.5, width, 1, Ink.BAD));
             } else {
                 diagram.add(new Diagram.Box(x(from), y - 2, Math.max(1, width - 2), 4, Ink.OK));
-                if (width > LABEL_WIDTH) {
+                // The label of the current leader may extend into the part of the axis that is still empty.
+                if (x(i == samples.size() ? slots : i) - x(from) > LABEL_WIDTH) {
                     text(t("cluster.node", leader), x(from) + 2, y - 7, Anchor.START, Ink.TEXT);
                 }
             }

@@ -176,7 +176,7 @@ public final class DrillsScreen implements Screen {
         events.getStyleClass().add("headless");
         history.getColumns().add(Tables.text(t("drills.when"), 130, one -> Figures.day(one.startedAtMillis())));
         history.getColumns().add(Tables.text(t("drills.drill"), 170, DrillReport::title));
-        history.getColumns().add(Tables.text(t("drills.pause"), 80, one -> Figures.count(one.pauseMillis()), "figure"));
+        history.getColumns().add(Tables.text(t("drills.pause"), 80, one -> Figures.span(one.pauseMillis()), "figure"));
         history.getColumns()
                 .add(Tables.text(
                         t("drills.result"), 70, one -> t(one.passed() ? "drills.passed" : "drills.not.passed")));
