@@ -84,6 +84,10 @@ final class MoveAttempt {
             if (target.complete() && !source.frozen()) {
                 throw new Failure("the source has lost its freeze", true);
             }
+            if (unflushedNanos > 0 && target.copiedThrough() > 0 && !source.frozen()) {
+                // After a power cut, the source may have assigned the copied sequences to other messages.
+                throw new Failure("an interrupted copy cannot be resumed with sync set to interval", true);
+            }
             return target.complete()
                     ? CompletableFuture.completedFuture(new byte[0])
                     : copyRounds(source, target.copiedThrough(), Long.MAX_VALUE);

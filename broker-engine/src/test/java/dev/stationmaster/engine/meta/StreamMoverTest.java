@@ -11,6 +11,7 @@ import dev.stationmaster.engine.stream.StreamConfigCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +20,8 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A new meta leader with three long copies, and a fourth move whose source an earlier leader may have frozen.
 class StreamMoverTest {
@@ -33,6 +36,8 @@ class StreamMoverTest {
     /// For the waiting stream; those for the others never get an outcome.
     private final List<Proposal> proposals = new ArrayList<>();
 
+    private final MetaDirectory directory = new MetaDirectory();
+
     private long now;
 
     @BeforeEach
@@ -46,7 +51,6 @@ class StreamMoverTest {
             goals.add(new Move.Goal(id, name, new GroupId("r1-2")));
         }
         state.apply(new MetaCommand.BeginMoves(goals), 0);
-        MetaDirectory directory = new MetaDirectory();
         directory.show(state, 1);
         new StreamMover(directory, new Host(), Duration.ZERO).start();
         advance(Duration.ZERO);
@@ -70,6 +74,25 @@ class StreamMoverTest {
         assertThatAFrozenSourceIsMoved();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, false, false", "1000, false, true", "1000, true, false"})
+    void aPartialCopyIsDiscardedIfItsSourceMayHaveLostMessages(long syncMillis, boolean frozen, boolean discarded)
+            throws IOException {
+        Move move = directory.move(WAITING_STREAM);
+        CompletableFuture<?> attempt =
+                new MoveAttempt(move, new Host(), Duration.ofMillis(syncMillis).toNanos(), () -> true).run();
+
+        proposals.getLast().handler().onOutcome(marked(frozen));
+        byte[] copiedThrough5 = ByteBuffer.allocate(9).putLong(5).array();
+        proposals.getLast().handler().onOutcome(new Outcome.Done(copiedThrough5));
+
+        assertThat(attempt.isDone()).isEqualTo(discarded);
+        if (discarded) {
+            assertThat(((MoveAttempt.Failure) attempt.exceptionNow()).needsRestart)
+                    .isTrue();
+        }
+    }
+
     private void assertThatAFrozenSourceIsMoved() throws IOException {
         assertThat(proposals).hasSize(2);
         proposals.getLast().handler().onOutcome(marked(true));
@@ -81,7 +104,7 @@ class StreamMoverTest {
         DataOutputStream out = new DataOutputStream(reply);
         out.writeBoolean(frozen);
         out.writeLong(1); // creation time
-        out.writeLong(0); // last sequence
+        out.writeLong(9); // last sequence
         StreamConfigCodec.write(out, StreamConfig.of("s4", List.of("s4")));
         return new Outcome.Done(reply.toByteArray());
     }
