@@ -3,10 +3,12 @@ package dev.stationmaster.desktop.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +48,22 @@ final class ClusterProcess implements AutoCloseable {
             throw new AssertionError("The cluster did not start: " + line + "\n" + Files.readString(log));
         }
         return new ClusterProcess(supervisor, ready);
+    }
+
+    /// Scales a running cluster and waits until that has finished. Its [#clientAddresses] are then out of date.
+    static void scale(Path launcher, Path data, int nodes, String option) {
+        Path log = data.resolveSibling("scale.log");
+        ProcessBuilder scale = new ProcessBuilder(
+                        launcher.toString(), "scale", "--data", data.toString(), "--nodes", "" + nodes, option)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        // Refused until the cluster has raised its feature level.
+        await().atMost(TIMEOUT_MINUTES, MINUTES)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> {
+                    int exit = scale.start().waitFor();
+                    assertThat(exit).as(Files.readString(log)).isZero();
+                });
     }
 
     String apiUrl() {

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes the four fixtures of a release. It runs only on request; `docs/storage-formats.md` has the command.
+/// Writes the fixtures of a release. It runs only on request; `docs/storage-formats.md` has the command.
 ///
 /// The killed fixture continues the stopped one, so it holds both checkpointed data and data that is only in the logs.
 @EnabledIfSystemProperty(named = "fixture.release", matches = ".+")
@@ -31,12 +32,9 @@ class DataFixtureGenerator {
         Path launcher = Path.of(System.getProperty("fixture.launcher"));
         Path release = StoredDataTest.FIXTURES.resolve(System.getProperty("fixture.release"));
         Path data = temporary.resolve("data");
-        String[] options = {
-            "--nodes", "" + nodes, "--password", SampleData.ROOT_PASSWORD, "--token", SampleData.CONNECTION_TOKEN
-        };
 
         SortedMap<String, JsonNode> contents;
-        try (ClusterProcess cluster = ClusterProcess.start(launcher, data, options)) {
+        try (ClusterProcess cluster = ClusterProcess.start(launcher, data, options(nodes))) {
             keepDeadLettersForACentury(data);
             contents = writeRound(cluster, nodes, 1);
         }
@@ -47,6 +45,32 @@ class DataFixtureGenerator {
             cluster.kill();
         }
         new DataFixture(release.resolve(name + "-killed")).write(data, contents);
+    }
+
+    /// Holds moved streams and a changed topology.
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Test
+    void generateScaled(@TempDir Path temporary) throws Exception {
+        Path launcher = Path.of(System.getProperty("fixture.launcher"));
+        Path release = StoredDataTest.FIXTURES.resolve(System.getProperty("fixture.release"));
+        Path data = temporary.resolve("data");
+        try (ClusterProcess cluster = ClusterProcess.start(launcher, data, options(1))) {
+            keepDeadLettersForACentury(data);
+            writeRound(cluster, 1, 1);
+            ClusterProcess.scale(launcher, data, 3, "--raise-replicas");
+        }
+        SortedMap<String, JsonNode> contents;
+        try (ClusterProcess cluster = ClusterProcess.start(launcher, data)) {
+            contents = writeRound(cluster, 3, 2);
+            cluster.kill();
+        }
+        new DataFixture(release.resolve("scaled-to-three-nodes")).write(data, contents);
+    }
+
+    private static String[] options(int nodes) {
+        return new String[] {
+            "--nodes", "" + nodes, "--password", SampleData.ROOT_PASSWORD, "--token", SampleData.CONNECTION_TOKEN
+        };
     }
 
     private static SortedMap<String, JsonNode> writeRound(ClusterProcess cluster, int nodes, int round)

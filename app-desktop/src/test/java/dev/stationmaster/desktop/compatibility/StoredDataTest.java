@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestRun;
 import io.nats.client.Message;
@@ -17,13 +18,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Starts this build on the data directories of earlier releases.
 @StartsProcesses
@@ -34,9 +40,9 @@ class StoredDataTest {
     private static final Path LAUNCHER = Path.of(System.getProperty("stationmaster.command", "../stationmaster"))
             .toAbsolutePath();
 
-    /// One for each set of format versions. The long run opens all fixtures.
+    /// The oldest and the newest format versions. The long run opens all fixtures.
     private static final Set<Path> FIXTURES_OF_EVERY_RUN =
-            Set.of(FIXTURES.resolve("1bffbb1f/three-nodes-killed"), FIXTURES.resolve("ee16edcc/one-node-stopped"));
+            Set.of(FIXTURES.resolve("1bffbb1f/three-nodes-killed"), FIXTURES.resolve("2c64995d/scaled-to-three-nodes"));
 
     static List<DataFixture> fixtures() throws IOException {
         return DataFixture.findAll(FIXTURES).stream()
@@ -49,8 +55,33 @@ class StoredDataTest {
     void opensWithEverythingTheReleaseStored(DataFixture fixture, @TempDir Path temporary) throws Exception {
         Path data = temporary.resolve("data");
         fixture.unpack(data);
-        SortedMap<String, JsonNode> expected = fixture.contents();
+        assertOpensWith(fixture.contents(), data);
+    }
 
+    @ParameterizedTest(name = "{0} to {1}")
+    @CsvSource({"1bffbb1f/one-node-stopped, 3, --raise-replicas", "1bffbb1f/three-nodes-killed, 1, --shrink"})
+    @LongRunOnly
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void scalesWithEverythingTheReleaseStored(String name, int nodes, String option, @TempDir Path temporary)
+            throws Exception {
+        Path data = temporary.resolve("data");
+        DataFixture fixture = new DataFixture(FIXTURES.resolve(name));
+        fixture.unpack(data);
+        SortedMap<String, JsonNode> expected = fixture.contents();
+        expected.values().stream()
+                .flatMap(item -> Stream.of(item, item.path("config")))
+                .forEach(item -> {
+                    if (item instanceof ObjectNode fields) {
+                        fields.remove(List.of("replicas", "num_replicas"));
+                    }
+                });
+        try (ClusterProcess _ = ClusterProcess.start(LAUNCHER, data)) {
+            ClusterProcess.scale(LAUNCHER, data, nodes, option);
+        }
+        assertOpensWith(expected, data);
+    }
+
+    private static void assertOpensWith(SortedMap<String, JsonNode> expected, Path data) throws Exception {
         try (ClusterProcess cluster = ClusterProcess.start(LAUNCHER, data);
                 ClusterClient client = new ClusterClient(cluster)) {
             // The gateway learns of stations and groups by polling.

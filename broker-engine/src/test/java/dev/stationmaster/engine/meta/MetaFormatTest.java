@@ -3,6 +3,7 @@ package dev.stationmaster.engine.meta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.image.UnsupportedFormatException;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The commands and the image of feature level 2 as they are on disks. The fixtures never change.
+/// The commands and the image of feature levels 2 and 3 as they are on disks. The fixtures never change.
 class MetaFormatTest {
     @Test
     void storedCommandsLeadToTheStoredImage() throws IOException {
@@ -30,6 +31,15 @@ class MetaFormatTest {
         assertThat(stored.users()).isEqualTo(UserTable.of(4, 1, List.of(ana)));
         assertThat(stored.parts().add(new MetaCommand.Part(9, 2, 3, new byte[] {3}), 5))
                 .containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void storedSchemaTermsOfARestoreAreRead() {
+        String stored = "\25\1{\"stationId\":7,\"terms\":[{\"schema\":\"invoice\",\"kind\":\"json\",\"version\":2,"
+                + "\"textHash\":-3,\"fromNanos\":4,\"untilNanos\":5}]}";
+        assertThat(MetaCodec.decode(stored.getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(
+                        new MetaCommand.RestoreSchemaTerms(7, List.of(new SchemaTerm("invoice", "json", 2, -3, 4, 5))));
     }
 
     @Test

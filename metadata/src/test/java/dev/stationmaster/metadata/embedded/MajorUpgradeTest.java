@@ -89,6 +89,21 @@ class MajorUpgradeTest {
 
     @Test
     @LongRunOnly
+    void loadsAStoredDumpOfFormatVersion1() throws IOException {
+        Files.createDirectories(config.dataDirectory());
+        Files.writeString(versionFile, "17\n");
+        Files.copy(Path.of("src/test/resources/postgres-dump-1.zip"), dump);
+
+        database.start();
+
+        MetadataStores.migrate(database.connection());
+        try (MetadataStores stores = MetadataStores.open(database.connection())) {
+            assertThat(stores.users().all()).extracting(User::name).contains("app1", "operator");
+        }
+    }
+
+    @Test
+    @LongRunOnly
     void upgradesFromPostgres15() throws Exception {
         assumeTrue(Files.isDirectory(DEBIAN_15), "needs Debian's postgresql-15");
         String data = config.dataDirectory().toString();
