@@ -19,7 +19,7 @@ record ScaleIntent(int from, int to, boolean raiseReplicas, Phase phase) {
         return new ScaleIntent(from, to, raiseReplicas, first);
     }
 
-    ScaleIntent in(Phase next) {
+    ScaleIntent withPhase(Phase next) {
         return new ScaleIntent(from, to, raiseReplicas, next);
     }
 

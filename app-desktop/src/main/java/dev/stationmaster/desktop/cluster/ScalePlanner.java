@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Finds out what a change of the number of nodes would move.
+/// Computes what a change of the number of nodes would move.
 final class ScalePlanner {
     static final int RAISED_REPLICAS = 3;
 

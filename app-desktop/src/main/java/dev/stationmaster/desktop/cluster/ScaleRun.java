@@ -114,7 +114,7 @@ final class ScaleRun {
             deleteContents(directory);
             ClusterStorage.formatJoining(directory, plan.identity().diskIds().get(node - 1));
         }
-        enter(intent.in(Phase.MEMBERSHIP));
+        enter(intent.withPhase(Phase.MEMBERSHIP));
     }
 
     private void changeMembership() {
@@ -131,7 +131,7 @@ final class ScaleRun {
         } else if (intent.to() < intent.from()) {
             report(progress.steps(), progress.steps(), "Stopping the removed nodes");
             changingNodes().forEach(control::stop);
-            enter(intent.in(Phase.DELETE));
+            enter(intent.withPhase(Phase.DELETE));
         } else {
             afterMembership();
         }
@@ -170,7 +170,7 @@ final class ScaleRun {
     }
 
     private void afterMembership() {
-        enter(intent.raiseReplicas() ? intent.in(Phase.RAISE_REPLICAS) : null);
+        enter(intent.raiseReplicas() ? intent.withPhase(Phase.RAISE_REPLICAS) : null);
     }
 
     private void raiseReplicas() {
@@ -237,13 +237,22 @@ final class ScaleRun {
         }
     }
 
+    /// Without `lost+found`, which a mounted volume has and only root can read.
+    static List<Path> contents(Path directory) throws IOException {
+        try (var entries = Files.list(directory)) {
+            return entries.filter(entry -> !entry.endsWith("lost+found")).toList();
+        }
+    }
+
     private static void deleteContents(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }
-        try (var paths = Files.walk(directory.toRealPath())) {
-            for (Path path : paths.skip(1).sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
+        for (Path entry : contents(directory)) {
+            try (var paths = Files.walk(entry)) {
+                for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(path);
+                }
             }
         }
     }

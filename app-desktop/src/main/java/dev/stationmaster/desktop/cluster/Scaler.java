@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cluster;
 import dev.stationmaster.gateway.contract.ScaleChange;
 import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.ScaleProgress;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -167,10 +168,15 @@ final class Scaler {
 
     /// An empty directory may be a mount point for the new node.
     private static void requireUnused(Path directory) {
-        String[] entries = directory.toFile().list();
-        if (entries == null ? Files.exists(directory) : entries.length > 0) {
-            throw ClusterException.failed(
-                    CODE, directory + " already exists and is not an empty directory; move or delete it first");
+        try {
+            if (Files.exists(directory)
+                    && !(Files.isDirectory(directory)
+                            && ScaleRun.contents(directory).isEmpty())) {
+                throw ClusterException.failed(
+                        CODE, directory + " already exists and is not an empty directory; move or delete it first");
+            }
+        } catch (IOException cause) {
+            throw ClusterException.failed(CODE, "failed to list " + directory + ": " + DataDirectory.reason(cause));
         }
     }
 

@@ -123,6 +123,19 @@ class ScalerTest implements Scaler.NodeControl {
     }
 
     @Test
+    void theLostAndFoundDirectoryOfAMountedVolumeIsLeftAlone() throws IOException {
+        start(1);
+        Path lostAndFound = Files.createDirectories(data().node(3).resolve("lost+found"));
+
+        scaler.scale(new ScaleChange(3, false, false, false));
+        finish();
+        scaler.scale(new ScaleChange(1, true, false, false));
+        finish();
+
+        assertThat(data().node(3).toFile().listFiles()).containsExactly(lostAndFound.toFile());
+    }
+
+    @Test
     void aRefusedRequestChangesNothing() throws IOException {
         start(3);
         ScaleChange grow = new ScaleChange(5, false, false, false);
