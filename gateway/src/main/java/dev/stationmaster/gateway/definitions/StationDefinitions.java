@@ -133,7 +133,8 @@ final class StationDefinitions {
         }
         if (wanted.replicas() != null && wanted.replicas() != current.replicas()) {
             plan.note("The replicas of station " + name + " remain " + current.replicas() + " instead of "
-                    + wanted.replicas() + "; definitions do not move stored messages.");
+                    + wanted.replicas() + "; to change them, run: stationmaster station edit " + name + " --replicas "
+                    + wanted.replicas());
         }
         List<String> details = new ArrayList<>();
         StationChange change = settingsChange(current, wanted, details);

@@ -27,7 +27,12 @@ record UserDefinitions(UserAdmin admin, UserStore store, String caller) {
         DefinitionsPlan.byName(KIND, definitions, UserDefinition::name)
                 .forEach((name, wanted) -> DefinitionsPlan.validate(KIND, name, () -> {
                     Optional<User> current = store.byName(name);
-                    UserRequest request = new UserRequest(name, wanted.kind(), null, wanted.role(), null);
+                    UserKind kind = wanted.kind() == null
+                                    && current.filter(UserDefinitions::isManagement)
+                                            .isPresent()
+                            ? UserKind.MANAGEMENT
+                            : wanted.kind();
+                    UserRequest request = new UserRequest(name, kind, null, wanted.role(), null);
                     String description = Objects.requireNonNullElse(wanted.description(), "");
                     User user = UserAdmin.validate(request, new User.Profile("", "", "", caller, description));
                     checkAccess(wanted, current.isEmpty());
@@ -39,8 +44,12 @@ record UserDefinitions(UserAdmin admin, UserStore store, String caller) {
                     }
                 }));
         if (!created.isEmpty()) {
-            plan.note("New users cannot log in until root sets their passwords: " + String.join(", ", created) + ".");
+            plan.note("New users have no password until root sets one: " + String.join(", ", created) + ".");
         }
+    }
+
+    private static boolean isManagement(User user) {
+        return user.type() == User.UserType.MANAGEMENT;
     }
 
     /// A forgotten role must not grant everything.

@@ -52,13 +52,17 @@ public final class SignUp {
         return checked.isDefault();
     }
 
+    static boolean isValidName(String name) {
+        return name.length() <= NAME_LENGTH_MAX && EMAIL.matcher(name).matches();
+    }
+
     /// @throws Refusal `REFUSED` if sign-up is closed or a value is invalid
     public synchronized void createUser(String email, String password, String fullName) throws InterruptedException {
         if (!isOpen()) {
             throw UserAdmin.refused("Sign-up is closed; ask an administrator to create your user");
         }
         String name = email.toLowerCase(Locale.ROOT);
-        if (name.length() > NAME_LENGTH_MAX || !EMAIL.matcher(name).matches()) {
+        if (!isValidName(name)) {
             throw UserAdmin.refused("Invalid username \"" + name + "\" (expected: an email address of at most "
                     + NAME_LENGTH_MAX + " characters)");
         }

@@ -58,9 +58,11 @@ public final class UserAdmin {
         return create(validName(request), request, profile);
     }
 
-    /// The user that [#add] would store, without a password.
+    /// The user that [#add] or a [SignUp] would store, without a password.
     public static User validate(UserRequest request, User.Profile profile) {
-        return validate(validName(request), request, profile);
+        String name = Objects.requireNonNullElse(request.name(), "").toLowerCase(Locale.ROOT);
+        boolean isSignUpName = request.kind() == UserKind.MANAGEMENT && SignUp.isValidName(name);
+        return validate(isSignUpName ? name : validName(request), request, profile);
     }
 
     private static String validName(UserRequest request) {

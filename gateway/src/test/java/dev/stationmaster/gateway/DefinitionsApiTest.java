@@ -1,0 +1,38 @@
+package dev.stationmaster.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.metadata.User;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Test;
+
+class DefinitionsApiTest {
+
+    @Test
+    void theExportOfAUserWhoSignedUpWithAnEmailAddressCanBeApplied() throws IOException {
+        try (RunningGateway gateway = new RunningGateway()) {
+            gateway.metadata.users().create(User.create("ann@example.com", User.UserType.MANAGEMENT, ""));
+            String url = gateway.api() + "/api/console/definitions";
+            String[] login = {"Authorization", "Bearer " + gateway.adminToken()};
+            String users = RunningGateway.json(RunningGateway.get(url, login))
+                    .path("users")
+                    .toString();
+            String request = "{\"definitions\":{\"users\":" + users + "}}";
+
+            assertThat(RunningGateway.post(url, request, login).body()).contains("\"changes\":[]");
+            assertThat(RunningGateway.post(url, request.replace("\"management\"", "null"), login)
+                            .body())
+                    .as("without a kind")
+                    .contains("\"changes\":[]");
+
+            HttpResponse<String> created = RunningGateway.post(url, request.replace("ann@", "bob@"), login);
+            assertThat(created.statusCode()).isEqualTo(200);
+            assertThat(gateway.metadata.users().byName("bob@example.com")).isPresent();
+            assertThat(RunningGateway.post(url, request.replace("\"app\"", "\"app@example.com\""), login)
+                            .body())
+                    .as("an application user")
+                    .contains("Invalid username");
+        }
+    }
+}
