@@ -33,6 +33,12 @@ public record HostsPlan(
             throw ClusterException.wrongUsage(
                     "--postgres or STATIONMASTER_POSTGRES must be a URL that starts with jdbc:postgresql://");
         }
+        try {
+            var _ = ExternalDatabase.parse(postgresUrl);
+        } catch (IllegalArgumentException _) {
+            throw ClusterException.wrongUsage(
+                    "the user or password in --postgres or STATIONMASTER_POSTGRES is not URL-encoded; write % as %25");
+        }
         if (rootPassword.isEmpty() || rootPassword.equals(ClusterOptions.DEFAULT_PASSWORD)) {
             throw ClusterException.wrongUsage(
                     "--password or STATIONMASTER_PASSWORD is required, and must not be the default password");

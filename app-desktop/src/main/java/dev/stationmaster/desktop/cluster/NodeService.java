@@ -6,6 +6,8 @@ import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.engine.boot.NodeMain;
 import dev.stationmaster.engine.tls.PeerTls;
 import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.SettingsStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,12 +16,16 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs a node without a supervisor, and does the supervisor's part: it formats the data directory.
 ///
 /// Each disk ID is formatted only once, which the database records. So a node whose disk is lost or not mounted cannot
 /// vote again as the peer that it was.
 public final class NodeService {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeService.class);
+
     private NodeService() {}
 
     /// Ends the process when the node has stopped.
@@ -37,6 +43,9 @@ public final class NodeService {
         try (DataLock _ = DataLock.takeForService(config.directory())) {
             if (needsFormat(config, service.replacement())) {
                 format(config, service.replacement());
+            } else {
+                // In the background, because a formatted node starts without the database.
+                Thread.ofVirtual().name("record-disk").start(() -> recordExistingDisk(config));
             }
             NodeMain.serve(config);
         }
@@ -59,15 +68,33 @@ public final class NodeService {
     }
 
     private static void format(NodeConfig config, boolean isReplacement) {
-        NodeConfig.Metadata metadata = config.metadata().orElseThrow();
-        MetadataConfig connection = new MetadataConfig(metadata.jdbcUrl(), metadata.user(), metadata.password());
-        SharedDatabase.use(connection, stores -> format(config, isReplacement, stores.settings()));
+        SharedDatabase.use(database(config), stores -> format(config, isReplacement, stores.settings()));
+    }
+
+    private static void recordExistingDisk(NodeConfig config) {
+        try (MetadataStores stores = MetadataStores.connect(database(config))) {
+            recordExistingDisk(config, stores.settings());
+        } catch (MetadataException failure) {
+            LOG.info("Failed to record the disk ID; will retry at the next start: {}", failure.getMessage());
+        }
+    }
+
+    /// The database has no record of a directory that a supervisor formatted, or that is older than the database.
+    static void recordExistingDisk(NodeConfig config, SettingsStore settings) {
+        if (ClusterStorage.diskId(config.directory()).equals(diskId(config))) {
+            tryRecordDisk(config, settings);
+        }
+    }
+
+    /// Returns false if the disk ID is already recorded.
+    private static boolean tryRecordDisk(NodeConfig config, SettingsStore settings) {
+        return settings.compareAndSet(
+                diskKey(config), Optional.empty(), Instant.now().toString());
     }
 
     static void format(NodeConfig config, boolean isReplacement, SettingsStore settings) {
         Path directory = config.directory();
-        String key = "hosts.disk." + config.clusterName() + "." + diskId(config);
-        if (!settings.compareAndSet(key, Optional.empty(), Instant.now().toString())) {
+        if (!tryRecordDisk(config, settings)) {
             throw new ClusterException(
                     "SM-DISK-IDENTITY",
                     ClusterException.DISK_LOST,
@@ -89,10 +116,19 @@ public final class NodeService {
             }
         } catch (IOException cause) {
             // The node has not run with this disk ID, so the next start may use it.
-            settings.remove(key);
+            settings.remove(diskKey(config));
             throw ClusterException.failed(
                     "SM-DATA", "failed to format " + directory + ": " + DataDirectory.reason(cause));
         }
+    }
+
+    private static MetadataConfig database(NodeConfig config) {
+        NodeConfig.Metadata metadata = config.metadata().orElseThrow();
+        return new MetadataConfig(metadata.jdbcUrl(), metadata.user(), metadata.password());
+    }
+
+    private static String diskKey(NodeConfig config) {
+        return "hosts.disk." + config.clusterName() + "." + diskId(config);
     }
 
     private static String diskId(NodeConfig config) {

@@ -51,6 +51,19 @@ class HostFilesTest {
     }
 
     @Test
+    void aMalformedDatabaseUrlIsRefusedBeforeAnyFileIsWritten() {
+        String url = PLAN.postgresUrl() + "%off";
+
+        assertThatThrownBy(() -> new HostFiles(scratch)
+                        .create(
+                                new HostsPlan(PLAN.nodes(), List.of(), List.of(), url, PLAN.rootPassword(), true),
+                                Instant.now()))
+                .hasMessageContainingAll("--postgres", "%25")
+                .hasMessageNotContaining("hidden");
+        assertThat(scratch).isEmptyDirectory();
+    }
+
+    @Test
     void renewalKeepsTheNamesAndTheCa() throws Exception {
         X509Certificate before = PemFiles.certificates(root.resolve("node-2/host.pem"))[0];
         String ca = Files.readString(root.resolve("node-2/ca.pem"));
@@ -88,6 +101,21 @@ class HostFilesTest {
         assertThat(ClusterStorage.diskId(empty)).isNotEqualTo(ClusterStorage.diskId(founder.directory()));
         assertThatThrownBy(() -> NodeService.format(replacement.in(scratch.resolve("third")), true, settings))
                 .hasMessageContaining("has run before");
+    }
+
+    @Test
+    void aDiskThatWasFormattedElsewhereIsNotFormattedAgain() throws IOException {
+        SettingsStore settings = MetadataStores.inMemory().settings();
+        NodeConfig owner = node(1).config().in(scratch.resolve("existing"));
+        ClusterStorage.format(owner.directory(), owner.members().getFirst().diskId());
+        NodeConfig other = node(2).config();
+
+        NodeService.recordExistingDisk(owner, settings);
+        NodeService.recordExistingDisk(other.in(owner.directory()), settings);
+
+        assertThatThrownBy(() -> NodeService.format(owner.in(scratch.resolve("empty")), false, settings))
+                .hasMessageContaining("has run before");
+        NodeService.format(other.in(scratch.resolve("new")), false, settings);
     }
 
     @ParameterizedTest
