@@ -95,7 +95,7 @@ public final class ClusterBackup {
             for (StationsReply.Station station : manifest.stations()) {
                 (tryCopy(station, out) ? copied : deleted).add(station.name());
             }
-            // Dead letters come last, so that a message that a group has given up is in one place or both.
+            // Dead letters come last, so that a dead-lettered message is pending, a dead letter, or both.
             awaitQueuedDeadLetters();
             out.writeFrame(BackupFormat.DEAD_LETTERS, new byte[0]);
             deadLetters.export(copied, lastSequences, out);

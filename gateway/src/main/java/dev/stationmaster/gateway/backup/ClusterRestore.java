@@ -31,7 +31,7 @@ public final class ClusterRestore {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterRestore.class);
 
-    /// Long enough for a canceled restore to notice that its caller has left.
+    /// Long enough for a canceled restore to notice that its client has disconnected.
     private static final long LOCK_TIMEOUT_SECONDS = 10;
 
     private final Semaphore lock = new Semaphore(1);

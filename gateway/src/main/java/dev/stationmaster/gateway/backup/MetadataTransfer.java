@@ -68,7 +68,7 @@ public final class MetadataTransfer {
         return keys.stream().filter(settings::containsKey).collect(Collectors.toMap(key -> key, settings::get));
     }
 
-    /// What stations depend on. A schema that exists already is kept.
+    /// Runs before the stations are restored. An existing schema is kept.
     void restoreSchemasAndSettings(BackupMetadata metadata) {
         metadata.schemas().reversed().forEach(stores.schemas()::restore);
         SchemaCopies.pinReferences(metadata.schemas(), stores.schemas());
@@ -76,7 +76,7 @@ public final class MetadataTransfer {
         metadata.stationSettings().values().forEach(settings -> settings.forEach(stores.settings()::put));
     }
 
-    /// What lets clients connect and sends notifications, and therefore follows the stations.
+    /// Runs after the stations are restored, because it enables logins and notifications.
     void restoreUsersAndWebhooks(BackupMetadata metadata) throws InterruptedException {
         users.restore(metadata.users());
         metadata.tags()

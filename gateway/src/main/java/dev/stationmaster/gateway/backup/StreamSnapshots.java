@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 /// Thread-safe.
 final class StreamSnapshots {
 
-    /// The leader refused the snapshot, or it broke off.
+    /// The leader refused the snapshot, or the transfer was interrupted.
     static final class SnapshotException extends Exception {
 
         private static final long serialVersionUID = 1;

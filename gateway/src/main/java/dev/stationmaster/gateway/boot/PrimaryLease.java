@@ -12,9 +12,8 @@ import org.slf4j.LoggerFactory;
 /// Elects the one of several gateways that sends notifications and publishes the feed.
 ///
 /// The holder changes a setting at each renewal, and another gateway takes over when it has seen no change for
-/// [#TIMEOUT], so clocks need not agree. While the database is unavailable, each gateway keeps its role. A gateway
-/// starts
-/// as primary, because a repeated notification is better than a lost one. Thread-safe.
+/// [#TIMEOUT], so clocks need not agree. While the database is unavailable, each gateway keeps its role.
+/// A gateway starts as primary, because a repeated notification is better than a lost one. Thread-safe.
 final class PrimaryLease implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 

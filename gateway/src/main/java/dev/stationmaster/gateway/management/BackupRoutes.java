@@ -80,7 +80,7 @@ public final class BackupRoutes {
             upload.close();
             throw e;
         }
-        // The writer is not called if the caller has left.
+        // The writer is not called if the client has disconnected.
         request.http().onCallerGone(upload::close);
         return Response.stream(200, BackupEndpoints.JSON_LINES, out -> {
             boolean isComplete = false;

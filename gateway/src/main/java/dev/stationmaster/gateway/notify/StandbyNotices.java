@@ -5,9 +5,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The recent notices of a gateway that is not the primary. It sends them if it takes over, because the primary may
-/// have
-/// failed together with the node that they are about. Confined to the notifier's thread.
+/// The recent notices of a gateway that is not the primary. It sends them if it takes over, because the primary
+/// may have failed together with the node that they are about. Confined to the notifier's thread.
 final class StandbyNotices {
     /// Longer than a takeover.
     private static final long KEPT_MILLIS = 20_000;

@@ -13,7 +13,8 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes the database to another major version of PostgreSQL, whose files are incompatible. The earlier release writes
+/// Upgrades the database to another major version of PostgreSQL, whose files are incompatible. The earlier release
+/// writes
 /// a dump, and the next start of the later one loads it. Every start deletes the dump, so one that exists is current.
 /// An interrupted upgrade continues at the next start.
 final class MajorUpgrade {
