@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.LongNames;
 import dev.stationmaster.desktop.preview.PreviewCluster;
+import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
@@ -121,6 +122,8 @@ class PseudoLanguageTest {
                     + new PreviewCluster().check(null));
             Set<String> faults = new LinkedHashSet<>();
             OffscreenConsole console = new OffscreenConsole(recording(ConsoleLink.class, preview), folder);
+            console.desk().session().setDataDirectory(PreviewDrills.dataDirectory(folder));
+            learn(PreviewDrills.report(5).toString());
             ShellView shell = console.shell();
             for (int size : List.of(100, 200)) {
                 console.act(() -> {

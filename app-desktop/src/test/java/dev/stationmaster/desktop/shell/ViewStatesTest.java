@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.LongNames;
+import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
@@ -57,6 +58,7 @@ class ViewStatesTest {
         try (OffscreenConsole opened =
                 new OffscreenConsole(wrap(ConsoleLink.class, LongNames.of(new PreviewLink())), folder)) {
             console = opened;
+            console.desk().session().setDataDirectory(PreviewDrills.dataDirectory(folder));
             for (Place place : TruncatedTextTest.places()) {
                 String name = place.getClass().getSimpleName();
                 if (STATELESS.contains(name)

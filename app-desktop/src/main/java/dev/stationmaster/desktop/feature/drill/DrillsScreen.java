@@ -69,7 +69,14 @@ public final class DrillsScreen implements Screen {
                         new PageHead.Crumb(t("drills.title"), () -> {})));
         head.actions(export, undo, run);
         VBox.setVgrow(report, Priority.ALWAYS);
-        PlainScroll page = new PlainScroll(new VBox(12, report, tables()));
+        PlainScroll page = new PlainScroll(new VBox(12, report, tables()) {
+            /// A scroll pane that fits the height omits the width, so wrapped text would be cut off without a scroll
+            /// bar.
+            @Override
+            protected double computeMinHeight(double width) {
+                return super.computeMinHeight(width < 0 && getWidth() > 0 ? getWidth() : width);
+            }
+        });
         page.setFitToHeight(true);
         StatePane<DrillsModel.Data> states =
                 new StatePane<>(life, page, model, Map.of(ViewState.Reason.NONE_EXIST, offer()));
