@@ -12,6 +12,8 @@ import dev.stationmaster.desktop.theme.Tone;
 import dev.stationmaster.desktop.traffic.SampleTraffic;
 import dev.stationmaster.gateway.contract.EventView;
 import java.awt.image.BufferedImage;
+import java.awt.image.DataBuffer;
+import java.awt.image.IndexColorModel;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -19,21 +21,22 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.SnapshotParameters;
 import javafx.scene.image.WritableImage;
-import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
-import javax.imageio.ImageWriteParam;
-import javax.imageio.ImageWriter;
-import javax.imageio.stream.ImageOutputStream;
 
 /// Photographs the ten main screens in both themes, with data and without: `API DIRECTORY normal|empty`. The empty
 /// set needs a new cluster, and the normal one a cluster under `stationmaster sample`.
@@ -127,26 +130,34 @@ public final class ScreenGallery {
                 parameters.setViewport(new Rectangle2D(0, 0, 1280, 800));
                 WritableImage image = Camera.onFx(() -> console.shell().snapshot(parameters, null));
                 String name = screen.getKey() + "-" + tone.name().toLowerCase(Locale.ROOT) + suffix + ".png";
-                write(image, directory.resolve(name));
+                write(SwingFXUtils.fromFXImage(image, null), directory.resolve(name));
             }
         }
     }
 
-    /// Without an alpha channel and with the best compression, because the files are committed.
-    private static void write(WritableImage image, Path file) throws IOException {
-        BufferedImage opaque =
-                new BufferedImage((int) image.getWidth(), (int) image.getHeight(), BufferedImage.TYPE_INT_RGB);
-        opaque.getGraphics().drawImage(SwingFXUtils.fromFXImage(image, null), 0, 0, null);
-        ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();
-        ImageWriteParam best = writer.getDefaultWriteParam();
-        best.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
-        best.setCompressionQuality(0);
-        Files.deleteIfExists(file);
-        try (ImageOutputStream out = ImageIO.createImageOutputStream(file.toFile())) {
-            writer.setOutput(out);
-            writer.write(null, new IIOImage(opaque, null, null), best);
-        } finally {
-            writer.dispose();
-        }
+    /// Uses a palette of 256 colors, which halves the size of the files that are committed.
+    private static void write(BufferedImage image, Path file) throws IOException {
+        int width = image.getWidth();
+        int height = image.getHeight();
+        int[] pixels = image.getRGB(0, 0, width, height, null, 0, width);
+        List<Integer> byFrequency = Arrays.stream(pixels)
+                .boxed()
+                .collect(Collectors.groupingBy(color -> color, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.<Integer, Long>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+        // The most frequent colors, then one of each shade, so that a rare color is not lost.
+        Set<Integer> shades = new HashSet<>();
+        int[] palette = IntStream.range(0, byFrequency.size())
+                .filter(rank -> shades.add(byFrequency.get(rank) & 0xe0e0e0) || rank < 96)
+                .limit(256)
+                .map(byFrequency::get)
+                .toArray();
+        IndexColorModel colors = new IndexColorModel(8, palette.length, palette, 0, false, -1, DataBuffer.TYPE_BYTE);
+        BufferedImage indexed = new BufferedImage(width, height, BufferedImage.TYPE_BYTE_INDEXED, colors);
+        indexed.setRGB(0, 0, width, height, pixels, 0, width);
+        ImageIO.write(indexed, "png", file.toFile());
     }
 }
