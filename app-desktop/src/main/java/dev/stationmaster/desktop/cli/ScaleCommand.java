@@ -61,6 +61,9 @@ final class ScaleCommand implements Callable<Integer> {
                     new Result(plan, false), "To see the progress, run: " + common.shellCommand(List.of("status")));
         } else {
             follow(supervisor);
+            if (raiseReplicas) {
+                requireRaised(plan, supervisor.scale(new ScaleChange(nodes, false, true, true)));
+            }
             common.report(
                     new Result(plan, true),
                     withOffer("The cluster has " + TypedValues.formatCount(nodes, "node") + ".", plan));
@@ -73,6 +76,24 @@ final class ScaleCommand implements Callable<Integer> {
         String step = progress.steps() == 0 ? "" : ", step " + progress.step() + " of " + progress.steps();
         return "from " + progress.from() + " to " + TypedValues.formatCount(progress.to(), "node") + step + ": "
                 + progress.detail();
+    }
+
+    /// Scaling ends even if the brokers refuse to raise a station.
+    ///
+    /// @param remaining what a repetition would move, which includes the stations that were created meanwhile
+    static void requireRaised(ScalePlan requested, ScalePlan remaining) {
+        List<String> names = remaining.moves().stream()
+                .map(ScalePlan.Move::name)
+                .filter(name ->
+                        requested.moves().stream().anyMatch(move -> move.name().equals(name)))
+                .toList();
+        if (!names.isEmpty()) {
+            throw ClusterException.failed(
+                    "SM-SCALE",
+                    "the cluster has " + remaining.to() + " nodes, but these stations still have 1 replica: "
+                            + String.join(", ", names)
+                            + ". Run `station edit NAME --replicas 3` to retry or to see the reason");
+        }
     }
 
     private ScalePlan request(SupervisorClient supervisor) {
