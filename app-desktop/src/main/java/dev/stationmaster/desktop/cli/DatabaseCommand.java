@@ -19,4 +19,17 @@ final class DatabaseCommand extends CommandGroup {
                 "Wrote " + file + ". Install the new release before you start the cluster again.");
         return 0;
     }
+
+    @Command(
+            name = "init",
+            mixinStandardHelpOptions = true,
+            description = "Create an empty database for a stopped cluster whose database files are lost.")
+    int init(@Mixin Common common) {
+        String directory = OfflineDatabase.init(common.data()).toString();
+        common.report(
+                new Result(true, directory),
+                "Created an empty database in " + directory
+                        + ". Start the cluster, then create its users and schemas again.");
+        return 0;
+    }
 }

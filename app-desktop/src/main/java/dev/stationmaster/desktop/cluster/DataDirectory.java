@@ -40,6 +40,16 @@ public record DataDirectory(Path root) {
         return !Files.exists(secretsFile());
     }
 
+    /// Whether a cluster has ever been ready here.
+    public boolean hasRun() {
+        return Files.exists(credentialsFile()) || Files.exists(root.resolve("gateway"));
+    }
+
+    /// Whether the embedded database exists, or a dump that the next start loads.
+    public boolean hasDatabase() {
+        return Files.exists(postgres().resolve("PG_VERSION")) || Files.exists(root.resolve("postgres-dump.zip"));
+    }
+
     /// Makes the directories that every cluster has; readable by the owner alone.
     void create() {
         try {

@@ -70,11 +70,6 @@ public record DataInspection(DataDirectory data) {
         return Stream.of(names).filter(name -> name.contains("key")).sorted().map(data.tls()::resolve);
     }
 
-    /// Whether a cluster has ever been ready here.
-    public boolean hasRun() {
-        return Files.exists(data.credentialsFile()) || Files.exists(data.root().resolve("gateway"));
-    }
-
     public Memory memory() {
         int nodes = Math.max(1, nodeDirectories().size());
         long machine = NodeMemory.machineMebibytes();

@@ -24,7 +24,7 @@ final class DataLock implements AutoCloseable {
                     FileChannel.open(data.lockFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (tryLock(channel) == null) {
                 channel.close();
-                String holder = JsonFile.readIfWhole(data.supervisorFile(), SupervisorFile.class)
+                String holder = SupervisorFile.read(data)
                         .map(file -> " by the supervisor with pid " + file.pid())
                         .orElse("");
                 throw new ClusterException(

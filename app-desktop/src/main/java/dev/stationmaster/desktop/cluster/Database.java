@@ -12,6 +12,7 @@ import dev.stationmaster.metadata.User;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ final class Database {
 
     private final MetadataConfig connection;
     private final @Nullable EmbeddedDatabase embedded;
+    private final BooleanSupplier hasFiles;
     private final SupervisorLoop loop;
     private final Processes processes;
     private final RestartPolicy policy;
@@ -40,24 +42,27 @@ final class Database {
     private Database(
             MetadataConfig connection,
             @Nullable EmbeddedDatabase embedded,
+            BooleanSupplier hasFiles,
             RestartPolicy policy,
             SupervisorLoop loop,
             Processes processes) {
         this.policy = policy;
         this.connection = connection;
         this.embedded = embedded;
+        this.hasFiles = hasFiles;
         this.loop = loop;
         this.processes = processes;
     }
 
-    static Database bundled(EmbeddedDatabase.Config config, SupervisorLoop loop, Processes processes) {
+    static Database bundled(
+            DataDirectory data, EmbeddedDatabase.Config config, SupervisorLoop loop, Processes processes) {
         EmbeddedDatabase embedded = EmbeddedDatabase.of(config);
         RestartPolicy policy = RestartPolicy.ofService(() -> DiskReserve.isTouched(config.dataDirectory()));
-        return new Database(embedded.connection(), embedded, policy, loop, processes);
+        return new Database(embedded.connection(), embedded, data::hasDatabase, policy, loop, processes);
     }
 
     static Database external(MetadataConfig connection, SupervisorLoop loop, Processes processes) {
-        return new Database(connection, null, RestartPolicy.ofService(() -> false), loop, processes);
+        return new Database(connection, null, () -> true, RestartPolicy.ofService(() -> false), loop, processes);
     }
 
     MetadataConfig connection() {
@@ -177,6 +182,11 @@ final class Database {
 
     private void restart() {
         if (!wanted || state != Supervised.State.RESTARTING) {
+            return;
+        }
+        if (!hasFiles.getAsBoolean()) {
+            // A start would create an empty database in their place.
+            startAgain("The database files are missing");
             return;
         }
         state = Supervised.State.STARTING;

@@ -23,7 +23,11 @@ final class LeftOvers {
         if (EmbeddedDatabase.endLeftOver(database)) {
             left.add(Database.NAME);
         }
-        left.addAll(new Processes(data).endLeftOvers());
+        if (SupervisorFile.read(data).filter(file -> file.isCopiedTo(data)).isPresent()) {
+            data.pidsFile().toFile().delete();
+        } else {
+            left.addAll(new Processes(data).endLeftOvers());
+        }
         return left;
     }
 }

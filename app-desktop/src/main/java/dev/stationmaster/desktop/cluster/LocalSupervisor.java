@@ -15,7 +15,8 @@ public final class LocalSupervisor {
 
     /// Empty when none runs on this data. Where its file is damaged, it may be at the usual place.
     public static Optional<SupervisorClient> find(DataDirectory data) {
-        Path socket = JsonFile.readIfWhole(data.supervisorFile(), SupervisorFile.class)
+        Path socket = SupervisorFile.read(data)
+                .filter(file -> !file.isCopiedTo(data))
                 .map(SupervisorFile::socket)
                 .map(Path::of)
                 .orElse(data.run().resolve(ControlSocket.NAME));

@@ -189,12 +189,15 @@ public final class Supervisor {
         if (!left.isEmpty()) {
             notice.accept("stopped processes left behind by a previous supervisor: " + String.join(", ", left));
         }
+        if (secrets.externalDatabase().isEmpty() && data.hasRun()) {
+            OfflineDatabase.requireFiles(data);
+        }
         NodeDisks disks = new NodeDisks(data, identity, secrets);
         markFormed(disks);
         ClusterPorts ports = ports(identity.nodes(), check);
         Database database = secrets.externalDatabase()
                 .map(url -> Database.external(ExternalDatabase.parse(url), loop, processes))
-                .orElseGet(() -> Database.bundled(bundled(secrets, ports.of(PortKey.POSTGRES)), loop, processes));
+                .orElseGet(() -> Database.bundled(data, bundled(secrets, ports.of(PortKey.POSTGRES)), loop, processes));
         ClusterPlan plan = new ClusterPlan(
                 data,
                 identity,

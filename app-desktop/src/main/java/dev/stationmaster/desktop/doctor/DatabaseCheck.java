@@ -3,7 +3,6 @@ package dev.stationmaster.desktop.doctor;
 import dev.stationmaster.desktop.cluster.DataInspection;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.MetadataStatus;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,12 +18,12 @@ record DatabaseCheck(DataInspection inspection, Optional<SupervisorStatus> statu
                             "Start the external PostgreSQL server, and check its address and credentials. The cluster reconnects by itself.",
                             List.of()));
         }
-        if (!Files.exists(inspection.postgres().resolve("PG_VERSION"))) {
-            return inspection.hasRun()
+        if (!inspection.data().hasDatabase()) {
+            return inspection.data().hasRun()
                     ? Check.DATABASE.failed(
                             "The database files are missing from " + inspection.postgres() + ".",
                             Remedy.manual(
-                                    "Put the directory back, or restore it from a backup, before you start the cluster. Otherwise the start creates an empty database, without users, schemas and dead letters.",
+                                    "Put the directory back, then start the cluster. If it is lost, `stationmaster database init` creates an empty database, without users, schemas and dead letters.",
                                     restart))
                     : Check.DATABASE.unknown("The database has not been created yet.");
         }

@@ -185,6 +185,57 @@ class SupervisorTest {
         assertThat(running().status().nodes().getFirst().state()).isEqualTo("healthy");
     }
 
+    @Test
+    void theCopyOfARunningDirectoryLeavesTheOriginalAlone() throws IOException {
+        StartedCluster started = start(1);
+        List<ProcessHandle> original = processes(started, running().status());
+        DataDirectory copy = new DataDirectory(directory.resolve("copy"));
+        copy.create();
+        Files.createDirectory(copy.postgres());
+        for (String file : List.of("run/lock", "run/pids.json", "run/supervisor.json", "postgres/postmaster.pid")) {
+            // Reading the lock file would release this process's lock.
+            String content =
+                    file.endsWith("lock") ? "" : Files.readString(data().root().resolve(file));
+            Files.writeString(copy.root().resolve(file), content);
+        }
+
+        assertThat(LocalSupervisor.find(copy)).isEmpty();
+        assertThat(LocalSupervisor.stop(copy)).isFalse();
+
+        assertThat(original).allMatch(ProcessHandle::isAlive);
+    }
+
+    @Test
+    void aMissingDatabaseIsNotReplacedByAnEmptyOne() throws IOException {
+        assertThatThrownBy(() -> OfflineDatabase.init(data())).hasMessageContaining("already exists");
+        Files.move(data().postgres(), directory.resolve("lost"));
+
+        assertThatThrownBy(() -> start(1))
+                .hasMessageContainingAll("missing from " + data().postgres(), "stationmaster database init");
+
+        assertThat(data().postgres()).doesNotExist();
+    }
+
+    @Test
+    @LongRunOnly
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files that are open cannot be moved")
+    void aRestartOfPostgresWaitsForItsMissingFiles() throws IOException {
+        start(1);
+        ProcessHandle first =
+                ProcessHandle.of(running().status().postgres().pid()).orElseThrow();
+        Files.move(data().postgres(), directory.resolve("lost"));
+        first.destroyForcibly();
+        await().during(Duration.ofSeconds(5))
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> running().status().postgres().state(), "restarting"::equals);
+        assertThat(data().postgres()).doesNotExist();
+
+        Files.move(directory.resolve("lost"), data().postgres());
+
+        await().atMost(Duration.ofSeconds(90))
+                .until(() -> running().status().postgres().state(), "healthy"::equals);
+    }
+
     /// As a full disk or a power cut leaves them.
     @ParameterizedTest
     @ValueSource(strings = {"", "{\"pid\": 12", "{}"})

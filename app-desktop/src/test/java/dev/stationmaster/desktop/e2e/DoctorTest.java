@@ -101,12 +101,14 @@ class DoctorTest {
         JsonNode database = expect("database", "failed", "missing");
 
         Files.writeString(data.resolve("cluster.json"), identity);
+        assertThat(shell(commands(database)).err()).contains("database files are missing");
         Files.move(data.resolveSibling("postgres-backup"), data.resolve("postgres"));
         assertThat(commands(version)).isEqualTo(commands(database));
         remedy(database, "");
         expect("version", "ok");
         expect("database", "ok", "responds");
         assertThat(run("station", "info", "kept").exit()).isZero();
+        lostDatabase();
     }
 
     @Test
@@ -136,6 +138,19 @@ class DoctorTest {
         crashedNode();
         remoteCommands();
         leftoverProcesses();
+    }
+
+    /// The other remedy for a missing database. Stations remain, and new users reach the nodes.
+    private void lostDatabase() throws IOException {
+        assertThat(run("user", "add", "before").exit()).isZero();
+        run("down");
+        Files.move(data.resolve("postgres"), data.resolveSibling("postgres-lost"));
+        JsonNode database = expect("database", "failed", "missing");
+        remedy(database, "stationmaster database init --data '" + data + "' && ");
+        expect("database", "ok", "responds");
+        String password = run("user", "add", "after").json().get("password").asString();
+        Product.Result produced = run("produce", "kept", "x", "--user", "after", "--password", password);
+        assertThat(produced.exit()).as(produced.out() + produced.err()).isZero();
     }
 
     private void fullDisk() throws IOException {

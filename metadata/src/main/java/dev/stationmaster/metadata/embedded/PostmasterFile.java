@@ -4,15 +4,16 @@ import dev.stationmaster.metadata.EmbeddedDatabaseException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a running server writes about itself into `postmaster.pid`: line 1 its pid, line 3 when it started in
-/// seconds, line 8 its state.
-record PostmasterFile(long pid, Instant startedAt, String state) {
+/// What a running server writes about itself into `postmaster.pid`: line 1 its pid, line 2 its data directory,
+/// line 3 when it started in seconds, line 8 its state.
+record PostmasterFile(long pid, String directory, Instant startedAt, String state) {
     private static final String NAME = "postmaster.pid";
     /// No system gives so high a number to a process.
     private static final int NOBODY = Integer.MAX_VALUE;
@@ -24,6 +25,7 @@ record PostmasterFile(long pid, Instant startedAt, String state) {
             List<String> lines = Files.readAllLines(dataDirectory.resolve(NAME), StandardCharsets.ISO_8859_1);
             return Optional.of(new PostmasterFile(
                     Long.parseLong(lines.get(0).strip()),
+                    new String(lines.get(1).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8),
                     Instant.ofEpochSecond(Long.parseLong(lines.get(2).strip())),
                     lines.size() < 8 ? "starting" : lines.get(7).strip()));
         } catch (IOException | IndexOutOfBoundsException | NumberFormatException cause) {
@@ -57,13 +59,23 @@ record PostmasterFile(long pid, Instant startedAt, String state) {
     }
 
     /// The server's process, if it still runs: a PostgreSQL of that pid that names the directory, or that started
-    /// then.
+    /// then. Empty in the copy of a directory, whose file describes the server of the original.
     Optional<ProcessHandle> process(Path dataDirectory) {
         return ProcessHandle.of(pid)
+                .filter(_ -> !isCopiedTo(dataDirectory))
                 .filter(ProcessHandle::isAlive)
                 .filter(PostmasterFile::isPostgres)
                 .filter(process -> names(process, dataDirectory)
                         || startedThen(process.info().startInstant()));
+    }
+
+    private boolean isCopiedTo(Path dataDirectory) {
+        try {
+            return !Files.isSameFile(Path.of(directory), dataDirectory);
+        } catch (IOException | InvalidPathException _) {
+            // The directory was moved, or is mounted under another name.
+            return false;
+        }
     }
 
     /// True also where the system does not tell.

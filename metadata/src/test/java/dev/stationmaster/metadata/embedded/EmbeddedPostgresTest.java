@@ -262,7 +262,7 @@ class EmbeddedPostgresTest {
 
     @Test
     void aProcessOfWhichNothingIsToldIsNotTakenForTheServer() {
-        PostmasterFile file = new PostmasterFile(1, Instant.EPOCH, "ready");
+        PostmasterFile file = new PostmasterFile(1, "/data", Instant.EPOCH, "ready");
         assertThat(file.startedThen(Optional.of(Instant.EPOCH))).isTrue();
         assertThat(file.startedThen(Optional.empty())).isFalse();
     }
