@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.gateway.api.BackupEndpoints;
 import dev.stationmaster.gateway.api.CompatStationEndpoints;
 import dev.stationmaster.gateway.api.CompatUserEndpoints;
+import dev.stationmaster.gateway.api.ConnectionEndpoints;
 import dev.stationmaster.gateway.api.IntegrationEndpoints;
 import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.api.SessionEndpoints;
@@ -65,6 +66,10 @@ class EveryChangeIsToldTest {
         String letters = "{\"ids\":[{letter}]}";
         example("POST /api/console/nodes/{node}/{action}", "/api/console/nodes/1/stop", "", "Node 1: stop");
         example(ScaleEndpoints.SCALE, "{\"nodes\":3}", "Started scaling the cluster to 3 nodes");
+        example(
+                ConnectionEndpoints.DISCONNECT,
+                "{\"node\":1,\"id\":7,\"user\":\"ann\",\"address\":\"10.0.0.5:4711\"}",
+                "Disconnected 10.0.0.5:4711 of user 'ann' from node 1");
         example(ScaleEndpoints.REBALANCE, "{}", "Started rebalancing the cluster");
         example("POST /api/console/stations", "/api/console/stations", "{\"name\":\"New\"}", "Created station New");
         example(
@@ -315,6 +320,7 @@ class EveryChangeIsToldTest {
 
     private ServerSocketChannel supervisor;
     private ChatServer chat;
+    private ChatServer monitor;
     private RunningGateway gateway;
 
     @BeforeEach
@@ -324,6 +330,12 @@ class EveryChangeIsToldTest {
         chat = new ChatServer();
         chat.answer = "{\"ok\":true}";
         ObjectNode config = Json.mapper().valueToTree(RunningGateway.config());
+        monitor = new ChatServer();
+        monitor.answer = """
+                {"server_id": "memphis-0", "connections": [
+                  {"cid": 7, "authorized_user": "ann", "ip": "10.0.0.5", "port": 4711, "start": "2026-01-01T00:00:00Z"}]}
+                """;
+        config.putArray("monitors").add(monitor.url("").substring("http://".length()));
         config.put("supervisorSocket", socket.toString());
         gateway = new RunningGateway(new FakeBrokers(), Json.mapper().treeToValue(config, GatewayConfig.class));
     }
@@ -332,6 +344,7 @@ class EveryChangeIsToldTest {
     void stop() throws IOException {
         gateway.close();
         chat.close();
+        monitor.close();
         supervisor.close();
     }
 

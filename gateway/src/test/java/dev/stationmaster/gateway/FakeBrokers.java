@@ -249,6 +249,7 @@ public final class FakeBrokers implements Brokers {
             return switch (subject) {
                 case "$memphis_producer_creations" -> created(body, false);
                 case "$memphis_consumer_creations" -> created(body, true);
+                case "$SYS.REQ.SERVER.memphis-0.KICK" -> Map.of();
                 case "$SM.API.CLUSTER" -> {
                     LockSupport.parkNanos(clusterTakesNanos);
                     yield clusterReply();

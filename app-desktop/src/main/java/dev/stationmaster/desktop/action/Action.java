@@ -67,6 +67,7 @@ public enum Action {
     /// Its dialog asks itself.
     USER_PASSWORD(Glyph.LIVE, Guard.NONE, null, "user passwd {0}"),
     USER_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "user rm {0} --yes"),
+    CONNECTION_CLOSE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "connection disconnect {0} {1} --yes"),
     LETTERS_RESEND(Glyph.RIGHT, Guard.NONE, null, "dls resend {*}"),
     LETTERS_MOVE(Glyph.UP_RIGHT, Guard.NONE, null, "dls resend {*}"),
     LETTERS_FIX(Glyph.SETTINGS, Guard.NONE, null, "dls resend {*}"),
@@ -166,6 +167,7 @@ public enum Action {
                     NOTIFY_TEST,
                     NOTIFY_REMOVE,
                     LETTERS_KEEP,
+                    CONNECTION_CLOSE,
                     USER_ADD,
                     PERSON_ADD,
                     USER_ROLE,

@@ -16,6 +16,8 @@ import dev.stationmaster.desktop.feature.cluster.SampleModel;
 import dev.stationmaster.desktop.feature.cluster.UpgradeModel;
 import dev.stationmaster.desktop.feature.connect.ConnectModel;
 import dev.stationmaster.desktop.feature.connect.ConnectScreen;
+import dev.stationmaster.desktop.feature.connections.ConnectionsModel;
+import dev.stationmaster.desktop.feature.connections.ConnectionsScreen;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersScreen;
 import dev.stationmaster.desktop.feature.doctor.DoctorModel;
@@ -308,6 +310,12 @@ public final class ConsoleRooms {
                         clock.millis());
             case Place.Users() ->
                 new UsersScreen(desk, life, new UsersModel(desk.session()::link, desk.runner(), clock));
+            case Place.Connections() ->
+                new ConnectionsScreen(
+                        desk,
+                        life,
+                        new ConnectionsModel(
+                                desk.session()::link, desk.session().rights().manages(), desk.runner(), clock));
             case Place.Settings() -> new SettingsScreen(desk, life, notifying(life));
         };
     }

@@ -50,6 +50,7 @@ import tools.jackson.databind.json.JsonMapper;
             SchemaCommand.class,
             NotifyCommand.class,
             UserCommand.class,
+            ConnectionCommand.class,
             AuditCommand.class,
             OpenCommand.class,
             ProduceCommand.class,

@@ -6,6 +6,7 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -23,6 +24,16 @@ public final class Labels {
 
     public static Label text(String text, String... styles) {
         return label(VisibleText.line(text), styles);
+    }
+
+    /// A field that filters a list; its prompt is also its accessible name.
+    public static TextField filterField(String id, String prompt, double width) {
+        TextField field = new TextField();
+        field.setId(id);
+        field.setPromptText(prompt);
+        field.setAccessibleText(prompt);
+        field.setPrefWidth(width);
+        return field;
     }
 
     /// A label that breaks into lines.

@@ -87,6 +87,8 @@ public interface ConsoleLink {
 
     ScaleLink scaling();
 
+    ConnectionsLink connections();
+
     ClusterView cluster();
 
     /// The same without Raft groups, partitions and events, which grow with the cluster.

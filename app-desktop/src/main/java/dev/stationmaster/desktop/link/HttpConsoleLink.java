@@ -87,6 +87,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public ConnectionsLink connections() {
+        return new HttpConnectionsLink(api);
+    }
+
+    @Override
     public ClusterView cluster() {
         return api.send(ClusterEndpoints.GET.call());
     }

@@ -70,6 +70,9 @@ public sealed interface Place {
 
     record Users() implements Place {}
 
+    /// The client connections of all nodes.
+    record Connections() implements Place {}
+
     record Settings() implements Place {}
 
     /// The entries of the sidebar, in the order of Ctrl+1…9.
@@ -83,6 +86,7 @@ public sealed interface Place {
         ACTIVITY(Glyph.BELL, new Activity()),
         LOGS(Glyph.LOGS, new Logs("", 0)),
         USERS(Glyph.USER, new Users()),
+        CONNECTIONS(Glyph.CONNECTIONS, new Connections()),
         SETTINGS(Glyph.SETTINGS, new Settings());
 
         private final Glyph glyph;
@@ -129,6 +133,7 @@ public sealed interface Place {
             case Logs(var _, var _) -> Entry.LOGS;
             case Connect() -> Entry.CONNECT;
             case Users() -> Entry.USERS;
+            case Connections() -> Entry.CONNECTIONS;
             case Settings() -> Entry.SETTINGS;
         };
     }
@@ -186,6 +191,7 @@ public sealed interface Place {
             }
             case Connect() -> Address.of("connect");
             case Users() -> Address.of("users");
+            case Connections() -> Address.of("connections");
             case Settings() -> Address.of("settings");
         };
         return address.toString();
@@ -212,6 +218,7 @@ public sealed interface Place {
                     case "logs" -> logs(address);
                     case "connect" -> Optional.of(new Connect());
                     case "users" -> Optional.of(new Users());
+                    case "connections" -> Optional.of(new Connections());
                     case "settings" -> Optional.of(new Settings());
                     default -> Optional.empty();
                 };

@@ -36,6 +36,7 @@ class CommandsTest {
             Action.NOTIFY,
             Action.OPEN,
             Action.LETTERS_KEEP,
+            Action.CONNECTION_CLOSE,
             Action.CLUSTER_REBALANCE,
             Action.NODE_STEP_DOWN,
             Action.BACKUP,

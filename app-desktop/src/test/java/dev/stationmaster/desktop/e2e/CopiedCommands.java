@@ -248,6 +248,7 @@ final class CopiedCommands implements AutoCloseable {
                     NODE_RESTART,
                     NODE_STEP_DOWN,
                     DRILL,
+                    CONNECTION_CLOSE,
                     DOCTOR_FIX,
                     CLUSTER_SCALE,
                     CLUSTER_REBALANCE,

@@ -30,6 +30,7 @@ final class HttpMatrix {
             Map.entry("deadletters/{id}", "deadletters/$letter"),
             Map.entry("jobs/{id}", "jobs/$job"),
             Map.entry("undo/{id}", "undo/$undo"),
+            Map.entry("connections/{node}/{id}", "connections/1/999999999"),
             Map.entry("{node}/{action}", "1/start"),
             Map.entry("{action}", "cancel"),
             Map.entry("{job}", "$job"),

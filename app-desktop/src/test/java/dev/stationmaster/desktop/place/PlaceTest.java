@@ -33,6 +33,7 @@ class PlaceTest {
                 new Place.Logs("", 0),
                 new Place.Logs("node-2", 1_700_000_000_000L),
                 new Place.Connect(),
+                new Place.Connections(),
                 new Place.Settings())) {
             assertThat(Place.of(place.address())).as(place.address()).contains(place);
         }

@@ -85,6 +85,7 @@ public class PreviewLink implements ConsoleLink {
 
     public final PreviewBackups backups = new PreviewBackups();
     private final PreviewScaling scaling = new PreviewScaling();
+    private final PreviewConnections connections = new PreviewConnections();
 
     private final PreviewLetters letters = new PreviewLetters();
     /// Every time of the preview stands relative to this moment.
@@ -500,6 +501,11 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public PreviewScaling scaling() {
         return scaling;
+    }
+
+    @Override
+    public PreviewConnections connections() {
+        return connections;
     }
 
     @Override

@@ -67,6 +67,7 @@ class EveryScreenTest extends WindowTest {
             new Place.Logs("", 0),
             new Place.Connect(),
             new Place.Users(),
+            new Place.Connections(),
             new Place.Settings());
 
     private final List<String> faults = new ArrayList<>();

@@ -12,15 +12,12 @@ import dev.stationmaster.desktop.preview.PreviewTroubleshooting;
 import dev.stationmaster.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import javafx.scene.Node;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextArea;
-import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,21 +26,23 @@ import org.junit.jupiter.api.io.TempDir;
 class LogsWindowTest {
     private final PreviewLink link = new PreviewLink();
     private OffscreenConsole console;
+    private Keyboard keyboard;
 
     @Test
     void logsDoctorAndDiagnosticsWorkByKeyboard(@TempDir Path folder) throws Exception {
         try (OffscreenConsole opened = new OffscreenConsole(link, folder)) {
             console = opened;
+            keyboard = new Keyboard(console);
             console.act(console.shell()::tick);
-            press("#logs-of-event", KeyCode.SPACE);
+            press("logs-of-event", KeyCode.SPACE);
             assertThat(((Place.Logs) console.desk().navigator().place()).atMillis())
                     .isPositive();
             console.act(console.desk().navigator()::back);
-            press("#logs-of-node-2", KeyCode.SPACE);
+            press("logs-of-node-2", KeyCode.SPACE);
             assertThat(processes()).containsExactly("node-2");
 
-            press("#logs-process", KeyCode.UP);
-            press("#logs-level", KeyCode.DOWN);
+            press("logs-process", KeyCode.UP);
+            press("logs-level", KeyCode.DOWN);
             assertThat(processes()).containsExactly("node-1", "gateway");
 
             selectingARecordPausesAndShowsItsStackTrace();
@@ -53,32 +52,31 @@ class LogsWindowTest {
     }
 
     private void selectingARecordPausesAndShowsItsStackTrace() throws Exception {
-        press("#logs-table", KeyCode.END);
+        press("logs-table", KeyCode.END);
         assertThat(console.<TextArea>find("#logs-details").getText()).contains("B.java:1");
         link.troubleshooting.records.add(PreviewTroubleshooting.record(0, "node-3", LogLevel.WARN, "Node - new"));
         console.act(console.shell()::tick);
         assertThat(processes()).hasSize(2);
 
-        press("#logs-table", KeyCode.SPACE);
+        press("logs-table", KeyCode.SPACE);
         assertThat(processes()).endsWith("node-3");
     }
 
     private void aRemedyIsAppliedAndCheckedAgain() throws Exception {
-        press("#act-doctor-fix", KeyCode.SPACE);
+        press("act-doctor-fix", KeyCode.SPACE);
 
         assertThat(link.troubleshooting.fixed).containsExactly(Check.NODES);
         assertThat(console.<Node>find("#finding-nodes").getStyleClass()).contains("doctor-ok");
     }
 
     private void diagnosticsAreListedBeforeTheyAreSaved(Path zip) throws Exception {
-        press("#doctor-diagnostics", KeyCode.SPACE);
+        press("doctor-diagnostics", KeyCode.SPACE);
         List<String> listed = console.<TableView<DiagnosticsBundle.Entry>>find("#diagnostics-table").getItems().stream()
                 .map(DiagnosticsBundle.Entry::name)
                 .toList();
-        TextField file = console.find("#diagnostics-file");
-        console.act(() -> file.setText(zip.toString()));
 
-        press("#diagnostics-file", KeyCode.ENTER);
+        keyboard.type(zip.toString());
+        keyboard.press(KeyCode.ENTER);
 
         try (ZipFile saved = new ZipFile(zip.toFile())) {
             assertThat(saved.stream().map(ZipEntry::getName).toList())
@@ -93,12 +91,8 @@ class LogsWindowTest {
                 .toList();
     }
 
-    private void press(String selector, KeyCode key) throws Exception {
-        Node node = console.find(selector);
-        console.act(() -> {
-            node.requestFocus();
-            Stream.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_RELEASED)
-                    .forEach(type -> node.fireEvent(new KeyEvent(type, "", "", key, false, false, false, false)));
-        });
+    private void press(String id, KeyCode key) throws Exception {
+        keyboard.tabTo(id);
+        keyboard.press(key);
     }
 }

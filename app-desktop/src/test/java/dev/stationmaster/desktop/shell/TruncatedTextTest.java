@@ -65,7 +65,17 @@ class TruncatedTextTest {
                         .map(fault -> fault.getValue() + ": " + fault.getKey())
                         .collect(Collectors.joining("\n")))
                 .isEmpty();
-        assertThat(dialogs).containsAll(OTHER_DIALOGS).contains("act-drill").hasSizeGreaterThan(10);
+        assertThat(dialogs)
+                .containsAll(OTHER_DIALOGS)
+                .contains(
+                        "act-cluster-scale",
+                        "act-cluster-rebalance",
+                        "act-drill",
+                        "act-backup",
+                        "act-restore",
+                        "act-connection-close",
+                        "doctor-diagnostics")
+                .hasSizeGreaterThan(10);
     }
 
     static List<Place> places() throws ReflectiveOperationException {
@@ -111,11 +121,16 @@ class TruncatedTextTest {
         for (String id : buttons(console.shell(), TruncatedTextTest::opensDialog)) {
             press(place, id);
         }
+        // A dialog may have opened on another screen.
+        if (Camera.onFx(console.desk().navigator()::place).getClass() != place.getClass()) {
+            open(place);
+        }
         for (Deed deed : Camera.onFx(() -> console.shell().screen().deeds())) {
             Action.Guard guard = deed.action().guard();
             boolean asks = guard == Action.Guard.CONFIRM
                     || guard == Action.Guard.TYPE_NAME
-                    || Set.of(Action.CLUSTER_SCALE, Action.CLUSTER_REBALANCE).contains(deed.action());
+                    || Set.of(Action.CLUSTER_SCALE, Action.CLUSTER_REBALANCE, Action.BACKUP, Action.RESTORE)
+                            .contains(deed.action());
             if (asks
                     && deed.isPossible()
                     && !dialogs.contains("act-" + deed.action().id())) {

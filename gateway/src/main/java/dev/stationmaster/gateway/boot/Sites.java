@@ -27,6 +27,10 @@ import dev.stationmaster.gateway.compat.SchemaForms;
 import dev.stationmaster.gateway.compat.SessionView;
 import dev.stationmaster.gateway.compat.StationForms;
 import dev.stationmaster.gateway.compat.StationOverview;
+import dev.stationmaster.gateway.connection.ConnectionAdmin;
+import dev.stationmaster.gateway.connection.ConnectionSampler;
+import dev.stationmaster.gateway.connection.ConnectionsQuery;
+import dev.stationmaster.gateway.connection.ConnzReader;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.deadletter.MendQuery;
@@ -46,6 +50,7 @@ import dev.stationmaster.gateway.management.CompatMessageRoutes;
 import dev.stationmaster.gateway.management.CompatSchemaRoutes;
 import dev.stationmaster.gateway.management.CompatStationRoutes;
 import dev.stationmaster.gateway.management.CompatUserRoutes;
+import dev.stationmaster.gateway.management.ConnectionRoutes;
 import dev.stationmaster.gateway.management.DashboardRoutes;
 import dev.stationmaster.gateway.management.DeadLetterRoutes;
 import dev.stationmaster.gateway.management.DefinitionsRoutes;
@@ -184,9 +189,11 @@ final class Sites {
                 new DashboardRoutes(watch, new OverviewQuery(cluster, list, groups, watching.history()));
         GroupAdmin groupAdmin = new GroupAdmin(brokers.internal(), stations, metadata.undos());
         Undos undos = new Undos(metadata.undos(), List.of(groupAdmin, deadLetters, schemaAdmin, stationSchemas));
+        ConnzReader connz = new ConnzReader(addresses);
         return new ManagementSite(login, new Authorizer(metadata, undos, stationSchemas), config.webPages(), audit)
                 .with(users::addTo)
-                .with(new UserRoutes(new UsersQuery(userAdmin, addresses::monitors), userAdmin)::addTo)
+                .with(new UserRoutes(new UsersQuery(userAdmin, connz), userAdmin)::addTo)
+                .with(connectionRoutes(connz)::addTo)
                 .with(new CompatUserRoutes(userAdmin, config.connectionToken())::addTo)
                 .with(compatStations::addTo)
                 .with(new TagRoutes(stations, metadata)::addTo)
@@ -235,6 +242,12 @@ final class Sites {
                         .map(data -> Path.of(data, "gateway"))
                         .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"))),
                 audit);
+    }
+
+    private ConnectionRoutes connectionRoutes(ConnzReader connz) {
+        return new ConnectionRoutes(
+                new ConnectionsQuery(new ConnectionSampler(connz::readAll, config.internalUser(), System::nanoTime)),
+                new ConnectionAdmin(connz, brokers.internal(), config.internalUser()));
     }
 
     private HistoryRoutes history() {

@@ -12,6 +12,7 @@ import dev.stationmaster.gateway.backup.VerifiedBackup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javafx.scene.control.Button;
 import javafx.stage.FileChooser;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +29,15 @@ final class BackupDialog {
     }
 
     void show() {
+        Button backUp =
+                Labels.button("dialog-act", t("backup.act"), () -> fields.file().ifPresent(this::confirm), "main");
         desk.dialogs()
                 .show(
                         t("backup.title"),
-                        fields.form(t("backup.text"), FileChooser::showSaveDialog),
+                        fields.form(t("backup.text"), FileChooser::showSaveDialog, backUp),
                         fields.focus(),
                         Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close),
-                        Labels.button(
-                                "dialog-act",
-                                t("backup.act"),
-                                () -> fields.file().ifPresent(this::confirm),
-                                "main"));
+                        backUp);
     }
 
     private void confirm(Path file) {

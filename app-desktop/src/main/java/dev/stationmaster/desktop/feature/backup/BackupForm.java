@@ -48,11 +48,16 @@ final class BackupForm {
         stations.setAccessibleText(t("backup.stations"));
         stations.setPromptText(t("backup.stations.all"));
         problem.setId("backup-problem");
+        problem.managedProperty().bind(problem.textProperty().isNotEmpty());
     }
 
     /// @param chooser opens the system's file dialog
+    /// @param submit pressed by Enter in a field
     /// @param more controls below the stations
-    VBox form(String introduction, BiFunction<FileChooser, Window, @Nullable File> chooser, Node... more) {
+    VBox form(
+            String introduction, BiFunction<FileChooser, Window, @Nullable File> chooser, Button submit, Node... more) {
+        path.setOnAction(_ -> submit.fire());
+        stations.setOnAction(_ -> submit.fire());
         Button browse = Labels.button("backup-browse", t("export.choose"), () -> {
             File chosen = chooser.apply(new FileChooser(), path.getScene().getWindow());
             if (chosen != null) {

@@ -48,7 +48,7 @@ final class RestoreDialog {
         desk.dialogs()
                 .show(
                         t("restore.title"),
-                        fields.form(t("restore.text"), FileChooser::showOpenDialog, choice),
+                        fields.form(t("restore.text"), FileChooser::showOpenDialog, verify, choice),
                         fields.focus(),
                         cancel(),
                         verify);

@@ -35,6 +35,7 @@ public final class DoctorPane {
     private final Desk desk;
     private final DoctorModel model;
     private final VBox findings = new VBox();
+    private final PlainScroll scroll = new PlainScroll(findings);
     private final HBox verdict = Labels.row(0);
     private final Label checkedAt = Labels.text("", "key-value");
     private final Card card;
@@ -42,7 +43,6 @@ public final class DoctorPane {
     public DoctorPane(Desk desk, Lifetime life, DoctorModel model) {
         this.desk = desk;
         this.model = model;
-        PlainScroll scroll = new PlainScroll(findings);
         scroll.setId("doctor-findings");
         scroll.setFocusTraversable(true);
         scroll.setAccessibleText(t("doctor.title"));
@@ -117,6 +117,8 @@ public final class DoctorPane {
         WrappingRow buttons = new WrappingRow(8);
         if (remedy.automatic()) {
             Deed fix = Deed.of(Action.DOCTOR_FIX, List.of(finding.check().id()), () -> {
+                // The button is about to go, and the focus would jump to the top of the window.
+                scroll.requestFocus();
                 buttons.getChildren().getFirst().setDisable(true);
                 model.fix(finding.check(), desk.notices()::failed);
             });

@@ -18,11 +18,10 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
-import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
-import dev.stationmaster.desktop.shell.Screen;
+import dev.stationmaster.desktop.shell.ModelScreen;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
@@ -53,19 +52,18 @@ import javafx.scene.layout.VBox;
 
 /// All consumer groups, the worst first, each as a line that ends now; below them the chosen one in a sentence,
 /// and what moved lag.
-public final class GroupsScreen implements Screen {
+public final class GroupsScreen extends ModelScreen<GroupsModel> {
     private static final List<Long> SCALE = List.of(86_400_000L, 60_000L, 0L);
     private static final int EVENTS_SHOWN = 20;
     private static final double CELL_PADDING = 16;
 
     private final Desk desk;
-    private final GroupsModel model;
     private final Clock clock;
     private final ObservableList<EventView> events;
     private final GroupDeeds doing;
     private final PageHead head;
     private final TableView<Row> table = Tables.table("groups-table");
-    private final TextField filter = new TextField();
+    private final TextField filter = Labels.filterField("groups-filter", t("groups.filter"), 280);
     private final Label sum = Labels.paragraph("", "key-value");
     private final AdvicePane advice;
     private final ObjectProperty<Deed> pausing = new SimpleObjectProperty<>();
@@ -74,21 +72,16 @@ public final class GroupsScreen implements Screen {
     private final VBox chosen = new VBox(10);
     private final VBox moved = new VBox();
     private final Card chosenCard = Card.titled("").with(chosen);
-    private final VBox root;
     private GroupsView seen = new GroupsView(List.of(), 0, 0, 0, 0, 0, List.of());
 
     /// @param events what happens in the cluster, the newest first
     public GroupsScreen(Desk desk, Lifetime life, GroupsModel model, ObservableList<EventView> events, Clock clock) {
+        super("groups", model);
         this.desk = desk;
-        this.model = model;
         this.clock = clock;
         this.events = events;
         this.doing = new GroupDeeds(desk, model);
         head = new PageHead(t("groups.title"), List.of(new PageHead.Crumb(t("nav.groups"), () -> {})));
-        filter.setId("groups-filter");
-        filter.setPromptText(t("groups.filter"));
-        filter.setAccessibleText(t("groups.filter"));
-        filter.setPrefWidth(280);
         filter.textProperty().bindBidirectional(model.filterProperty());
         head.actions(filter);
         pause = desk.actions().button(life, Action.GROUP_PAUSE, pausing);
@@ -110,22 +103,11 @@ public final class GroupsScreen implements Screen {
         VBox content = new VBox(12, list, lower());
         StatePane<GroupsView> states = new StatePane<>(life, content, model, offers());
         VBox.setVgrow(states, Priority.ALWAYS);
-        root = new VBox(12, head, states);
-        root.setId("screen-groups");
+        root.getChildren().addAll(head, states);
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
         life.follow(table.getSelectionModel().selectedItemProperty(), row -> showChosen());
         life.onChange(events, this::showMoved);
         showMoved();
-    }
-
-    @Override
-    public Region node() {
-        return root;
-    }
-
-    @Override
-    public List<LiveModel<?>> live() {
-        return List.of(model);
     }
 
     @Override

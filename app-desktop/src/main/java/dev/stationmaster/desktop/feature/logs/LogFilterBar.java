@@ -40,7 +40,7 @@ final class LogFilterBar {
     private final ComboBox<String> process = new ComboBox<>();
     private final ComboBox<LogLevel> level = new ComboBox<>();
     private final ComboBox<Period> period = new ComboBox<>();
-    private final TextField text = new TextField();
+    private final TextField text = Labels.filterField("logs-text", t("logs.filter.text"), 170);
     private final long eventMillis;
 
     LogFilterBar(Place.Logs place) {
@@ -57,10 +57,6 @@ final class LogFilterBar {
                         .toList(),
                 choice -> t("logs.period." + choice.name().toLowerCase(Locale.ROOT), Figures.time(eventMillis)));
         period.setValue(eventMillis > 0 ? Period.EVENT : Period.ALL);
-        text.setId("logs-text");
-        text.setPromptText(t("logs.filter.text"));
-        text.setAccessibleText(t("logs.filter.text"));
-        text.setPrefWidth(170);
     }
 
     private static <T> void setUp(ComboBox<T> box, String name, List<T> choices, Function<T, String> labels) {

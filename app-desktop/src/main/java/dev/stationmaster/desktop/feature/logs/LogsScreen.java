@@ -11,12 +11,11 @@ import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.Browser;
 import dev.stationmaster.desktop.live.Lifetime;
-import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.logs.LogRecord;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
-import dev.stationmaster.desktop.shell.Screen;
+import dev.stationmaster.desktop.shell.ModelScreen;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,26 +40,24 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// The logs of all processes, with the doctor beside them.
-public final class LogsScreen implements Screen {
+public final class LogsScreen extends ModelScreen<LogsModel> {
     private static final int TYPING_PAUSE_MILLIS = 250;
     private static final int ROWS_BEFORE_EVENT = 5;
 
     private final Desk desk;
-    private final LogsModel model;
     private final LogFilterBar filters;
     private final TableView<LogRecord> table = LogTable.create();
     private final LogHistogram histogram = new LogHistogram();
     private final TextArea details = new TextArea();
     private final Label summary = Labels.text("", "key-value");
     private final Button follow;
-    private final VBox root;
     private List<LogRecord> shown = List.of();
 
     /// @param side shown to the right of the logs
     /// @param actions further buttons for the head of the page
     public LogsScreen(Desk desk, Lifetime life, Place.Logs place, LogsModel model, Region side, List<Node> actions) {
+        super("logs", model);
         this.desk = desk;
-        this.model = model;
         filters = new LogFilterBar(place);
         follow = Labels.button("act-follow", "", this::toggleFollowing, "link");
         follow.setTooltip(new Tooltip(t("follow.key")));
@@ -90,8 +87,7 @@ public final class LogsScreen implements Screen {
         HBox body = new HBox(12, states, side);
         body.setMinHeight(0);
         VBox.setVgrow(body, Priority.ALWAYS);
-        root = new VBox(12, head, body);
-        root.setId("screen-logs");
+        root.getChildren().addAll(head, body);
         if (model.directory().isEmpty()) {
             HBox limits = Labels.row(10, Labels.paragraph(t("logs.remote"), "strip-text"));
             limits.getStyleClass().addAll("strip", "strip-accent");
@@ -135,16 +131,6 @@ public final class LogsScreen implements Screen {
             }
         });
         applyFilter();
-    }
-
-    @Override
-    public Region node() {
-        return root;
-    }
-
-    @Override
-    public List<LiveModel<?>> live() {
-        return List.of(model);
     }
 
     @Override

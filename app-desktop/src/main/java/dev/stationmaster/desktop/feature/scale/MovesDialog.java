@@ -23,7 +23,8 @@ final class MovesDialog {
 
     static void showProgress(Desk desk, ObservableList<StreamMove> moves) {
         TableView<StreamMove> table = table(moves);
-        table.getColumns().add(Tables.text(t("scale.column.copied"), 90, move -> Figures.bytes(move.bytesCopied())));
+        table.getColumns()
+                .add(Tables.text(t("scale.column.copied"), 90, move -> Figures.bytes(move.bytesCopied()), "figure"));
         table.getColumns().add(Tables.text(t("scale.column.state"), 200, MovesDialog::state));
         Button close = Labels.button("dialog-cancel", t("scale.close"), desk.dialogs()::close);
         desk.dialogs().show(t("scale.moves.title"), table, close, close);
@@ -63,7 +64,7 @@ final class MovesDialog {
         table.getColumns().add(Tables.text(t("scale.column.partition"), 180, MovesDialog::name));
         table.getColumns().add(Tables.text(t("scale.column.from"), 80, StreamMove::from));
         table.getColumns().add(Tables.text(t("scale.column.to"), 80, StreamMove::to));
-        table.getColumns().add(Tables.text(t("scale.column.size"), 90, move -> size(move.bytesTotal())));
+        table.getColumns().add(Tables.text(t("scale.column.size"), 90, move -> size(move.bytesTotal()), "figure"));
         table.setItems(moves);
         table.setPlaceholder(Labels.text(t("scale.moves.none"), "faint"));
         table.setPrefSize(WIDTH, TABLE_HEIGHT);

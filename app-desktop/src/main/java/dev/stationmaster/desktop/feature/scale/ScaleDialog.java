@@ -84,15 +84,18 @@ final class ScaleDialog {
     private void addColumns() {
         moves.getColumns().add(Tables.text(t("scale.column.station"), 240, ScalePlan.Move::name));
         moves.getColumns()
-                .add(Tables.text(t("scale.column.partitions"), 110, move -> Figures.count(move.partitions())));
-        moves.getColumns().add(Tables.text(t("scale.column.size"), 100, move -> MovesDialog.size(move.bytes())));
+                .add(Tables.text(
+                        t("scale.column.partitions"), 110, move -> Figures.count(move.partitions()), "figure"));
+        moves.getColumns()
+                .add(Tables.text(t("scale.column.size"), 100, move -> MovesDialog.size(move.bytes()), "figure"));
         moves.getColumns()
                 .add(Tables.text(
                         t("scale.column.replicas"),
                         100,
                         move -> move.replicasFrom() == move.replicasTo()
                                 ? Figures.count(move.replicasTo())
-                                : move.replicasFrom() + " → " + move.replicasTo()));
+                                : move.replicasFrom() + " → " + move.replicasTo(),
+                        "figure"));
         moves.setPrefHeight(TABLE_HEIGHT);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.desktop.preview.PreviewBackups;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.shell.Keyboard;
 import dev.stationmaster.desktop.shell.OffscreenConsole;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
@@ -11,9 +12,8 @@ import dev.stationmaster.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,26 +21,28 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupDialogsTest {
 
     private OffscreenConsole console;
+    private Keyboard keyboard;
 
     @Test
-    void aBackupIsSavedVerifiedAndRestoredWithoutTruncatedText(@TempDir Path folder) throws Exception {
+    void aBackupIsSavedVerifiedAndRestoredByKeyboardWithoutTruncatedText(@TempDir Path folder) throws Exception {
         PreviewLink link = new PreviewLink();
         Path file = Files.writeString(folder.resolve("a.smbackup"), "something else");
         try (OffscreenConsole opened = new OffscreenConsole(link, folder)) {
             console = opened;
+            keyboard = new Keyboard(console);
             console.act(() -> console.shell().resize(1024, 700));
 
-            open(() -> new RestoreDialog(console.desk()).show(), file);
-            press();
+            open("Restore a backup", file);
+            keyboard.press(KeyCode.ENTER);
             assertThat(console.<Label>find("#backup-problem").getText()).contains("not a Stationmaster backup");
 
-            open(() -> new BackupDialog(console.desk()).show(), file);
+            open("Back up", file);
             press();
             assertThat(file).as("until the overwrite is confirmed").hasContent("something else");
             press();
             assertThat(file).hasSameBinaryContentAs(PreviewBackups.FIXTURE);
 
-            open(() -> new RestoreDialog(console.desk()).show(), file);
+            open("Restore a backup", file);
             press();
             assertThat(console.<Node>find("#restore-preview")).isNotNull();
             assertThat(link.backups.restored).isEmpty();
@@ -49,16 +51,16 @@ class BackupDialogsTest {
         }
     }
 
-    private void open(Runnable dialog, Path file) throws Exception {
-        console.act(dialog);
-        TextField path = console.find("#backup-path");
-        console.act(() -> path.setText(file.toString()));
+    private void open(String command, Path file) throws Exception {
+        keyboard.runCommand(command);
+        assertThat(keyboard.focusedId()).isEqualTo("backup-path");
+        keyboard.type(file.toString());
     }
 
     private void press() throws Exception {
         assertThat(Camera.onFx(() -> TextAudit.faults(
                         console.shell(), console.desk().dialogs().node())))
                 .isEmpty();
-        console.act(console.<Button>find("#dialog-act")::fire);
+        keyboard.activate("dialog-act");
     }
 }

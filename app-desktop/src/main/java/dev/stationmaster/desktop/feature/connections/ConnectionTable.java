@@ -1,0 +1,62 @@
+package dev.stationmaster.desktop.feature.connections;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.gateway.contract.ConnectionsView.Row;
+import dev.stationmaster.gateway.contract.ConnectionsView.Traffic;
+import java.util.List;
+import java.util.function.Function;
+import javafx.scene.control.TableCell;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+
+/// Connections, one line each.
+final class ConnectionTable {
+    private ConnectionTable() {}
+
+    static TableView<Row> create() {
+        TableView<Row> table = Tables.table("client-connections");
+        var name = Tables.text(t("connections.column.name"), 150, Row::name, "muted");
+        var since = figure("since", 80, row -> Figures.time(row.sinceMillis()));
+        var inBytes = rate("in-bytes", 80, rates -> Figures.bytes(Math.round(rates.inBytes())));
+        var outBytes = rate("out-bytes", 80, rates -> Figures.bytes(Math.round(rates.outBytes())));
+        var subscriptions = figure("subscriptions", 50, row -> Figures.count(row.subscriptions()));
+        table.getColumns()
+                .setAll(List.of(
+                        Tables.column(t("connections.column.user"), 130, ConnectionTable::drawUser, "strong"),
+                        name,
+                        Tables.text(t("connections.column.sdk"), 120, Row::sdk),
+                        Tables.text(t("connections.column.address"), 150, Row::address, "mono"),
+                        figure("node", 50, row -> Integer.toString(row.node())),
+                        since,
+                        rate("in", 66, rates -> Figures.rate(rates.inMessages())),
+                        rate("out", 66, rates -> Figures.rate(rates.outMessages())),
+                        inBytes,
+                        outBytes,
+                        subscriptions,
+                        figure("pending", 70, row -> Figures.bytes(row.pendingBytes()))));
+        Tables.makeRoom(table, List.of(subscriptions, inBytes, outBytes, since, name));
+        table.getStyleClass().add("tight");
+        table.setPlaceholder(Labels.text(t("connections.unknown"), "faint"));
+        return table;
+    }
+
+    private static void drawUser(TableCell<Row, Row> cell, Row row) {
+        if (row.internal() || row.user().isEmpty()) {
+            cell.setGraphic(Labels.pill(t(row.internal() ? "connections.internal" : "connections.anonymous"), "plain"));
+        } else {
+            cell.setText(row.user());
+        }
+    }
+
+    private static TableColumn<Row, Row> rate(String key, double width, Function<Traffic, String> text) {
+        return figure(key, width, row -> row.rates() == null ? Figures.UNKNOWN : text.apply(row.rates()));
+    }
+
+    private static TableColumn<Row, Row> figure(String key, double width, Function<Row, String> text) {
+        return Tables.text(t("connections.column." + key), width, text, "figure");
+    }
+}

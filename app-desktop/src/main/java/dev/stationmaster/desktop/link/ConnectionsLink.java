@@ -1,0 +1,12 @@
+package dev.stationmaster.desktop.link;
+
+import dev.stationmaster.gateway.contract.ConnectionsView;
+import dev.stationmaster.gateway.contract.DisconnectRequest;
+
+/// The part of a [ConsoleLink] that lists and closes client connections.
+public interface ConnectionsLink {
+    /// The first connections that match; the gateway limits their number.
+    ConnectionsView list(String filter, ConnectionsView.Order order);
+
+    void disconnect(DisconnectRequest request);
+}

@@ -1,0 +1,21 @@
+package dev.stationmaster.desktop.link;
+
+import dev.stationmaster.gateway.api.ConnectionEndpoints;
+import dev.stationmaster.gateway.contract.ConnectionsView;
+import dev.stationmaster.gateway.contract.DisconnectRequest;
+
+/// A [ConnectionsLink] on the management API.
+record HttpConnectionsLink(ApiClient api) implements ConnectionsLink {
+    @Override
+    public ConnectionsView list(String filter, ConnectionsView.Order order) {
+        return api.send(ConnectionEndpoints.LIST
+                .call()
+                .queryIfSet(ConnectionEndpoints.FILTER, filter)
+                .query(ConnectionEndpoints.SORT, order.id()));
+    }
+
+    @Override
+    public void disconnect(DisconnectRequest request) {
+        api.send(ConnectionEndpoints.DISCONNECT.call().body(request));
+    }
+}

@@ -1,0 +1,71 @@
+package dev.stationmaster.desktop.feature.connections;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.shell.Keyboard;
+import dev.stationmaster.desktop.shell.OffscreenConsole;
+import dev.stationmaster.desktop.shots.Camera;
+import dev.stationmaster.desktop.shots.TextAudit;
+import dev.stationmaster.gateway.contract.ConnectionsView;
+import dev.stationmaster.gateway.contract.ConnectionsView.Row;
+import dev.stationmaster.testing.IntegrationTest;
+import java.nio.file.Path;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@IntegrationTest
+class ConnectionsScreenTest {
+    private final PreviewLink link = new PreviewLink();
+    private OffscreenConsole console;
+
+    @Test
+    void aClientIsFoundAndDisconnectedByKeyboard(@TempDir Path folder) throws Exception {
+        try (OffscreenConsole opened = new OffscreenConsole(link, folder)) {
+            console = opened;
+            Keyboard keyboard = new Keyboard(console);
+            keyboard.activate("nav-connections");
+            assertThat(texts("#screen-connections")).contains("≥ 3 connections", "node 1: 2", "node 3: unknown");
+
+            keyboard.tabTo("client-connections");
+            keyboard.press(KeyCode.END);
+            assertThat(console.<Node>find("#act-connection-close").isDisabled())
+                    .as("for the internal connection")
+                    .isTrue();
+
+            keyboard.shortcut(KeyCode.F);
+            keyboard.type("shop");
+            keyboard.tabTo("connections-order");
+            keyboard.press(KeyCode.DOWN);
+            assertThat(link.connections().order).isEqualTo(ConnectionsView.Order.NEWEST);
+            assertThat(texts("#client-connections"))
+                    .as("rates without a second sample")
+                    .containsSubsequence("shop", "go 1.37.0", "10.0.4.17:40112", "–", "–");
+
+            keyboard.tabTo("client-connections");
+            keyboard.press(KeyCode.HOME);
+            keyboard.press(KeyCode.DELETE);
+            assertThat(keyboard.focusedId()).isEqualTo("dialog-cancel");
+            assertThat(texts(".dialog")).anyMatch(text -> text.contains("10.0.4.17:40112 (shop)"));
+            assertThat(link.connections().open).hasSize(3);
+            keyboard.activate("dialog-act");
+
+            assertThat(link.connections().open).extracting(Row::id).containsExactly(41L, 3L);
+            assertThat(console.<Node>find("#state-empty"))
+                    .as("while a node is unknown")
+                    .isNull();
+        }
+    }
+
+    private List<String> texts(String selector) throws Exception {
+        Node root = console.find(selector);
+        return Camera.onFx(() -> TextAudit.visibleNodes(root)
+                .filter(node -> node instanceof Labeled labeled && labeled.getText() != null)
+                .map(node -> ((Labeled) node).getText())
+                .toList());
+    }
+}

@@ -1,0 +1,51 @@
+package dev.stationmaster.desktop.preview;
+
+import dev.stationmaster.desktop.link.ConnectionsLink;
+import dev.stationmaster.gateway.contract.ConnectionsView;
+import dev.stationmaster.gateway.contract.ConnectionsView.NodeCount;
+import dev.stationmaster.gateway.contract.ConnectionsView.Row;
+import dev.stationmaster.gateway.contract.ConnectionsView.Traffic;
+import dev.stationmaster.gateway.contract.DisconnectRequest;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// Connections with long names and high rates on three nodes, of which the third does not respond.
+public final class PreviewConnections implements ConnectionsLink {
+    private static final long SINCE = PreviewLink.NOW - 3_600_000;
+
+    public final List<Row> open = new CopyOnWriteArrayList<>(List.of(
+            new Row(
+                    1,
+                    41,
+                    LongNames.GROUP,
+                    "5f0c3a52-7d1e-4b8a-9c66-2e9b7a41d0f3::" + LongNames.GROUP,
+                    "python3 2.10.0",
+                    "[2001:db8:85a3::8a2e:370:7334]:52114",
+                    false,
+                    SINCE,
+                    1_204,
+                    48_200_000,
+                    new Traffic(124_000, 118_000_000, 248_000, 236_000_000)),
+            new Row(2, 17, "shop", "", "go 1.37.0", "10.0.4.17:40112", false, SINCE, 2, 0, null),
+            new Row(1, 3, "$sm", "stationmaster-gateway", "java 2.25.1", "127.0.0.1:39004", true, SINCE, 6, 0, null)));
+
+    public volatile ConnectionsView.Order order = ConnectionsView.Order.USER;
+
+    @Override
+    public ConnectionsView list(String filter, ConnectionsView.Order asked) {
+        order = asked;
+        List<Row> matching =
+                open.stream().filter(row -> row.user().contains(filter)).toList();
+        return new ConnectionsView(matching, matching.size(), List.of(count(1), count(2), new NodeCount(3, null)));
+    }
+
+    private NodeCount count(int node) {
+        return new NodeCount(
+                node, (int) open.stream().filter(row -> row.node() == node).count());
+    }
+
+    @Override
+    public void disconnect(DisconnectRequest request) {
+        open.removeIf(row -> DisconnectRequest.of(row).equals(request));
+    }
+}

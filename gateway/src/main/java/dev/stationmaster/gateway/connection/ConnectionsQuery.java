@@ -1,0 +1,59 @@
+package dev.stationmaster.gateway.connection;
+
+import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingDouble;
+import static java.util.Comparator.comparingLong;
+
+import dev.stationmaster.gateway.contract.ConnectionsView;
+import dev.stationmaster.gateway.contract.ConnectionsView.Row;
+import dev.stationmaster.gateway.contract.ConnectionsView.Traffic;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+
+/// Filters, sorts and limits the connections, so that a response stays small however many there are. Thread-safe.
+public final class ConnectionsQuery {
+    private static final String NODE_PREFIX = "node:";
+
+    private final ConnectionSampler sampler;
+
+    public ConnectionsQuery(ConnectionSampler sampler) {
+        this.sampler = sampler;
+    }
+
+    public ConnectionsView list(String filter, ConnectionsView.Order order, int limit) {
+        List<String> words = List.of(filter.strip().toLowerCase(Locale.ROOT).split("\\s+"));
+        ConnectionSampler.Snapshot snapshot = sampler.sample();
+        List<Row> matching = snapshot.connections().stream()
+                .filter(row -> matches(row, words))
+                .sorted(comparator(order).thenComparingInt(Row::node).thenComparingLong(Row::id))
+                .toList();
+        return new ConnectionsView(
+                matching.subList(0, Math.min(limit, matching.size())), matching.size(), snapshot.nodes());
+    }
+
+    private static boolean matches(Row row, List<String> words) {
+        String text = String.join(" ", row.user(), row.name(), row.sdk(), row.address())
+                .toLowerCase(Locale.ROOT);
+        return words.stream()
+                .allMatch(word ->
+                        word.startsWith(NODE_PREFIX) ? word.equals(NODE_PREFIX + row.node()) : text.contains(word));
+    }
+
+    private static Comparator<Row> comparator(ConnectionsView.Order order) {
+        return switch (order) {
+            case USER -> comparing(Row::internal).thenComparing(Row::user);
+            case NEWEST -> comparingLong(Row::sinceMillis).reversed();
+            case IN -> fastestFirst(Traffic::inMessages);
+            case OUT -> fastestFirst(Traffic::outMessages);
+            case PENDING -> comparingLong(Row::pendingBytes).reversed();
+        };
+    }
+
+    private static Comparator<Row> fastestFirst(ToDoubleFunction<Traffic> rate) {
+        Comparator<Row> slowestFirst =
+                comparingDouble(row -> row.rates() == null ? -1 : rate.applyAsDouble(row.rates()));
+        return slowestFirst.reversed();
+    }
+}
