@@ -108,9 +108,7 @@ public record DataInspection(DataDirectory data) {
         if (known.isEmpty()) {
             throw ClusterException.failed("SM-CREDENTIALS", "failed to read " + data.credentialsFile());
         }
-        MetadataConfig config = known.get();
-        try (MetadataStores stores =
-                MetadataStores.connect(new MetadataConfig(config.jdbcUrl(), config.user(), config.password(), 1))) {
+        try (MetadataStores stores = MetadataStores.connect(known.get())) {
             return stores.status();
         }
     }

@@ -9,7 +9,7 @@ import dev.stationmaster.gateway.contract.DisconnectRequest;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Connections with long names and high rates on three nodes, of which the third does not respond.
+/// Connections with long names and high rates on three nodes.
 public final class PreviewConnections implements ConnectionsLink {
     private static final long SINCE = PreviewLink.NOW - 3_600_000;
 
@@ -29,6 +29,7 @@ public final class PreviewConnections implements ConnectionsLink {
             new Row(2, 17, "shop", "", "go 1.37.0", "10.0.4.17:40112", false, SINCE, 2, 0, null),
             new Row(1, 3, "$sm", "stationmaster-gateway", "java 2.25.1", "127.0.0.1:39004", true, SINCE, 6, 0, null)));
 
+    public volatile boolean isThirdNodeSilent;
     public volatile ConnectionsView.Order order = ConnectionsView.Order.USER;
 
     @Override
@@ -36,7 +37,10 @@ public final class PreviewConnections implements ConnectionsLink {
         order = asked;
         List<Row> matching =
                 open.stream().filter(row -> row.user().contains(filter)).toList();
-        return new ConnectionsView(matching, matching.size(), List.of(count(1), count(2), new NodeCount(3, null)));
+        return new ConnectionsView(
+                matching,
+                matching.size(),
+                List.of(count(1), count(2), isThirdNodeSilent ? new NodeCount(3, null) : count(3)));
     }
 
     private NodeCount count(int node) {

@@ -34,7 +34,7 @@ final class BackupForm {
     private final Desk desk;
     private final TextField path = new TextField();
     private final TextField stations = new TextField();
-    private final Label problem = Labels.paragraph("", "tone-text-warn", "small");
+    private final Label problem = Labels.paragraph("", "tone-text-warn");
 
     BackupForm(Desk desk) {
         this.desk = desk;

@@ -38,9 +38,8 @@ final class ConnectionTable {
                         outBytes,
                         subscriptions,
                         figure("pending", 70, row -> Figures.bytes(row.pendingBytes()))));
-        Tables.makeRoom(table, List.of(subscriptions, inBytes, outBytes, since, name));
+        Tables.makeRoom(table, List.of(subscriptions, since, inBytes, outBytes, name));
         table.getStyleClass().add("tight");
-        table.setPlaceholder(Labels.text(t("connections.unknown"), "faint"));
         return table;
     }
 

@@ -42,6 +42,7 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
     private final TextField filter = Labels.filterField("connections-filter", t("connections.filter"), 250);
     private final ComboBox<Order> order = new ComboBox<>();
     private final Label summary = Labels.text("", "key-value");
+    private final Label placeholder = Labels.text("", "faint");
     private final HBox nodeCounts = Labels.row(6);
     private final ObservableValue<@Nullable Deed> disconnect;
 
@@ -85,6 +86,7 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
     }
 
     private Card card() {
+        table.setPlaceholder(placeholder);
         summary.setId("connections-summary");
         nodeCounts.setId("connections-nodes");
         HBox foot = Labels.row(10, summary, Labels.spring(), nodeCounts);
@@ -129,6 +131,7 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
 
     private void show(ConnectionsView view) {
         Tables.update(table, view.connections(), row -> List.of(row.node(), row.id(), row.sinceMillis()));
+        placeholder.setText(view.silentNodes().isEmpty() ? "" : t("connections.unknown"));
         summary.setText(summary(view));
         nodeCounts
                 .getChildren()

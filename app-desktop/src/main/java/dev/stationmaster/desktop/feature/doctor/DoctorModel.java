@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.feature.doctor;
 
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
 import dev.stationmaster.desktop.doctor.Check;
 import dev.stationmaster.desktop.doctor.DiagnosticsBundle;
 import dev.stationmaster.desktop.doctor.Finding;
@@ -15,6 +17,7 @@ import java.util.function.Consumer;
 /// The doctor's findings, the most severe first. The checks probe ports and the database, so they run on demand only.
 public final class DoctorModel extends LiveModel<List<Finding>> {
     private final TroubleshootingLink link;
+    private boolean isCollecting;
 
     public DoctorModel(TroubleshootingLink link, TaskRunner runner, Clock clock) {
         super(runner, clock);
@@ -40,7 +43,13 @@ public final class DoctorModel extends LiveModel<List<Finding>> {
     }
 
     void collectDiagnostics(Consumer<DiagnosticsBundle> onCollected, Consumer<Exception> onFailure) {
-        once("collect diagnostics", _ -> link.diagnostics(), onCollected, onFailure);
+        if (!isCollecting) {
+            isCollecting = true;
+            runner().run(BackgroundTask.shown(t("diagnostics.collecting"), _ -> link.diagnostics())
+                    .onSuccess(onCollected)
+                    .onFailure(onFailure)
+                    .onFinished(() -> isCollecting = false));
+        }
     }
 
     String diagnosticsFileName() {

@@ -24,14 +24,13 @@ import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The doctor's findings, each with its remedy.
 public final class DoctorPane {
-    private static final double WIDTH = 330;
-
     private final Desk desk;
     private final DoctorModel model;
     private final VBox findings = new VBox();
@@ -60,8 +59,6 @@ public final class DoctorPane {
         card = Card.titled(t("doctor.title"), verdict).with(states);
         card.getChildren().add(foot);
         card.setId("doctor");
-        card.setMinWidth(WIDTH);
-        card.setPrefWidth(WIDTH);
         life.follow(model.stateProperty(), this::show);
         model.refresh();
     }
@@ -72,9 +69,12 @@ public final class DoctorPane {
 
     /// The buttons for the head of the page.
     public List<Node> actions() {
-        Button save = Labels.button("doctor-diagnostics", t("diagnostics.open"), () -> {});
-        save.setOnAction(_ -> model.collectDiagnostics(
-                bundle -> DiagnosticsDialog.show(desk, bundle, model.diagnosticsFileName()), desk.notices()::failed));
+        Button save = Labels.button(
+                "doctor-diagnostics",
+                t("diagnostics.open"),
+                () -> model.collectDiagnostics(
+                        bundle -> DiagnosticsDialog.show(desk, bundle, model.diagnosticsFileName()),
+                        desk.notices()::failed));
         return List.of(save, Labels.button("doctor-again", t("doctor.again"), model::restart, "main"));
     }
 
@@ -90,7 +90,8 @@ public final class DoctorPane {
                     .count();
             String text = t("doctor.verdict." + (all.getFirst().isProblem() ? "problems" : worst.id()), count);
             verdict.getChildren().add(Labels.pill(glyph(worst), text, tone(worst)));
-            checkedAt.setText(Figures.time(at.toEpochMilli()));
+            checkedAt.setText(Figures.clock(at.toEpochMilli()));
+            checkedAt.setTooltip(new Tooltip(t("doctor.checked", Figures.day(at.toEpochMilli()))));
         }
     }
 

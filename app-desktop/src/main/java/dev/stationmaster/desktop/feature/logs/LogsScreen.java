@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 public final class LogsScreen extends ModelScreen<LogsModel> {
     private static final int TYPING_PAUSE_MILLIS = 250;
     private static final int ROWS_BEFORE_EVENT = 5;
+    private static final double SIDE_SHARE = 0.32;
+    private static final double SIDE_WIDTH_MIN = 260;
+    private static final double SIDE_WIDTH_MAX = 400;
 
     private final Desk desk;
     private final LogFilterBar filters;
@@ -86,6 +89,10 @@ public final class LogsScreen extends ModelScreen<LogsModel> {
         HBox.setHgrow(states, Priority.ALWAYS);
         HBox body = new HBox(12, states, side);
         body.setMinHeight(0);
+        side.setMinWidth(Region.USE_PREF_SIZE);
+        side.prefWidthProperty()
+                .bind(body.widthProperty()
+                        .map(width -> Math.clamp(width.doubleValue() * SIDE_SHARE, SIDE_WIDTH_MIN, SIDE_WIDTH_MAX)));
         VBox.setVgrow(body, Priority.ALWAYS);
         root.getChildren().addAll(head, body);
         if (model.directory().isEmpty()) {

@@ -17,7 +17,7 @@ import javafx.scene.layout.VBox;
 /// Dialogs that list moves: those in progress, or those that rebalancing would start.
 final class MovesDialog {
     private static final double WIDTH = 720;
-    private static final double TABLE_HEIGHT = 260;
+    private static final int ROWS_MAX = 6;
 
     private MovesDialog() {}
 
@@ -26,6 +26,7 @@ final class MovesDialog {
         table.getColumns()
                 .add(Tables.text(t("scale.column.copied"), 90, move -> Figures.bytes(move.bytesCopied()), "figure"));
         table.getColumns().add(Tables.text(t("scale.column.state"), 200, MovesDialog::state));
+        table.setPrefSize(WIDTH, tableHeight(ROWS_MAX));
         Button close = Labels.button("dialog-cancel", t("scale.close"), desk.dialogs()::close);
         desk.dialogs().show(t("scale.moves.title"), table, close, close);
     }
@@ -44,11 +45,10 @@ final class MovesDialog {
     }
 
     private static void confirmRebalance(Desk desk, ScaleModel model, List<StreamMove> planned) {
-        VBox body = new VBox(
-                12,
-                Labels.paragraph(t("scale.rebalance.text", planned.size())),
-                table(FXCollections.observableArrayList(planned)));
-        body.setPrefWidth(WIDTH);
+        TableView<StreamMove> table = table(FXCollections.observableArrayList(planned));
+        table.setPrefSize(ScaleDialog.WIDTH, tableHeight(planned.size()));
+        VBox body = new VBox(12, Labels.paragraph(t("scale.rebalance.text", planned.size())), table);
+        body.setPrefWidth(ScaleDialog.WIDTH);
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
         Runnable rebalance = () -> {
             desk.dialogs().close();
@@ -67,8 +67,12 @@ final class MovesDialog {
         table.getColumns().add(Tables.text(t("scale.column.size"), 90, move -> size(move.bytesTotal()), "figure"));
         table.setItems(moves);
         table.setPlaceholder(Labels.text(t("scale.moves.none"), "faint"));
-        table.setPrefSize(WIDTH, TABLE_HEIGHT);
         return table;
+    }
+
+    /// The heading and the rows; further rows scroll.
+    static double tableHeight(int rows) {
+        return (Math.min(rows, ROWS_MAX) + 1) * Tables.ROW;
     }
 
     static String size(long bytes) {

@@ -24,8 +24,7 @@ import javafx.scene.layout.VBox;
 
 /// Asks for the number of nodes and shows what would move. The button works only while the preview matches the choice.
 final class ScaleDialog {
-    private static final double WIDTH = 600;
-    private static final double TABLE_HEIGHT = 190;
+    static final double WIDTH = 600;
 
     private final Desk desk;
     private final ScaleModel model;
@@ -96,7 +95,6 @@ final class ScaleDialog {
                                 ? Figures.count(move.replicasTo())
                                 : move.replicasFrom() + " → " + move.replicasTo(),
                         "figure"));
-        moves.setPrefHeight(TABLE_HEIGHT);
     }
 
     private ScaleChange chosen(boolean dryRun) {
@@ -140,6 +138,7 @@ final class ScaleDialog {
                 plan.moves().stream().filter(ScalePlan.Move::losesReplicas).count();
         loss.setText(losing == 0 ? "" : t("scale.loses", losing));
         moves.getItems().setAll(plan.moves());
+        moves.setPrefHeight(MovesDialog.tableHeight(plan.moves().size()));
         moves.setVisible(!plan.moves().isEmpty());
         act.setDisable(added == 0 && plan.moves().isEmpty());
     }

@@ -25,11 +25,12 @@ class ConnectionsScreenTest {
 
     @Test
     void aClientIsFoundAndDisconnectedByKeyboard(@TempDir Path folder) throws Exception {
+        link.connections().isThirdNodeSilent = true;
         try (OffscreenConsole opened = new OffscreenConsole(link, folder)) {
             console = opened;
             Keyboard keyboard = new Keyboard(console);
             keyboard.activate("nav-connections");
-            assertThat(texts("#screen-connections")).contains("≥ 3 connections", "node 1: 2", "node 3: unknown");
+            assertThat(texts("#screen-connections")).contains("≥ 3 connections", "2 on node 1", "unknown on node 3");
 
             keyboard.tabTo("client-connections");
             keyboard.press(KeyCode.END);

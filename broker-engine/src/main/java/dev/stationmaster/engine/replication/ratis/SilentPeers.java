@@ -59,7 +59,10 @@ final class SilentPeers implements AutoCloseable {
             return;
         }
         if (before == null) {
-            LOG.warn("Node {} has not accepted any replication request for {}; reconnecting", node, patience);
+            LOG.warn(
+                    "Node {} has not accepted any replication request for {} s; reconnecting",
+                    node,
+                    patience.toSeconds());
         }
         connectedAnew.put(node, now);
         connections.reset(node);
