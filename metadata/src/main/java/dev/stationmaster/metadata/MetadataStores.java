@@ -60,6 +60,12 @@ public interface MetadataStores extends AutoCloseable {
         Migrations.run(config);
     }
 
+    /// Migrates an empty database that replaces a lost one, so that its users and schemas supersede the nodes' copies.
+    static void migrateReplacement(MetadataConfig config) {
+        Migrations.run(config);
+        Migrations.advanceVersions(config);
+    }
+
     /// Stores that forget everything at the end of the process, for tests and tools.
     static MetadataStores inMemory() {
         return new MemoryStores();

@@ -2,6 +2,8 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
+import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.MetadataStores;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -37,6 +39,9 @@ public final class OfflineDatabase {
             EmbeddedDatabase database = EmbeddedDatabase.of(config);
             try {
                 database.start();
+                MetadataStores.migrateReplacement(database.connection());
+            } catch (MetadataException e) {
+                throw ClusterException.failed(e.code(), Database.text(e));
             } finally {
                 database.stop(STOP_TIMEOUT);
             }

@@ -140,9 +140,9 @@ class DoctorTest {
         leftoverProcesses();
     }
 
-    /// The other remedy for a missing database. Stations remain, and new users reach the nodes.
+    /// The other remedy for a missing database. Stations remain, and the nodes replace their copy of the users.
     private void lostDatabase() throws IOException {
-        assertThat(run("user", "add", "before").exit()).isZero();
+        String lost = run("user", "add", "before").json().get("password").asString();
         run("down");
         Files.move(data.resolve("postgres"), data.resolveSibling("postgres-lost"));
         JsonNode database = expect("database", "failed", "missing");
@@ -151,6 +151,9 @@ class DoctorTest {
         String password = run("user", "add", "after").json().get("password").asString();
         Product.Result produced = run("produce", "kept", "x", "--user", "after", "--password", password);
         assertThat(produced.exit()).as(produced.out() + produced.err()).isZero();
+        assertThat(run("produce", "kept", "x", "--user", "before", "--password", lost)
+                        .out())
+                .contains("Authorization Violation");
     }
 
     private void fullDisk() throws IOException {

@@ -4,6 +4,9 @@ import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.postgres.connection.DatabaseErrors;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -28,6 +31,21 @@ public final class Migrations {
     /// Runs what is missing up to this version.
     public static void runTo(MetadataConfig config, int version) {
         migrate(config, MigrationVersion.fromVersion(Integer.toString(version)));
+    }
+
+    /// Nodes ignore users and schemas with a lower version than their copy. The time in milliseconds exceeds any number
+    /// of changes that an earlier database has counted.
+    public static void advanceVersions(MetadataConfig config) {
+        try (Connection connection = new PostgresDataSource(config, Map.of()).getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.executeUpdate("update versions set version = (extract(epoch from now()) * 1000)::bigint"
+                    + " where name in ('users', 'schemas')");
+        } catch (SQLException cause) {
+            throw new MetadataException(
+                    MetadataException.Kind.FAILED,
+                    "Failed to update the database at " + config.jdbcUrl() + ": " + DatabaseErrors.reason(cause),
+                    cause);
+        }
     }
 
     private static void migrate(MetadataConfig config, MigrationVersion target) {
