@@ -13,6 +13,7 @@ import dev.stationmaster.gateway.api.SettingsEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
+import dev.stationmaster.gateway.endpoint.Permission;
 import dev.stationmaster.gateway.notify.ChatServer;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.DeadLetter;
@@ -375,6 +376,10 @@ class EveryChangeIsToldTest {
             }
             // These record their start and their outcome; BackupRestoreTest checks them with real brokers.
             if (route.equals(BackupEndpoints.BACK_UP) || route.equals(BackupEndpoints.RESTORE)) {
+                continue;
+            }
+            // These need streams; BucketsTest checks them with real brokers.
+            if (route.permission() instanceof Permission.WriteBucket) {
                 continue;
             }
             String call = route.toString();

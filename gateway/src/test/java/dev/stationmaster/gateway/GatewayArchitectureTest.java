@@ -80,6 +80,7 @@ class GatewayArchitectureTest {
                 .that()
                 .resideInAnyPackage(
                         ROOT + ".auth..",
+                        ROOT + ".bucket..",
                         ROOT + ".produce..",
                         ROOT + ".consume..",
                         ROOT + ".compat..",

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.action;
 
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.i18n.Texts;
+import dev.stationmaster.gateway.contract.BucketKind;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.UserKind;
 import java.util.Iterator;
@@ -61,6 +62,16 @@ public enum Action {
     SCHEMA_ATTACH(Glyph.PLUS, Guard.NONE, null, "schema attach {1} {0} {2*}"),
     SCHEMA_DETACH(Glyph.CROSS, Guard.UNDO, null, "schema detach {0}"),
     SCHEMA_REMOVE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "schema rm {0} --yes"),
+    BUCKET_CREATE(Glyph.PLUS, Guard.NONE, KeyCode.N, "kv create {0}"),
+    OBJECT_STORE_CREATE(Glyph.PLUS, Guard.NONE, null, "object create {0}"),
+    BUCKET_REMOVE(Glyph.CROSS, Guard.TYPE_NAME, KeyCode.DELETE, "station rm {1} --yes"),
+    KEY_CREATE(Glyph.PLUS, Guard.NONE, KeyCode.N, "kv put {0} {1} --revision=0"),
+    KEY_EDIT(Glyph.SETTINGS, Guard.NONE, null, "kv put {0} {1} {2*}"),
+    KEY_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "kv del {0} {1} {2*} --yes"),
+    KEY_PURGE(Glyph.CROSS, Guard.CONFIRM, null, "kv purge {0} {1} {2*} --yes"),
+    OBJECT_UPLOAD(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "object put {0} {1}"),
+    OBJECT_DOWNLOAD(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "object get {0} {1} {2*}"),
+    OBJECT_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "object del {0} {1} --yes"),
     USER_ADD(Glyph.PLUS, Guard.NONE, KeyCode.N, "user add {0}"),
     PERSON_ADD(Glyph.PLUS, Guard.NONE, null, "user add {0} --kind=management"),
     USER_ROLE(Glyph.SETTINGS, Guard.NONE, null, "user role {0} {1*}"),
@@ -146,7 +157,11 @@ public enum Action {
     /// @param on as in a [Deed]; empty where it is not chosen yet
     public boolean isOpenTo(Rights rights, List<String> on) {
         return switch (this) {
-            case OPEN, MESSAGES_EXPORT -> true;
+            case OPEN, MESSAGES_EXPORT, OBJECT_DOWNLOAD -> true;
+            case BUCKET_CREATE, OBJECT_STORE_CREATE -> rights.writesSome();
+            case BUCKET_REMOVE -> on.isEmpty() ? rights.writesSome() : rights.mayWrite(on.getLast());
+            case KEY_CREATE, KEY_EDIT, KEY_DELETE, KEY_PURGE -> mayWrite(rights, BucketKind.KEY_VALUE, on);
+            case OBJECT_UPLOAD, OBJECT_DELETE -> mayWrite(rights, BucketKind.OBJECT_STORE, on);
             case BACKUP, RESTORE -> rights.kind() == UserKind.ROOT;
             // They connect to the brokers, which no other user of the console does.
             case SAMPLE_START, ORDER_CHECK, DRILL -> rights.kind() == UserKind.ROOT;
@@ -182,6 +197,10 @@ public enum Action {
                     LETTERS_DROP -> rights.writesSome();
             default -> on.isEmpty() ? rights.writesSome() : rights.mayWrite(on.getFirst());
         };
+    }
+
+    private static boolean mayWrite(Rights rights, BucketKind kind, List<String> on) {
+        return on.isEmpty() ? rights.writesSome() : rights.mayWrite(kind.station(on.getFirst()));
     }
 
     /// The same on the command line, as it is typed into a shell.

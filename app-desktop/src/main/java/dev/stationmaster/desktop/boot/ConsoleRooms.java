@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.drill.LocalDrills;
 import dev.stationmaster.desktop.feature.activity.ActivityModel;
 import dev.stationmaster.desktop.feature.activity.ActivityScreen;
 import dev.stationmaster.desktop.feature.backup.BackupCommands;
+import dev.stationmaster.desktop.feature.buckets.BucketScreens;
 import dev.stationmaster.desktop.feature.cluster.ClusterModel;
 import dev.stationmaster.desktop.feature.cluster.ClusterScreen;
 import dev.stationmaster.desktop.feature.cluster.EventsModel;
@@ -298,6 +299,9 @@ public final class ConsoleRooms {
                         new JourneyModel(station, partition, sequence, desk.session()::link, desk.runner(), clock));
             case Place.DeadLetters(var station) -> deadLetters(station, life);
             case Place.Schemas(var name) -> schemas(name, life);
+            case Place.Buckets() -> new BucketScreens(desk, clock).list(life);
+            case Place.KeyValue(var bucket) -> new BucketScreens(desk, clock).keyValue(bucket, life);
+            case Place.ObjectStore(var store) -> new BucketScreens(desk, clock).objectStore(store, life);
             case Place.Activity() ->
                 new ActivityScreen(desk, life, new ActivityModel(desk.session()::link, desk.runner(), clock));
             case Place.Logs logs -> logs(logs, life);

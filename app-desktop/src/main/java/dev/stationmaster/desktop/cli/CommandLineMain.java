@@ -48,6 +48,8 @@ import tools.jackson.databind.json.JsonMapper;
             DeadLetterCommand.class,
             JobCommand.class,
             SchemaCommand.class,
+            KeyValueCommand.class,
+            ObjectCommand.class,
             NotifyCommand.class,
             UserCommand.class,
             ConnectionCommand.class,

@@ -98,6 +98,16 @@ final class Output {
         stream.println();
     }
 
+    /// Prints a value; a pipe or file receives exactly its bytes.
+    void printBytes(byte[] content) {
+        if (isTerminal) {
+            printDocument(content);
+        } else {
+            stream.write(content, 0, content.length);
+            stream.flush();
+        }
+    }
+
     /// Overwrites the current line of a terminal; an empty text clears it. Prints nothing elsewhere.
     void printProgress(String text) {
         if (isTerminal) {

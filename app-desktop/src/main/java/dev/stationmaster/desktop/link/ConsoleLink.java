@@ -102,6 +102,8 @@ public interface ConsoleLink {
 
     BackupLink backups();
 
+    BucketLink buckets();
+
     StationsView stations();
 
     StationView station(String name);

@@ -117,6 +117,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public BucketLink buckets() {
+        return new HttpBucketLink(api);
+    }
+
+    @Override
     public StationsView stations() {
         StationsView view = StationsView.all(
                 after -> api.send(StationEndpoints.LIST.call().queryIfSet(StationEndpoints.AFTER, after)));

@@ -57,6 +57,13 @@ public sealed interface Place {
     /// All schemas, and one of them; the first when the name is empty.
     record Schemas(String name) implements Place {}
 
+    /// All key-value buckets and object stores.
+    record Buckets() implements Place {}
+
+    record KeyValue(String bucket) implements Place {}
+
+    record ObjectStore(String store) implements Place {}
+
     /// What people did, and what the cluster works on.
     record Activity() implements Place {}
 
@@ -82,6 +89,7 @@ public sealed interface Place {
         GROUPS(Glyph.GROUPS, new Groups()),
         DEAD_LETTERS(Glyph.DEAD_LETTERS, new DeadLetters("")),
         SCHEMAS(Glyph.BRACES, new Schemas("")),
+        BUCKETS(Glyph.BUCKET, new Buckets()),
         CONNECT(Glyph.CONNECT, new Connect()),
         ACTIVITY(Glyph.BELL, new Activity()),
         LOGS(Glyph.LOGS, new Logs("", 0)),
@@ -129,6 +137,7 @@ public sealed interface Place {
             case Journey(var _, var _, var _) -> Entry.STATIONS;
             case DeadLetters(var _) -> Entry.DEAD_LETTERS;
             case Schemas(var _) -> Entry.SCHEMAS;
+            case Buckets(), KeyValue(var _), ObjectStore(var _) -> Entry.BUCKETS;
             case Activity() -> Entry.ACTIVITY;
             case Logs(var _, var _) -> Entry.LOGS;
             case Connect() -> Entry.CONNECT;
@@ -150,6 +159,7 @@ public sealed interface Place {
             case Journey(var station, var _, var _) -> Messages.newest(station);
             case DeadLetters(var station) when !station.isEmpty() -> new Station(station);
             case Schemas(var _) -> new Schemas("");
+            case KeyValue(var _), ObjectStore(var _) -> new Buckets();
             default -> this;
         };
     }
@@ -182,6 +192,9 @@ public sealed interface Place {
                         ? Address.of("dead-letters")
                         : Address.of("dead-letters").with("station", station);
             case Schemas(var name) -> name.isEmpty() ? Address.of("schemas") : Address.of("schemas", name);
+            case Buckets() -> Address.of("buckets");
+            case KeyValue(var bucket) -> Address.of("kv", bucket);
+            case ObjectStore(var store) -> Address.of("object-stores", store);
             case Activity() -> Address.of("activity");
             case Logs(var process, var atMillis) -> {
                 Address logs = process.isEmpty()
@@ -214,6 +227,7 @@ public sealed interface Place {
                     case "dead-letters" ->
                         Optional.of(new DeadLetters(address.parameters().getOrDefault("station", "")));
                     case "schemas" -> Optional.of(new Schemas(""));
+                    case "buckets" -> Optional.of(new Buckets());
                     case "activity" -> Optional.of(new Activity());
                     case "logs" -> logs(address);
                     case "connect" -> Optional.of(new Connect());
@@ -226,6 +240,8 @@ public sealed interface Place {
                 switch (path.getFirst()) {
                     case "stations" -> Optional.of(new Station(path.get(1)));
                     case "schemas" -> Optional.of(new Schemas(path.get(1)));
+                    case "kv" -> Optional.of(new KeyValue(path.get(1)));
+                    case "object-stores" -> Optional.of(new ObjectStore(path.get(1)));
                     default -> Optional.empty();
                 };
             case 3 -> {

@@ -242,6 +242,16 @@ final class CopiedCommands implements AutoCloseable {
             case NOTIFY_TEST -> link.tryNotification(station);
             case NOTIFY_REMOVE -> link.removeNotification(station);
             case LETTERS_KEEP,
+                    BUCKET_CREATE,
+                    OBJECT_STORE_CREATE,
+                    BUCKET_REMOVE,
+                    KEY_CREATE,
+                    KEY_EDIT,
+                    KEY_DELETE,
+                    KEY_PURGE,
+                    OBJECT_UPLOAD,
+                    OBJECT_DOWNLOAD,
+                    OBJECT_DELETE,
                     NODE_START,
                     NODE_STOP,
                     NODE_KILL,

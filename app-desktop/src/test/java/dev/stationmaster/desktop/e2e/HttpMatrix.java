@@ -31,6 +31,8 @@ final class HttpMatrix {
             Map.entry("jobs/{id}", "jobs/$job"),
             Map.entry("undo/{id}", "undo/$undo"),
             Map.entry("connections/{node}/{id}", "connections/1/999999999"),
+            Map.entry("kv/{bucket}", "kv/$bucket"),
+            Map.entry("object-stores/{bucket}", "object-stores/$store"),
             Map.entry("{node}/{action}", "1/start"),
             Map.entry("{action}", "cancel"),
             Map.entry("{job}", "$job"),

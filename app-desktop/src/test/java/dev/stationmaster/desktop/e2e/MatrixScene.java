@@ -1,11 +1,17 @@
 package dev.stationmaster.desktop.e2e;
 
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.desktop.link.BucketLink;
+import dev.stationmaster.desktop.link.HttpBucketLink;
+import dev.stationmaster.gateway.api.BucketEndpoints;
 import dev.stationmaster.gateway.api.DeadLetterEndpoints;
 import dev.stationmaster.gateway.api.MessageEndpoints;
 import dev.stationmaster.gateway.api.NotificationEndpoints;
 import dev.stationmaster.gateway.api.SchemaEndpoints;
 import dev.stationmaster.gateway.api.StationEndpoints;
+import dev.stationmaster.gateway.contract.BucketKind;
+import dev.stationmaster.gateway.contract.BucketRequest;
+import dev.stationmaster.gateway.contract.KeyUpdate;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.ProduceRequest;
@@ -28,6 +34,7 @@ import dev.stationmaster.metadata.SchemaVersion;
 import dev.stationmaster.metadata.TagStore;
 import dev.stationmaster.metadata.User;
 import io.nats.client.Connection;
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -119,6 +126,20 @@ final class MatrixScene {
     private void makeNamed(String word) {
         switch (word) {
             case "new" -> {}
+            case "bucket" -> {
+                post(BucketEndpoints.CREATE_KV.call(), new BucketRequest(name, null, null));
+                post(BucketEndpoints.PUT_KEY.call(name, "1"), new KeyUpdate(get("base64"), null));
+            }
+            case "store" -> {
+                post(BucketEndpoints.CREATE_STORE.call(), new BucketRequest(name, null, null));
+                new HttpBucketLink(tools.api())
+                        .upload(new BucketLink.Upload(
+                                name,
+                                "file",
+                                "",
+                                false,
+                                () -> new ByteArrayInputStream(TEXT.getBytes(StandardCharsets.UTF_8))));
+            }
             case "served" -> {
                 Client client = new Client(
                         get("station"),
@@ -165,6 +186,11 @@ final class MatrixScene {
         state.put("station", ask("$SM.API.STATIONS", Map.of("name", name)));
         state.put(
                 "messages", ask("$JS.API.STREAM.INFO." + name + "$1", Map.of()).at("/state/messages"));
+        for (BucketKind kind : BucketKind.values()) {
+            state.put(
+                    kind.word(),
+                    ask("$JS.API.STREAM.INFO." + kind.stream(name), Map.of()).at("/state/last_seq"));
+        }
         JsonNode group = ask("$JS.API.CONSUMER.INFO." + name + "$1.billing", Map.of());
         state.put("group", List.of(group.path("config"), group.path("num_pending")));
         state.put(

@@ -54,7 +54,7 @@ import tools.jackson.databind.JsonNode;
 class UsersTest {
     private static final String PASSWORD = "long enough";
     private static final List<String> NONE = List.of();
-    private static final List<String> TRIED = List.of("m-*");
+    private static final List<String> TRIED = List.of("m-*", "kv_m-*", "obj_m-*");
     private static final Role DENIED = new Role(List.of("*"), List.of("*"), TRIED, TRIED);
 
     private final Path data = Product.newData("users");
@@ -102,7 +102,7 @@ class UsersTest {
         List<HttpLogin> all = List.of(
                 add(word, kind, null),
                 add(word + "-reader", kind, new Role(TRIED, NONE, NONE, NONE)),
-                add(word + "-writer", kind, new Role(NONE, List.of("m-*", "other"), NONE, NONE)),
+                add(word + "-writer", kind, new Role(NONE, List.of("m-*", "kv_m-*", "obj_m-*", "other"), NONE, NONE)),
                 add(word + "-denied", kind, DENIED),
                 add(word + "-removed", kind, null));
         root.execute(UserEndpoints.DELETE.call(word + "-removed"));
@@ -116,7 +116,8 @@ class UsersTest {
         CompletableFuture<List<HttpLogin>> adding =
                 CompletableFuture.supplyAsync(() -> addAll(UserKind.APPLICATION), threads);
         MatrixScene scene = new MatrixScene(tools);
-        List.of("letter", "checked", "tag", "notified", "user", "job", "served").forEach(scene::get);
+        List.of("letter", "checked", "tag", "notified", "user", "job", "served", "bucket", "store")
+                .forEach(scene::get);
         List<HttpLogin> people = new ArrayList<>(addAll(UserKind.MANAGEMENT));
         List<HttpLogin> programs = new ArrayList<>(adding.join());
         people.add(1, programs.getFirst());

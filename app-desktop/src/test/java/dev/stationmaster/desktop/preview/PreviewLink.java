@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.preview;
 
 import dev.stationmaster.desktop.link.BackupLink;
+import dev.stationmaster.desktop.link.BucketLink;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.ExportSpan;
@@ -84,6 +85,7 @@ import org.jspecify.annotations.Nullable;
 public class PreviewLink implements ConsoleLink {
 
     public final PreviewBackups backups = new PreviewBackups();
+    public final PreviewBuckets buckets = new PreviewBuckets(this::answer);
     private final PreviewScaling scaling = new PreviewScaling();
     private final PreviewConnections connections = new PreviewConnections();
 
@@ -282,6 +284,11 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public BackupLink backups() {
         return backups;
+    }
+
+    @Override
+    public BucketLink buckets() {
+        return buckets;
     }
 
     @Override

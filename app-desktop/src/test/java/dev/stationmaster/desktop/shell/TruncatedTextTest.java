@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.LongNames;
+import dev.stationmaster.desktop.preview.PreviewBuckets;
 import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shots.Camera;
@@ -96,6 +97,8 @@ class TruncatedTextTest {
         return switch (part.getName()) {
             case "station" -> LongNames.STATION;
             case "group" -> LongNames.GROUP;
+            case "bucket" -> PreviewBuckets.BUCKET;
+            case "store" -> PreviewBuckets.STORE;
             case "name" ->
                 place == Place.Station.class
                         ? LongNames.STATION

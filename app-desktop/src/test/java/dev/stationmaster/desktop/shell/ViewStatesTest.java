@@ -90,6 +90,8 @@ class ViewStatesTest {
             console.desk().navigator().go(place);
             // These models outlive their screens.
             console.shell().screen().live().forEach(LiveModel::restart);
+            // A split pane has no children until it has a skin.
+            console.shell().applyCss();
         }));
         if (!(place instanceof Place.Cluster)) {
             await(place.address()).atMost(Duration.ofSeconds(60)).until(() -> console.find("#state-loading") != null);

@@ -15,6 +15,7 @@ import dev.stationmaster.gateway.backup.ClusterRestore;
 import dev.stationmaster.gateway.backup.MetadataTransfer;
 import dev.stationmaster.gateway.backup.RestorePlanner;
 import dev.stationmaster.gateway.broker.Brokers;
+import dev.stationmaster.gateway.bucket.Buckets;
 import dev.stationmaster.gateway.cluster.ClusterQuery;
 import dev.stationmaster.gateway.cluster.NodeAdmin;
 import dev.stationmaster.gateway.cluster.NodesHistoryQuery;
@@ -44,6 +45,7 @@ import dev.stationmaster.gateway.group.OrderQuery;
 import dev.stationmaster.gateway.jobs.Jobs;
 import dev.stationmaster.gateway.logs.SystemLogs;
 import dev.stationmaster.gateway.management.BackupRoutes;
+import dev.stationmaster.gateway.management.BucketRoutes;
 import dev.stationmaster.gateway.management.Caller;
 import dev.stationmaster.gateway.management.ClusterRoutes;
 import dev.stationmaster.gateway.management.CompatMessageRoutes;
@@ -209,6 +211,7 @@ final class Sites {
                                         new MendQuery(
                                                 metadata.deadLetters(),
                                                 new GoodMessages(messages, metadata.deadLetters())::of))::addTo)
+                .with(new BucketRoutes(new Buckets(brokers.internal()))::addTo)
                 .with(history()::addTo)
                 .with(groups(groups, groupAdmin, messages, undos)::addTo)
                 .with(new EventRoutes(watching.events(), Caller::rights)::addTo)

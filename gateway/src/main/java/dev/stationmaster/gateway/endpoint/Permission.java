@@ -1,5 +1,7 @@
 package dev.stationmaster.gateway.endpoint;
 
+import dev.stationmaster.gateway.contract.BucketKind;
+
 /// What an [ApiEndpoint] requires of its caller. A [RequestField] that is absent or empty stands for all stations.
 public sealed interface Permission {
 
@@ -26,6 +28,12 @@ public sealed interface Permission {
 
     /// @param names of stations or schemas
     record Write(RequestField names) implements Permission {}
+
+    /// Read permission on the stream of the bucket.
+    record ReadBucket(BucketKind kind, RequestField name) implements Permission {}
+
+    /// Write permission on the stream of the bucket.
+    record WriteBucket(BucketKind kind, RequestField name) implements Permission {}
 
     /// Write permission on the stations. Setting a dead-letter station copies messages, so it also requires read
     /// permission on the stations and write permission on the dead-letter station.

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.management;
 import dev.stationmaster.engine.input.TokenLimit;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.audit.AuditTrail;
+import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Route;
@@ -22,11 +23,13 @@ final class RequestAuditor {
     }
 
     /// @param status of the answer; a call that was refused changed nothing
-    void onResponse(Request request, AuditEvent event, int status) {
+    void onResponse(Request request, ApiEndpoint<?, ?> endpoint, int status) {
+        AuditEvent event = endpoint.audit();
         boolean isDone = status < 300;
         boolean isUnclear = status == 500 || status == 504;
         if ((isDone || isUnclear) && !event.equals(AuditEvent.NONE)) {
-            trail.write(event, user(request), request.head().address().getHostAddress(), isDone, fields(request));
+            trail.write(
+                    event, user(request), request.head().address().getHostAddress(), isDone, fields(request, endpoint));
         }
     }
 
@@ -36,12 +39,17 @@ final class RequestAuditor {
                 : "";
     }
 
-    /// Parts of the path, else members of the body, which is read when the first of them is asked for.
-    private static Function<String, List<String>> fields(Request request) {
+    /// Path parameters, else declared query parameters, else members of the body, which is read when the first of them
+    /// is asked for.
+    private static Function<String, List<String>> fields(Request request, ApiEndpoint<?, ?> endpoint) {
         JsonNode[] body = new JsonNode[1];
         return name -> {
             if (request.route().path().contains("{" + name + "}")) {
                 return List.of(request.pathValue(name));
+            }
+            if (endpoint.parameters().stream()
+                    .anyMatch(parameter -> parameter.name().equals(name))) {
+                return request.query(name).stream().toList();
             }
             if (body[0] == null) {
                 body[0] = body(request);

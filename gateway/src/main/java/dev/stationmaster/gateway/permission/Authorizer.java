@@ -46,6 +46,10 @@ public final class Authorizer {
                 access.names(stations).forEach(access::requireRead);
             case Permission.ReadIfNamed(RequestField station) -> checkReadIfNamed(access, access.value(station));
             case Permission.Write(RequestField names) -> access.names(names).forEach(access::requireWrite);
+            case Permission.ReadBucket(var kind, RequestField name) ->
+                access.requireRead(kind.station(access.value(name)));
+            case Permission.WriteBucket(var kind, RequestField name) ->
+                access.requireWrite(kind.station(access.value(name)));
             case Permission.ConfigureStations configure -> checkConfigure(access, configure);
             case Permission.ReadDeadLetters(RequestField ids) -> checkReadDeadLetters(access, access.values(ids));
             case Permission.ReadMessage message -> checkReadMessage(access, message);
