@@ -45,6 +45,16 @@ class ManualReferencesTest {
     }
 
     @Test
+    void tenScreensArePicturedLightAndDarkNormalAndEmpty() {
+        Path gallery = ROOT.resolve("docs/images/screens");
+        String[] pictures = gallery.toFile().list();
+        assertThat(pictures).hasSize(40);
+        for (String variant : List.of("-light.png", "-dark.png", "-light-empty.png", "-dark-empty.png")) {
+            assertThat(pictures).filteredOn(name -> name.endsWith(variant)).hasSize(10);
+        }
+    }
+
+    @Test
     void linksAndAnchorsExist() {
         assertNoProblems(page -> page.localLinks().flatMap(link -> problemInLink(page.file(), link).stream()));
     }
