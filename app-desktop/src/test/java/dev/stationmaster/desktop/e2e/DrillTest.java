@@ -80,7 +80,10 @@ class DrillTest {
     @EnumSource(Fault.class)
     void anIndependentClientConfirmsTheReport(Fault fault) throws Exception {
         int node = witnessLeader();
-        DrillWitness witness = new DrillWitness(cluster.clientPort(node % 3 + 1));
+        DrillWitness witness = new DrillWitness(NODES.stream()
+                .filter(other -> other != node)
+                .map(cluster::clientPort)
+                .toList());
         String disk = Files.readString(cluster.nodeDirectory(node).resolve("disk.json"));
 
         Product.Result result = cluster.run("drill", fault.id(), String.valueOf(node), "--seconds", "6", "--yes");

@@ -10,12 +10,14 @@ import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.JetStreamOptions;
 import io.nats.client.JetStreamSubscription;
+import io.nats.client.Message;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.PublishOptions;
 import io.nats.client.PushSubscribeOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -29,6 +31,7 @@ final class DrillWitness {
     static final String STREAM = "witness";
 
     private final Connection connection;
+    private final List<Connection> listeners = new ArrayList<>();
     private final Map<Integer, Long> overheardMillis = new ConcurrentSkipListMap<>();
     private final List<Long> ackMillis = new CopyOnWriteArrayList<>();
     private final String run = Long.toString(System.nanoTime());
@@ -38,16 +41,14 @@ final class DrillWitness {
     private volatile String drillStream = "";
     private volatile boolean isRunning = true;
 
-    DrillWitness(int port) throws Exception {
-        connection = connect(port);
+    /// @param ports of the nodes that the drill spares. It listens at each, because one may relay a message late.
+    DrillWitness(List<Integer> ports) throws Exception {
+        connection = connect(ports.getFirst());
         connection.jetStreamManagement().purgeStream(STREAM);
-        connection
-                .createDispatcher(message -> {
-                    overheardMillis.putIfAbsent(
-                            Integer.valueOf(new String(message.getData(), US_ASCII)), System.currentTimeMillis());
-                    drillStream = message.getSubject().replace(".final", "");
-                })
-                .subscribe("*.final");
+        for (int port : ports) {
+            listeners.add(connect(port));
+            listeners.getLast().createDispatcher(this::overhear).subscribe("*.final");
+        }
         JetStreamOptions options = JetStreamOptions.builder()
                 .requestTimeout(Duration.ofMillis(500))
                 .build();
@@ -64,6 +65,12 @@ final class DrillWitness {
                 .connectionTimeout(Duration.ofSeconds(30))
                 .errorListener(new ErrorListener() {})
                 .build());
+    }
+
+    private void overhear(Message message) {
+        overheardMillis.putIfAbsent(
+                Integer.valueOf(new String(message.getData(), US_ASCII)), System.currentTimeMillis());
+        drillStream = message.getSubject().replace(".final", "");
     }
 
     private void publish(JetStream stream) {
@@ -144,6 +151,9 @@ final class DrillWitness {
         for (int number = 0; number < ackMillis.size(); number++) {
             assertThat(new String(own.nextMessage(Duration.ofMinutes(1)).getData(), US_ASCII))
                     .isEqualTo(String.valueOf(number));
+        }
+        for (Connection listener : listeners) {
+            listener.close();
         }
         connection.close();
     }
