@@ -49,7 +49,7 @@ final class TopologyExchange {
                 : peers.call(node, METHOD, JSON.writeValueAsBytes(topology))
                         .thenApply(reply -> JSON.readValue(reply, Progress.class));
         return response.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .exceptionally(_ -> new Progress(node, false, "Node " + node + " is not responding.", List.of()));
+                .exceptionally(_ -> new Progress(node, false, "Waiting for node " + node + ".", List.of()));
     }
 
     private CompletableFuture<Progress> adoptSoon(Topology topology) {

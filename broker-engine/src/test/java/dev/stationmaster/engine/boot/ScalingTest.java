@@ -106,7 +106,7 @@ class ScalingTest {
     void aChangeWhoseNewNodesNeverStartIsCanceled() throws Exception {
         ScaleRequest grow = new ScaleRequest(3, cluster.formatJoining(3), false, false);
         eventually().until(() -> request(grow).code().isEmpty());
-        eventually().until(() -> status().detail().contains("Node 2 is not responding"));
+        eventually().until(() -> status().detail().contains("Waiting for node 2"));
         assertThat(request(new ScaleRequest(5, List.of(), false, false)).code()).isEqualTo(ScaleReply.IN_PROGRESS);
 
         ScaleStatus canceled = request(ScaleRequest.CANCEL_SUBJECT, "").status();

@@ -157,6 +157,10 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
                     .toList();
             TroubleKind kind = affected.equals(down) ? TroubleKind.AWAY : TroubleKind.REPLICAS;
             Trouble trouble = Trouble.of(kind, stationsOn(atRisk), affected);
+            if (groups.stream().allMatch(group -> group.memberList().size() <= 1)) {
+                // A single node whose peers have not joined yet.
+                return degraded(trouble, "All stations are available. " + causes(affected));
+            }
             String outlook;
             if (!trouble.stations().isEmpty()) {
                 outlook = "If another node fails, these stations may become unavailable: " + names(trouble) + ".";

@@ -128,6 +128,16 @@ class HealthTest {
     }
 
     @Test
+    void aSingleNodeThatWaitsForNewNodesClaimsNoFaultTolerance() {
+        Health health = Health.of(
+                List.of(node(1, "healthy"), node(2, "starting")),
+                List.of(group("meta", 1, Set.of(), 1)),
+                List.of(),
+                true);
+        assertThat(health.sentence()).isEqualTo("All stations are available. Node 2 is starting.");
+    }
+
+    @Test
     void theOnlyReplicaOnANodeThatIsDownStopsItsStation() {
         assertThat(with(3).sentence())
                 .isEqualTo("clicks is unavailable: its only replica is on node 3. Node 3 is down. Start node 3.");
