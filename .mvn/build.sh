@@ -92,7 +92,8 @@ build_all_if_stale() {
 analyze_if_stale() {
   # Maven does not compile a module again only because the analysis is now enabled.
   [ -e "$home/target/analyzed" ] || rm -rf "$home"/*/target/classes "$home"/*/target/*-markers "$home/target/run.args"
-  build_all_if_stale || return 1
+  # The analysis runs for minutes on one core, so C2 pays off.
+  (MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:+UseParallelGC ${MAVEN_OPTS:-}" && build_all_if_stale) || return 1
   touch "$home/target/analyzed"
   if changed_since "$home/target/errorprone.classpath" "$home/pom.xml"; then
     run_maven --non-recursive -Perror-prone-classpath dependency:build-classpath@runtime || return 1
