@@ -69,11 +69,12 @@ public final class FieldMask {
                     out.append(text, copied, tokenStart).append(QUOTED_MARK);
                     copied = (int) parser.currentLocation().getCharOffset();
                 }
-                isInMaskedValue = followsMaskedName;
+                // A syntax error before the next token may be the rest of the value, as in `4111 1111`.
+                isInMaskedValue |= followsMaskedName;
             }
         } catch (JacksonException _) {
             int from = Math.max(copied, tokenStart);
-            if (isInMaskedValue || occursIn(text.substring(from))) {
+            if ((isInMaskedValue && from < text.length()) || occursIn(text.substring(from))) {
                 return out.append(text, copied, from).append(MARK).toString();
             }
         }

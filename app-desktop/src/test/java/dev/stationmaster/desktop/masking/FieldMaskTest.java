@@ -31,6 +31,9 @@ class FieldMaskTest {
             {"a": "{\\"card\\": 4}"}            | {"a": "#"}
             {"a": 1, "card": "41                | {"a": 1, "card": #
             {"card": "41", "b": "cut            | {"card": "#", "b": "cut
+            {"card": 4111 2222 3333}            | {"card": "#"#
+            {"card": "41"11", "b": 1}           | {"card": "#"#
+            {"card": "41"                       | {"card": "#"
             {oops, "card": 4}                   | #
             card=4111                           | #
             plain text                          | plain text
