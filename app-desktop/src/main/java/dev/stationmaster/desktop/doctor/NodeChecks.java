@@ -52,8 +52,8 @@ final class NodeChecks {
                             "Restore the node's directory from a backup, or see what a recovery would lose.",
                             List.of(List.of("down"), List.of("recover")))
                     : Remedy.manual(
-                            "Bring the node's disk back, or replace the node. Without --yes, the command only shows what would be lost.",
-                            List.of(List.of("node", "replace", Integer.toString(node.id()), "--yes")));
+                            "Bring the node's disk back, or replace the node. The command shows what would be lost; add --yes to replace the node.",
+                            List.of(node.command("replace")));
         }
         if (node.isDown()) {
             return new Remedy(

@@ -75,7 +75,7 @@ class ChecksTest {
         assertThat(start.automatic()).isTrue();
         assertThat(start.commands()).containsExactly(List.of("node", "start", "2"));
         assertThat(replace.automatic()).isFalse();
-        assertThat(replace.commands()).containsExactly(List.of("node", "replace", "2", "--yes"));
+        assertThat(replace.commands()).containsExactly(List.of("node", "replace", "2"));
     }
 
     @Test
