@@ -93,7 +93,7 @@ public record ObjectTransfer(BucketLink link, String store, DoubleConsumer onPro
         temporary.toFile().deleteOnExit();
         try {
             try {
-                receive(name, object, temporary);
+                receive(name, object, temporary, target);
                 FileReplacement.replace(temporary, target);
             } finally {
                 Files.deleteIfExists(temporary);
@@ -104,10 +104,11 @@ public record ObjectTransfer(BucketLink link, String store, DoubleConsumer onPro
         return object;
     }
 
-    private void receive(String name, ObjectsView.StoredObject object, Path file) throws IOException {
+    private void receive(String name, ObjectsView.StoredObject object, Path file, Path target) throws IOException {
         ObjectDigest digest = new ObjectDigest();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
                 InputStream in = withProgress(link.download(store, name, object.revision()), object.size(), 0, 1)) {
+            copyPermissions(target, file);
             OutputStream out = Channels.newOutputStream(channel);
             byte[] buffer = new byte[1 << 16];
             for (int count = read(in, buffer, name); count >= 0; count = read(in, buffer, name)) {
@@ -118,6 +119,14 @@ public record ObjectTransfer(BucketLink link, String store, DoubleConsumer onPro
         }
         if (!ObjectDigest.matches(digest.finish(), object.digest())) {
             throw failure("download " + name, "the content does not match its digest");
+        }
+    }
+
+    /// A private file must stay private when it is replaced.
+    private static void copyPermissions(Path from, Path to) throws IOException {
+        if (Files.exists(from)
+                && from.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(to, Files.getPosixFilePermissions(from));
         }
     }
 

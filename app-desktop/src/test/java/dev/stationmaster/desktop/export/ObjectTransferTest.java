@@ -8,10 +8,13 @@ import dev.stationmaster.desktop.preview.PreviewBuckets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ObjectTransferTest {
@@ -33,6 +36,20 @@ class ObjectTransferTest {
 
         assertThat(target).hasContent("old");
         assertThat(directory.toFile().list()).containsExactly("report");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aReplacedFileKeepsItsPermissions() throws IOException {
+        Path target = Files.writeString(directory.resolve("key.pem"), "old");
+        Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwx------"));
+        link.store("key.pem", "new".getBytes(UTF_8));
+
+        transfer.download("key.pem", target);
+
+        assertThat(target).hasContent("new");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target)))
+                .isEqualTo("rwx------");
     }
 
     @Test
