@@ -17,6 +17,7 @@ import dev.stationmaster.desktop.shell.ClusterEvent;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.DialogService;
 import dev.stationmaster.desktop.shell.ErrorDialog;
+import dev.stationmaster.desktop.shell.Magnifier;
 import dev.stationmaster.desktop.shell.Session;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
@@ -193,7 +194,9 @@ public final class ConsoleWindow implements AutoCloseable {
         theme.dress(scene);
         ConsoleRooms next =
                 new ConsoleRooms(local, new Session(), theme, new FxTaskRunner(), preferences, Clock.systemUTC());
-        root.getChildren().setAll(next.shell(), alerts.node());
+        Magnifier overlay = new Magnifier(theme, new StackPane(alerts.node()));
+        overlay.visibleProperty().bind(alerts.node().visibleProperty());
+        root.getChildren().setAll(next.shell(), overlay);
         return next;
     }
 

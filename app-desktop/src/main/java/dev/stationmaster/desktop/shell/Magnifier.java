@@ -16,7 +16,7 @@ import javafx.stage.Window;
 
 /// Shows the window's content and its menus at the size of text that the user chose. Where the window is too small for
 /// that, the content is scrolled instead of squeezed, and the view follows the focus. Confined to the FX thread.
-final class Magnifier extends Region {
+public final class Magnifier extends Region {
     private static final double WIDTH_MIN = 940;
     private static final double HEIGHT_MIN = 700;
     private static final double BAR = 12;
@@ -28,7 +28,7 @@ final class Magnifier extends Region {
     /// Held here, since the list of all windows must not hold a closed one.
     private final InvalidationListener windows = _ -> magnifyPopups();
 
-    Magnifier(Theme theme, Region content) {
+    public Magnifier(Theme theme, Region content) {
         this.content = content;
         setMinSize(0, 0);
         setPrefSize(WIDTH_MIN, HEIGHT_MIN);

@@ -262,6 +262,10 @@ class ClusterSwitchTest {
         assertThat(Camera.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .contains("IllegalStateException", "Caused by: java.io.IOException", "ClusterSwitchTest")
                 .doesNotContain("hunter2");
+        driver.run(() -> driver.window.desk().theme().sizeProperty().set(80));
+        Node report = driver.find("error-report");
+        assertThat(Camera.onFx(() -> report.getLocalToSceneTransform().getMxx()))
+                .isEqualTo(0.8);
         driver.press("error-close");
         driver.run(() -> driver.window.showError(error));
         assertThat(driver.find("error-report")).isNull();
