@@ -1,5 +1,5 @@
 // Checks that the German texts of the dashboard have every key of the English ones, and that each key which a page
-// uses exists.
+// uses exists. Also checks the German banner for a full disk.
 //
 // node dashboard-texts.mjs WEB_DIRECTORY EMPTY_DIRECTORY
 import assert from 'node:assert/strict';
@@ -23,3 +23,8 @@ const used = readdirSync(web).filter(file => file.endsWith('.js'))
   .flatMap(file => [...readFileSync(join(web, file), 'utf8').matchAll(/(?<![\w.])t\.(\w+(?:\.\w+)*)/g)].map(match => match[1]));
 assert.ok(used.length > 100);
 assert.deepEqual(used.filter(key => !has(de, key)), [], 'used, but not defined');
+
+const diskBanner = (...kinds) => de.trouble({ kind: 'DISK_FULL', stations: ['orders'], nodes: [] },
+  [{ id: 1, health: null }, { id: 2, health: { problems: kinds.map(kind => ({ kind })) } }]);
+assert.match(diskBanner('disk-limit'), /^Das Plattenlimit ist auf Knoten 2 erreicht\./);
+assert.match(diskBanner('disk-limit', 'disk-full'), /^Eine Platte ist voll\./);

@@ -12,6 +12,12 @@ function newLeader({ node, raftGroup }, durationMillis, partitions) {
   return `Knoten ${node} wurde zum Leader ${led} gewählt${durationMillis ? ` (${span(durationMillis)} ohne Leader)` : ''}.`;
 }
 
+function diskCause(allNodes) {
+  const reporting = kind => allNodes.filter(node => node.health?.problems.some(problem => problem.kind === kind)).map(node => node.id);
+  const atLimit = reporting('disk-limit');
+  return atLimit.length > 0 && reporting('disk-full').length === 0 ? `Das Plattenlimit ist auf ${nodes(atLimit)} erreicht` : 'Eine Platte ist voll';
+}
+
 export const de = {
   skip: 'Zum Inhalt',
   places: { overview: 'Übersicht', stations: 'Stationen', groups: 'Gruppen', letters: 'Dead Letters', cluster: 'Cluster' },
@@ -266,13 +272,13 @@ export const de = {
   },
 
   /** What the gateway says of the cluster, from the parts that it tells beside its English sentence. */
-  trouble(trouble) {
+  trouble(trouble, allNodes) {
     switch (trouble.kind) {
       case 'SILENCE': return 'Kein Broker antwortet.';
       case 'HALTED': return `Partitionen dieser Stationen haben kein Quorum: ${stations(trouble)}. Ausgefallen oder nicht synchron: ${nodes(trouble.nodes)}.`;
       case 'NO_CHANGES': return `Ohne Quorum kann keine Station angelegt, geändert oder gelöscht werden. Ausgefallen oder nicht synchron: ${nodes(trouble.nodes)}.`;
       case 'NO_LEADER': return `Ein neuer Leader wird gewählt. Nachrichten von ${stations(trouble)} warten einen Moment.`;
-      case 'DISK_FULL': return `Eine Platte ist voll oder ihr Limit ist erreicht. In ${stations(trouble)} wird nichts gespeichert, bis Platz ist. Gelesen wird weiter.`;
+      case 'DISK_FULL': return `${diskCause(allNodes)}. In ${stations(trouble)} wird nichts gespeichert, bis Platz ist. Gelesen wird weiter.`;
       case 'AWAY':
       case 'REPLICAS': return `Alle Stationen sind verfügbar, mit weniger Redundanz. ${trouble.kind === 'AWAY' ? 'Ausgefallen' : 'Ausgefallen, im Rückstand oder beschädigt'}: ${nodes(trouble.nodes)}.${
         trouble.stations.length === 0 ? '' : ` Fällt ein weiterer Knoten aus, können diese Stationen anhalten: ${stations(trouble)}.`}`;

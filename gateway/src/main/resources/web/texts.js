@@ -12,4 +12,4 @@ export const t = LANGUAGES[language];
 document.documentElement.lang = language;
 
 /** What is wrong with the cluster: the gateway's own words, where this language has no others. */
-export const trouble = view => (view.trouble && t.trouble?.(view.trouble)) || view.sentence;
+export const trouble = view => (view.trouble && t.trouble?.(view.trouble, view.nodes)) || view.sentence;
