@@ -20,9 +20,8 @@ import tools.jackson.databind.node.StringNode;
 /// Removes secrets and message content from text that leaves the machine.
 ///
 /// No process logs a payload on purpose, but parsers, JDBC and PostgreSQL quote their input in errors. Such quotes
-/// cannot
-/// be delimited reliably, so a line is cut where one may begin. Of further lines only stack frames and class names
-/// stay.
+/// cannot be delimited reliably, so a line is cut where one may begin. From the following lines, only stack frames and
+/// class names are kept.
 public final class Redactor {
     private static final String REMOVED = "[removed]";
     private static final Pattern SECRET_VARIABLE = Pattern.compile("(?i).*(PASS|SECRET|TOKEN|KEY|CREDENTIAL).*");

@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Upgrades the database to another major version of PostgreSQL, whose files are incompatible. The earlier release
-/// writes
-/// a dump, and the next start of the later one loads it. Every start deletes the dump, so one that exists is current.
-/// An interrupted upgrade continues at the next start.
+/// writes a dump, and the next start of the later one loads it. Every start deletes the dump, so one that exists is
+/// current. An interrupted upgrade continues at the next start.
 final class MajorUpgrade {
     /// The major version of the bundled programs; a test compares them.
     static final int BUNDLED_VERSION = 18;
