@@ -50,6 +50,7 @@ final class RatisLog implements ReplicatedLog {
     private static final Duration HAND_OVER_TRY = Duration.ofSeconds(1);
 
     private final StuckFollowers stuck = new StuckFollowers();
+    private final StuckTransfer stuckTransfer = new StuckTransfer();
     private final GroupId group;
     private final RaftNames names;
     private final RaftServer server;
@@ -157,7 +158,8 @@ final class RatisLog implements ReplicatedLog {
         return isLedByAnother();
     }
 
-    private void askToLead(RaftPeerId heir, long timeoutMillis)
+    /// @param heir null for none
+    private void askToLead(@Nullable RaftPeerId heir, long timeoutMillis)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         TransferLeadershipRequest request = new TransferLeadershipRequest(
                 writer,
@@ -167,6 +169,21 @@ final class RatisLog implements ReplicatedLog {
                 heir,
                 Math.min(timeoutMillis, HAND_OVER_TRY.toMillis()));
         server.transferLeadershipAsync(request).get(timeoutMillis, TimeUnit.MILLISECONDS);
+    }
+
+    /// Forces an election.
+    private void stepDown() {
+        LOG.warn(
+                "[group {}] A leadership transfer has not ended within {} s; stepping down",
+                group,
+                StuckTransfer.TIMEOUT.toSeconds());
+        try {
+            askToLead(null, HAND_OVER_TRY.toMillis());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | ExecutionException | TimeoutException e) {
+            LOG.info("[group {}] Failed to step down: {}", group, e.toString());
+        }
     }
 
     private boolean isLedByAnother() {
@@ -345,6 +362,7 @@ final class RatisLog implements ReplicatedLog {
 
     private Proposed judge(@Nullable RaftClientReply reply, @Nullable Throwable failure) {
         if (failure == null && reply != null && reply.isSuccess()) {
+            stuckTransfer.onAccepted();
             return Proposed.APPLIED;
         }
         Throwable cause = failure != null ? failure : reply == null ? null : reply.getException();
@@ -352,6 +370,9 @@ final class RatisLog implements ReplicatedLog {
             cause = cause.getCause();
         }
         LOG.debug("[group {}] An entry was rejected: {}", group, String.valueOf(cause));
+        if (cause instanceof LeaderSteppingDownException && stuckTransfer.onRejected(term(), System.nanoTime())) {
+            Thread.ofVirtual().name("step down " + group).start(this::stepDown);
+        }
         return cause instanceof NotLeaderException
                         || cause instanceof LeaderNotReadyException
                         || cause instanceof LeaderSteppingDownException

@@ -46,6 +46,15 @@ final class ThreeLogs implements AutoCloseable {
         }
     }
 
+    /// Its peers then get a refused connection, as from a node that has stopped.
+    void stop(int node) throws IOException {
+        logs.remove(node);
+        servers.remove(node).close();
+        for (int other : NODES) {
+            way(other, node).close();
+        }
+    }
+
     StallingProxy way(int from, int to) {
         return ways.getOrDefault(from, Map.of()).get(to);
     }
