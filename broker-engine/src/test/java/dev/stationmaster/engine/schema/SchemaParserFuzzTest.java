@@ -112,6 +112,14 @@ class SchemaParserFuzzTest {
     }
 
     @Test
+    void aProtobufImportOfThousandsOfPartsIsResolvedInLinearSpace() throws Exception {
+        String text =
+                "syntax = \"proto3\"; import \"" + "a/".repeat(40_000) + "money.proto\"; message M { Money m = 1; }";
+
+        Fuzzer.check(text.getBytes(UTF_8), input -> read(SchemaKind.PROTOBUF, input));
+    }
+
+    @Test
     void avroDefaultsThatDoubleWithEachTypeAreAFault() {
         String schema = avroRecords(
                 22, index -> index == 0 ? "" : defaultedField("a", index - 1) + "," + defaultedField("b", index - 1));

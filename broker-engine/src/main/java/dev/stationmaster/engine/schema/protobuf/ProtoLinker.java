@@ -185,6 +185,10 @@ final class ProtoLinker {
     /// is the first that exists of `shop.types.money`, `types.money` and `money`, each with or without `.proto`.
     private @Nullable String schemaName(String path) {
         String rest = path.toLowerCase(Locale.ROOT);
+        // Trying the suffixes that are longer than any name would take quadratic time.
+        int longest =
+                references.keySet().stream().mapToInt(String::length).max().orElse(0) + ".proto".length();
+        rest = rest.substring(rest.lastIndexOf('/', rest.length() - longest - 1) + 1);
         while (true) {
             String dotted = rest.replace('/', '.');
             for (String name : List.of(dotted, bare(dotted))) {
