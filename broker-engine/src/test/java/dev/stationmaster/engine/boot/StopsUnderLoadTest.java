@@ -56,7 +56,10 @@ class StopsUnderLoadTest {
                 cluster.startAll();
             }
             try (Connection connection = cluster.connect(1)) {
-                JetStreamManagement management = connection.jetStreamManagement(PATIENT);
+                // A request is dropped if its group has no leader for some seconds, so it must be retried.
+                JetStreamManagement management = connection.jetStreamManagement(JetStreamOptions.builder()
+                        .requestTimeout(Duration.ofSeconds(10))
+                        .build());
                 await().atMost(PATIENCE)
                         .ignoreExceptions()
                         .untilAsserted(() -> assertThat(stored(management)).isGreaterThanOrEqualTo(acknowledged.get()));
