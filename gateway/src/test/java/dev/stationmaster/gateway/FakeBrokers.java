@@ -13,6 +13,7 @@ import dev.stationmaster.engine.contract.ReplicasRequest;
 import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.StepDownRequest;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerException.Kind;
 import dev.stationmaster.gateway.broker.BrokerLink;
@@ -250,6 +251,7 @@ public final class FakeBrokers implements Brokers {
                 case "$memphis_producer_creations" -> created(body, false);
                 case "$memphis_consumer_creations" -> created(body, true);
                 case "$SYS.REQ.SERVER.memphis-0.KICK" -> Map.of();
+                case StepDownRequest.SUBJECT -> Map.of("error", "there is no other node", "groups", List.of());
                 case "$SM.API.CLUSTER" -> {
                     LockSupport.parkNanos(clusterTakesNanos);
                     yield clusterReply();
@@ -398,7 +400,14 @@ public final class FakeBrokers implements Brokers {
         }
 
         private Object streamCall(String subject, JsonNode body) {
-            Stream stream = streams.get(subject.substring(subject.lastIndexOf('.') + 1));
+            String name = subject.substring(subject.lastIndexOf('.') + 1);
+            if (name.equals("NAMES")) {
+                return Map.of("total", 0, "streams", List.of());
+            }
+            if (name.startsWith("KV_") || name.startsWith("OBJ_")) {
+                return Map.of("error", Map.of("code", 404, "err_code", 10059, "description", "stream not found"));
+            }
+            Stream stream = streams.get(name);
             if (stream == null) {
                 throw new BrokerException(Kind.NO_RESPONDERS, "nats: no responders available for request");
             }
