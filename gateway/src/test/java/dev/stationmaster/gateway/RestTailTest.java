@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.LongRunOnly;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -137,6 +138,7 @@ class RestTailTest {
     }
 
     @Test
+    @LongRunOnly
     void onlySoManyFollowAtOnce() throws Exception {
         gateway.brokers.station("beloved", 1);
         String headers = "Authorization: " + token + "\r\n";

@@ -342,6 +342,7 @@ class SupervisorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"up", "down"})
+    @LongRunOnly
     void whatAKilledSupervisorLeftEndsOrIsEnded(String next) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -40,13 +39,12 @@ class StoredDataTest {
     private static final Path LAUNCHER = Path.of(System.getProperty("stationmaster.command", "../stationmaster"))
             .toAbsolutePath();
 
-    /// The oldest and the newest format versions. The long run opens all fixtures.
-    private static final Set<Path> FIXTURES_OF_EVERY_RUN =
-            Set.of(FIXTURES.resolve("1bffbb1f/three-nodes-killed"), FIXTURES.resolve("2c64995d/scaled-to-three-nodes"));
+    /// The oldest, which needs every migration. The long run opens all fixtures.
+    private static final Path FIXTURE_OF_EVERY_RUN = FIXTURES.resolve("1bffbb1f/three-nodes-killed");
 
     static List<DataFixture> fixtures() throws IOException {
         return DataFixture.findAll(FIXTURES).stream()
-                .filter(fixture -> TestRun.isLong() || FIXTURES_OF_EVERY_RUN.contains(fixture.directory()))
+                .filter(fixture -> TestRun.isLong() || fixture.directory().equals(FIXTURE_OF_EVERY_RUN))
                 .toList();
     }
 

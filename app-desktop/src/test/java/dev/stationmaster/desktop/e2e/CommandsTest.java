@@ -150,6 +150,7 @@ class CommandsTest {
     /// A button's copied command does what the button does. Other tests cover sample traffic and the actions on the
     /// whole cluster; two actions only open a window.
     @Test
+    @LongRunOnly
     void aCopiedCommandDoesWhatItsButtonDoes() throws Exception {
         try (CopiedCommands commands = new CopiedCommands(cluster);
                 ExecutorService threads = Executors.newFixedThreadPool(8)) {
@@ -176,6 +177,7 @@ class CommandsTest {
     }
 
     @Test
+    @LongRunOnly
     void sampleTrafficHasTroublesToLookAtAndEndsWithCtrlC() throws Exception {
         Process sample =
                 new ProcessBuilder(Product.interruptibleCommand("sample", "--json", "--data", data.toString())).start();

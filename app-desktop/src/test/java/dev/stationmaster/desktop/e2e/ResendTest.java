@@ -84,6 +84,7 @@ class ResendTest {
     }
 
     @Test
+    @LongRunOnly
     void eachLetterIsStoredOnceThoughTheGatewayIsKilledInTheMiddle() throws Exception {
         RunningCluster cluster = SharedClusters.singleNode();
         ProcessHandle gateway = cluster.gateway();

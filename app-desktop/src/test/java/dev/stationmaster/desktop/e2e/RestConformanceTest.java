@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.testing.LongRunOnly;
 import io.nats.client.Connection;
 import java.io.IOException;
 import java.net.URI;
@@ -413,6 +414,7 @@ class RestConformanceTest {
     @Test
     @DisplayName("11 Tokens outlive the gateway, serve at another one, and work again after the brokers do")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "reads the command line of the gateway in /proc")
+    @LongRunOnly
     void restarts() throws Exception {
         assertThat(statusWith(bearer())).isEqualTo(200);
         ProcessHandle gateway = cluster.gateway();

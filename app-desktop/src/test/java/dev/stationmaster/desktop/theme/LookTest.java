@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.shell.Session;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.TestRun;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -52,6 +53,7 @@ class LookTest {
     }
 
     @Test
+    @LongRunOnly
     void noScreenLeavesAWarningAboutItsStyle() throws Exception {
         try (StyleWarnings warnings = new StyleWarnings();
                 FxTaskRunner runner = new FxTaskRunner()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.TestRun;
 import io.nats.client.Connection;
@@ -45,6 +46,7 @@ class QuietNodeTest {
     static Path base;
 
     @Test
+    @LongRunOnly
     void whatIsAcknowledgedIsStoredWhereItWasSaid() throws Exception {
         List<Acknowledged> acknowledged = new ArrayList<>();
         try (ThreeBrokers cluster = ThreeBrokers.start(base)) {

@@ -17,6 +17,7 @@ import dev.stationmaster.engine.replication.ratis.RatisLogs;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.TestPorts;
 import dev.stationmaster.testing.TestRun;
@@ -80,6 +81,7 @@ class DamageTest {
     }
 
     @Test
+    @LongRunOnly
     void filesOfRaft() throws Exception {
         tryAll(RatisLogs::new, Math.ceilDiv(PLACES, 2), "/log_", "/raft-meta");
     }

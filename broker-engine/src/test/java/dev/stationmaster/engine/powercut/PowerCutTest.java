@@ -55,6 +55,7 @@ class PowerCutTest {
     }
 
     @Test
+    @LongRunOnly
     void withSyncAlwaysNoConfirmedChangeIsUndone() throws Exception {
         PowerCuts cuts =
                 new PowerCuts(folder, Server.stationmaster("always"), seed, Duration.ofMillis(300), millis(800, 1_500));

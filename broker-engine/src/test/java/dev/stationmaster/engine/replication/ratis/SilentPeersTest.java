@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.stationmaster.engine.replication.Payloads;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.LongRunOnly;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ class SilentPeersTest {
     }
 
     @Test
+    @LongRunOnly
     void aFollowerBehindAHalfOpenConnectionHearsOfItsLeaderAgain() throws Exception {
         int leader = group.awaitLeader();
         int follower = leader % 3 + 1;
