@@ -24,6 +24,19 @@ function cpuSeconds(pid) {
   return (Number(fields[11]) + Number(fields[12])) / 100;
 }
 
+/** Returns a function that calls the management API: a POST with a body, otherwise a GET. */
+async function logIn() {
+  const { api } = await cli("status");
+  const call = async (token, path, body) => {
+    const headers = { "content-type": "application/json", authorization: `Bearer ${token}` };
+    const response = await fetch(`${api}/api/${path}`, { method: body ? "POST" : "GET", headers, body: JSON.stringify(body) });
+    if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
+    return response.json();
+  };
+  const { jwt } = await call("", "usermgmt/login", { username: "root", password: "memphis" });
+  return (path, body) => call(jwt, path, body);
+}
+
 async function secondsOf(action) {
   const start = performance.now();
   await action();
@@ -92,27 +105,19 @@ async function backup() {
 
 async function move() {
   await fill("moved");
-  const connection = await connect((await cli("status")).nodes[0]);
-  const manager = await connection.jetstreamManager({ timeout: 60_000 });
+  const call = await logIn();
   const raiseReplicas = async () => {
     await cli("station", "edit", "moved", "--replicas", "3");
-    while ((await manager.streams.info("moved$1")).config.num_replicas !== 3) await sleep(500);
+    while ((await call("console/moves")).moves.length > 0) await sleep(500);
   };
   console.log(`move of ${STATION_BYTES} bytes from 1 to 3 replicas: ${await underPublishers(() => "moved$1.final", raiseReplicas)}`);
-  await connection.close();
   await cli("station", "rm", "moved", "--yes");
 }
 
 async function idle() {
-  const { nodes, gateway, api } = await cli("status");
-  const post = async (path, body, token) => {
-    const headers = { "content-type": "application/json", authorization: `Bearer ${token}` };
-    const response = await fetch(`${api}/api/${path}`, { method: "POST", headers, body: JSON.stringify(body) });
-    if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
-    return response.json();
-  };
-  const { jwt } = await post("usermgmt/login", { username: "root", password: "memphis" }, "");
-  for (let number = 0; number < STATIONS; number++) await post("console/stations", { name: `idle-${number}`, replicas: 3 }, jwt);
+  const { nodes, gateway } = await cli("status");
+  const call = await logIn();
+  for (let number = 0; number < STATIONS; number++) await call("console/stations", { name: `idle-${number}`, replicas: 3 });
   await sleep(IDLE_SECONDS * 1000);
   const processes = [...nodes.map((node) => [`node ${node.id}`, node.pid]), ["gateway", gateway.pid]];
   const before = processes.map(([, pid]) => cpuSeconds(pid));
