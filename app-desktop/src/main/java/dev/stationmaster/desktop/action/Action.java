@@ -26,7 +26,7 @@ public enum Action {
     NODE_STOP(Glyph.STOP, Guard.CONFIRM, null, "node stop {0}"),
     NODE_KILL(Glyph.CROSS, Guard.CONFIRM, null, "node kill {0}"),
     NODE_RESTART(Glyph.LIVE, Guard.CONFIRM, null, "node restart {0}"),
-    NODE_STEP_DOWN(Glyph.DOWN_RIGHT, Guard.NONE, null, "node step-down {0}"),
+    NODE_STEP_DOWN(Glyph.DOWN_RIGHT, Guard.REMOTE, null, "node step-down {0}"),
     /// Its dialog asks for the options and describes the consequences.
     DRILL(Glyph.TRIANGLE, Guard.NONE, null, "drill {0} {1*} --yes"),
     NODE_REPLACE(Glyph.LIVE, Guard.CONFIRM, null, "node replace {0} --yes"),
@@ -90,6 +90,8 @@ public enum Action {
         NONE,
         /// Done at once; for ten seconds it can be undone.
         UNDO,
+        /// Done at once on a local cluster; on a remote one, the host name has to be typed.
+        REMOTE,
         /// A question that says what will be, with the focus on Cancel.
         CONFIRM,
         /// The name of what is destroyed has to be typed.

@@ -78,12 +78,10 @@ final class DeadLetterCommand extends CommandGroup {
                             defaultValue = "1000",
                             description = "Maximum number of dead letters, up to 1000 (default: ${DEFAULT-VALUE}).")
                     int limit) {
+        TypedValues.requireRange("--limit", limit, 1, 1_000);
         try (ApiClient api = remote.connect()) {
             DeadLettersView view = api.deadLetters(
-                    which.selection(null),
-                    "",
-                    causes ? 1 : Math.clamp(limit, 1, 1_000),
-                    remote.json() ? DeadLettersView.CAUSE_IDS_MAX : 0);
+                    which.selection(null), "", causes ? 1 : limit, remote.json() ? DeadLettersView.CAUSE_IDS_MAX : 0);
             if (remote.json()) {
                 Output.stdout().printJson(causes ? view.causes() : view);
             } else if (causes) {

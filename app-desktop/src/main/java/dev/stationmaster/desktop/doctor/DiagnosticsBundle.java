@@ -13,6 +13,7 @@ import dev.stationmaster.metadata.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -24,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,15 +111,27 @@ public final class DiagnosticsBundle {
                 .toList();
     }
 
-    /// Replaces an existing file.
+    /// Replaces an existing file. A failure leaves it as it was.
     public void save(Path file) throws IOException {
+        Path partial = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
+        try {
+            try {
+                write(partial);
+                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        } catch (IOException failure) {
+            throw new IOException("Failed to write " + file + ": " + DataDirectory.reason(failure), failure);
+        }
+    }
+
+    private void write(Path file) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             for (Map.Entry<String, Content> entry : files.entrySet()) {
                 zip.putNextEntry(new ZipEntry(entry.getKey()));
                 zip.write(entry.getValue().bytes());
             }
-        } catch (IOException failure) {
-            throw new IOException("Failed to write " + file + ": " + DataDirectory.reason(failure), failure);
         }
     }
 }

@@ -6,6 +6,8 @@ import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.MendPreview;
 import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.OrderFinding;
+import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -77,6 +79,7 @@ public final class MaskedViews {
                         headers(whole.headers()),
                         whole.deliveries(),
                         fields(whole.fields()));
+            case OrderView view -> order(view);
             case LetterComparison comparison -> comparison(comparison);
             case MendPreview preview ->
                 new MendPreview(preview.samples().stream().map(this::sample).toList());
@@ -123,6 +126,34 @@ public final class MaskedViews {
                 letter.resentMillis(),
                 letter.lives(),
                 letter.partitionKnown());
+    }
+
+    private static OrderView order(OrderView view) {
+        return new OrderView(
+                view.recording(),
+                view.sinceMillis(),
+                view.guarantee(),
+                view.deliveries(),
+                view.members(),
+                view.maxAckPending(),
+                view.counts(),
+                view.findings().stream().map(MaskedViews::finding).toList(),
+                view.lanes(),
+                view.holes(),
+                view.otherGroups());
+    }
+
+    /// A partition key may be the value of any field, so it is masked whenever a field is.
+    private static OrderFinding finding(OrderFinding finding) {
+        return new OrderFinding(
+                finding.kind(),
+                finding.partition(),
+                finding.sequence(),
+                finding.other(),
+                finding.atMillis(),
+                finding.member(),
+                finding.otherMember(),
+                finding.key() == null ? null : FieldMask.MARK);
     }
 
     private LetterComparison comparison(LetterComparison comparison) {

@@ -134,6 +134,9 @@ public final class Actions {
         switch (action.guard()) {
             case NONE -> deed.run().run();
             case UNDO -> dialogs.confirmIfRemote(deed.label(), action.text(".button", on), deed.run());
+            case REMOTE ->
+                dialogs.confirmHostIfRemote(
+                        deed.label(), action.text(".text", on), action.text(".button", on), deed.run());
             case CONFIRM ->
                 dialogs.confirm(action.text(".ask", on), deed.consequence(), action.text(".verb", on), deed.run());
             case TYPE_NAME ->

@@ -39,6 +39,15 @@ public final class DialogService {
         remoteHost = host;
     }
 
+    /// For an action that needs no further question on a local cluster. On a remote one, asks for the host name.
+    public void confirmHostIfRemote(String title, String consequence, String verb, Runnable action) {
+        if (remoteHost.isEmpty()) {
+            action.run();
+        } else {
+            askTyped(title, consequence, remoteHost, verb, action);
+        }
+    }
+
     /// For an action that can be undone: runs it at once on a local cluster, and asks first on a remote one.
     void confirmIfRemote(String title, String verb, Runnable action) {
         if (remoteHost.isEmpty()) {

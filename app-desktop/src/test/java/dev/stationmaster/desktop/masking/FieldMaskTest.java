@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.gateway.contract.Guarantee;
+import dev.stationmaster.gateway.contract.OrderFinding;
+import dev.stationmaster.gateway.contract.OrderView;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -49,6 +54,30 @@ class FieldMaskTest {
             out.write("{\"card\":4}".getBytes(StandardCharsets.UTF_8));
         }
         assertThat(masked(bytes.toByteArray())).isEqualTo("{\"card\":\"#\"}");
+    }
+
+    @Test
+    void thePartitionKeyOfAnOrderFindingIsMasked() {
+        OrderFinding finding = new OrderFinding(OrderFinding.Kind.KEY_HELD_TWICE, 1, 2, 3, 0, "a", "b", "4111");
+        Guarantee guarantee = new PreviewLink().order("orders", "billing").guarantee();
+        OrderView view = new OrderView(
+                OrderView.Recording.ALWAYS,
+                0L,
+                guarantee,
+                2,
+                2,
+                -1,
+                Map.of(),
+                List.of(finding),
+                List.of(),
+                List.of(),
+                List.of());
+        ConsoleLink link = (ConsoleLink) Proxy.newProxyInstance(
+                ConsoleLink.class.getClassLoader(), new Class<?>[] {ConsoleLink.class}, (_, _, _) -> view);
+
+        assertThat(MaskedViews.wrap(link, mask).order("orders", "billing").findings())
+                .extracting(OrderFinding::key)
+                .containsExactly(FieldMask.MARK);
     }
 
     @Test

@@ -94,7 +94,9 @@ final class RestoreDialog {
             body.setId("restore-preview");
             body.setPrefWidth(BackupForm.WIDTH);
             Button cancel = cancel();
-            Button restore = Labels.button("dialog-act", t("restore.act"), () -> start(preview), "main");
+            Runnable confirm = () -> desk.dialogs()
+                    .confirmHostIfRemote(t("restore.title"), contents, t("restore.act"), () -> start(preview));
+            Button restore = Labels.button("dialog-act", t("restore.act"), confirm, "main");
             desk.dialogs().close();
             desk.dialogs().show(t("restore.title"), body, cancel, cancel, restore);
         }

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.remote.KnownCluster;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.engine.contract.TlsFiles;
+import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -74,7 +75,7 @@ public final class LoginDialog {
         life.follow(address.textProperty(), text -> {
             acceptsOtherVersion = false;
             result.getChildren().clear();
-            note.setText(text.strip().startsWith("http://") ? t("remote.unencrypted") : "");
+            note.setText(text.strip().toLowerCase(Locale.ROOT).startsWith("http://") ? t("remote.unencrypted") : "");
         });
         life.follow(body.sceneProperty(), scene -> {
             if (scene == null) {

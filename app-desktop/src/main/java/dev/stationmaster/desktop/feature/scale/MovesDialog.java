@@ -55,7 +55,13 @@ final class MovesDialog {
             model.rebalance(
                     false, moves -> desk.notices().done(t("scale.moving", moves.size())), desk.notices()::failed);
         };
-        Button act = Labels.button("dialog-act", t("scale.rebalance.act"), rebalance, "main");
+        Runnable confirm = () -> desk.dialogs()
+                .confirmHostIfRemote(
+                        t("scale.rebalance.title"),
+                        t("scale.rebalance.text", planned.size()),
+                        t("scale.rebalance.act"),
+                        rebalance);
+        Button act = Labels.button("dialog-act", t("scale.rebalance.act"), confirm, "main");
         desk.dialogs().show(t("scale.rebalance.title"), body, cancel, cancel, act);
     }
 
