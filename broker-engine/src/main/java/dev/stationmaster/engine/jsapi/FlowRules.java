@@ -151,7 +151,7 @@ final class FlowRules {
         }
     }
 
-    static void refuseIf(boolean condition, JetStreamError error) {
+    private static void refuseIf(boolean condition, JetStreamError error) {
         if (condition) {
             throw new ApiRefusal(error);
         }

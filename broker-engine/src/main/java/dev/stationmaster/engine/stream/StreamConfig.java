@@ -1,7 +1,5 @@
 package dev.stationmaster.engine.stream;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// With [#mirror] the stream is a read-only copy of another one; from each of the [#sources] it takes a copy of every
 /// message beside what is published to it.
 ///
-/// Two settings are ours and never shown in `STREAM.INFO`: with interest retention, how long to hold messages while no
+/// The last two are ours and never shown in `STREAM.INFO`: with interest retention, how long to hold messages while no
 /// consumer exists, and whether an exhausted message counts as acknowledged.
 public record StreamConfig(
         String name,
@@ -47,8 +45,7 @@ public record StreamConfig(
         ConsumerLimits consumerLimits,
         Map<String, String> metadata,
         long holdWithoutConsumersNanos,
-        boolean exhaustedCountsAsAcked,
-        StreamFeatures features) {
+        boolean exhaustedCountsAsAcked) {
 
     /// Key of the metadata by which a stream of a NATS client has dead letters, and the only value that it takes.
     public static final String DEAD_LETTERS = "stationmaster.dead-letters";
@@ -95,124 +92,6 @@ public record StreamConfig(
         sources = sources == null ? List.of() : List.copyOf(sources);
         consumerLimits = consumerLimits == null ? ConsumerLimits.NONE : consumerLimits;
         metadata = Map.copyOf(metadata);
-        features = features == null ? StreamFeatures.NONE : features;
-    }
-
-    /// A configuration without [StreamFeatures].
-    public StreamConfig(
-            String name,
-            String description,
-            List<String> subjects,
-            Retention retention,
-            int maxConsumers,
-            long maxMessages,
-            long maxBytes,
-            long maxAgeNanos,
-            long maxMessagesPerSubject,
-            int maxMessageSize,
-            Discard discard,
-            boolean discardNewPerSubject,
-            Storage storage,
-            int replicas,
-            boolean noAck,
-            long duplicateWindowNanos,
-            String compression,
-            long firstSequence,
-            boolean allowDirect,
-            boolean sealed,
-            boolean denyDelete,
-            boolean denyPurge,
-            boolean allowRollup,
-            @Nullable Republish republish,
-            @Nullable Transform transform,
-            @Nullable StreamSource mirror,
-            List<StreamSource> sources,
-            boolean mirrorDirect,
-            @Nullable Placement placement,
-            ConsumerLimits consumerLimits,
-            Map<String, String> metadata,
-            long holdWithoutConsumersNanos,
-            boolean exhaustedCountsAsAcked) {
-        this(
-                name,
-                description,
-                subjects,
-                retention,
-                maxConsumers,
-                maxMessages,
-                maxBytes,
-                maxAgeNanos,
-                maxMessagesPerSubject,
-                maxMessageSize,
-                discard,
-                discardNewPerSubject,
-                storage,
-                replicas,
-                noAck,
-                duplicateWindowNanos,
-                compression,
-                firstSequence,
-                allowDirect,
-                sealed,
-                denyDelete,
-                denyPurge,
-                allowRollup,
-                republish,
-                transform,
-                mirror,
-                sources,
-                mirrorDirect,
-                placement,
-                consumerLimits,
-                metadata,
-                holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked,
-                StreamFeatures.NONE);
-    }
-
-    /// The meta group stores this record as JSON. A stream without features keeps the bytes of earlier releases.
-    @JsonProperty("features")
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public @Nullable StreamFeatures featuresIfAny() {
-        return features.any() ? features : null;
-    }
-
-    public StreamConfig withFeatures(StreamFeatures newFeatures) {
-        return new StreamConfig(
-                name,
-                description,
-                subjects,
-                retention,
-                maxConsumers,
-                maxMessages,
-                maxBytes,
-                maxAgeNanos,
-                maxMessagesPerSubject,
-                maxMessageSize,
-                discard,
-                discardNewPerSubject,
-                storage,
-                replicas,
-                noAck,
-                duplicateWindowNanos,
-                compression,
-                firstSequence,
-                allowDirect,
-                sealed,
-                denyDelete,
-                denyPurge,
-                allowRollup,
-                republish,
-                transform,
-                mirror,
-                sources,
-                mirrorDirect,
-                placement,
-                consumerLimits,
-                metadata,
-                holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked,
-                newFeatures);
     }
 
     /// A stream with JetStream's defaults: limits retention, no limits, file, one replica, two minutes of dedupe.
@@ -318,8 +197,7 @@ public record StreamConfig(
                 newLimits,
                 metadata,
                 holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked,
-                features);
+                exhaustedCountsAsAcked);
     }
 
     public StreamConfig withReplicas(int count) {
@@ -356,8 +234,7 @@ public record StreamConfig(
                 consumerLimits,
                 metadata,
                 holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked,
-                features);
+                exhaustedCountsAsAcked);
     }
 
     /// Whether what its consumers give up becomes a dead letter. Stations have a switch of their own for that.
@@ -400,8 +277,7 @@ public record StreamConfig(
                 consumerLimits,
                 metadata,
                 holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked,
-                features);
+                exhaustedCountsAsAcked);
     }
 
     /// What a stream begins with that is restored from an archive: closed to publishers, copying nothing.
@@ -439,7 +315,6 @@ public record StreamConfig(
                 consumerLimits,
                 metadata,
                 holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked,
-                features);
+                exhaustedCountsAsAcked);
     }
 }

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /// @param key the partition key; not together with `partition`, and not for a stream
 /// @param messageId a message with an ID that was seen within the idempotency window is not stored again
 /// @param subject only for a stream; optional if the stream has a single subject without wildcards
-/// @param timing a schedule or a TTL; its times are UTC by default
 public record ProduceRequest(
         @Nullable String payload,
         @Nullable String text,
@@ -19,20 +18,7 @@ public record ProduceRequest(
         @Nullable Boolean repeated,
         @Nullable String key,
         @Nullable String messageId,
-        @Nullable String subject,
-        @Nullable MessageTiming timing) {
-    public ProduceRequest(
-            @Nullable String payload,
-            @Nullable String text,
-            @Nullable Map<String, String> headers,
-            @Nullable Integer partition,
-            @Nullable Boolean repeated,
-            @Nullable String key,
-            @Nullable String messageId,
-            @Nullable String subject) {
-        this(payload, text, headers, partition, repeated, key, messageId, subject, null);
-    }
-
+        @Nullable String subject) {
     public ProduceRequest(
             @Nullable String payload,
             @Nullable String text,

@@ -104,9 +104,6 @@ final class BucketControls {
         if (bucket.ttlMillis() > 0) {
             parts.add(t("buckets.fact.ttl", Figures.span(bucket.ttlMillis())));
         }
-        if (bucket.allowsKeyTtl()) {
-            parts.add(t("buckets.fact.key.ttl"));
-        }
         parts.add(t("buckets.fact.replicas", bucket.replicas()));
         return String.join(" · ", parts);
     }

@@ -6,7 +6,6 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.traffic.MessageDraft;
-import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -31,12 +30,11 @@ final class MessageFields {
     private final TextField messageId = new TextField();
     private final TextField subject = new TextField();
     private final ComboBox<Integer> partition = new ComboBox<>();
-    private final TimingFields timing;
     private final VBox attributes;
 
     MessageFields(Lifetime life, StationModel station) {
         body.setId("send-body");
-        body.setPrefRowCount(4);
+        body.setPrefRowCount(6);
         body.setPrefWidth(600);
         body.setAccessibleText(t("station.send.body"));
         headers.setPrefRowCount(2);
@@ -64,8 +62,7 @@ final class MessageFields {
                         labeled("send-key", t("station.send.key"), key),
                         labeled("send-partition", t("station.send.partition"), partition),
                         id);
-        timing = new TimingFields(life, !StationName.isStream(station.name()));
-        attributes = new VBox(8, labeled("send-headers", t("station.send.headers"), headers), row, timing.node());
+        attributes = new VBox(8, labeled("send-headers", t("station.send.headers"), headers), row);
     }
 
     Node body() {
@@ -81,7 +78,6 @@ final class MessageFields {
         List.of(body, headers, key, messageId, subject)
                 .forEach(field -> life.follow(field.textProperty(), _ -> changed.run()));
         life.follow(partition.valueProperty(), _ -> changed.run());
-        timing.onChange(life, changed);
     }
 
     void set(MessageDraft message) {
@@ -103,14 +99,9 @@ final class MessageFields {
                 subject.getText().strip());
     }
 
-    MessageTiming timing() {
-        return timing.timing();
-    }
-
-    /// What is wrong with the headers or the timing; `""` if nothing is.
+    /// What is wrong with the headers; `""` if nothing is.
     String problem() {
-        String problem = HeaderLines.parse(headers.getText()).problem();
-        return problem.isEmpty() ? timing.problem() : problem;
+        return HeaderLines.parse(headers.getText()).problem();
     }
 
     private void offerPartitions(StationView view) {
@@ -118,7 +109,7 @@ final class MessageFields {
                 .forEach(partition.getItems()::add);
     }
 
-    static Node labeled(String id, String name, Control field) {
+    private static Node labeled(String id, String name, Control field) {
         field.setId(id);
         field.setAccessibleText(name);
         field.setMaxWidth(Double.MAX_VALUE);

@@ -97,8 +97,7 @@ final class SendDialog {
     }
 
     private Sending sending() {
-        return new Sending(
-                fields.draft(), template.isSelected(), (int) count(times), (int) count(perSecond), fields.timing());
+        return new Sending(fields.draft(), template.isSelected(), (int) count(times), (int) count(perSecond));
     }
 
     /// A wrong number has to be set right first; text that is no JSON may be sent.
