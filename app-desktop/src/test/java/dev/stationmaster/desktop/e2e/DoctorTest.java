@@ -180,7 +180,10 @@ class DoctorTest {
     private void crashedNode() throws IOException {
         Files.delete(data.resolve("node-2/disk.json"));
         RunningCluster.signal("KILL", List.of(pid("/nodes/1/pid")));
-        remedy(expect("nodes", "failed", "Node 2 crashed"), "");
+        JsonNode crashed = expect("nodes", "failed", "Node 2 crashed");
+        // The remedy discards data, so the user must confirm it.
+        assertThat(commands(crashed)).doesNotContain("--yes");
+        assertSucceeds(commands(crashed) + " --yes");
         expect("nodes", "ok");
         expect("replicas", "ok");
     }
@@ -262,9 +265,13 @@ class DoctorTest {
     /// Runs the finding's commands as a user would paste them.
     private static void remedy(JsonNode finding, String prefix) {
         assertThat(commands(finding)).isNotEmpty();
-        Product.Result result = shell(prefix + commands(finding));
+        assertSucceeds(prefix + commands(finding));
+    }
+
+    private static void assertSucceeds(String line) {
+        Product.Result result = shell(line);
         assertThat(result.exit())
-                .as("%s: %s%s", commands(finding), result.out(), result.err())
+                .as("%s: %s%s", line, result.out(), result.err())
                 .isZero();
     }
 
