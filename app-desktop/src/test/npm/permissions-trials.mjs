@@ -117,6 +117,8 @@ const TRIALS = {
   "$JS.API.CONSUMER.LIST": api("CONSUMER.LIST", "durable", null, hears('"g"')),
   "$JS.API.CONSUMER.INFO": api("CONSUMER.INFO", "durable", null, hears('"g"'), ".g"),
   "$JS.API.CONSUMER.DELETE": api("CONSUMER.DELETE", "durable", null, (c) => async () => (await c.consumer()).error?.code === 404, ".g"),
+  "$JS.API.CONSUMER.PAUSE": api("CONSUMER.PAUSE", "durable", () => ({ pause_until: "2200-01-01T00:00:00Z" }), (c) => async () => (await c.consumer()).paused, ".g"),
+  "$JS.API.CONSUMER.RESET": api("CONSUMER.RESET", "durable", () => ({ seq: 2 }), (c) => async () => (await c.consumer()).ack_floor.stream_seq, ".g"),
   "$JS.API.CONSUMER.MSG.NEXT": api("CONSUMER.MSG.NEXT", "durable", () => "1", (c) => async () => (await c.consumer()).delivered.stream_seq, ".g"),
   "$JS.ACK": trial(pending, (c, message) => c.send(message.reply, "+ACK"), (c) => async () => (await c.consumer(c.partition)).ack_floor.stream_seq),
   "$SYS.REQ.USER.INFO": trial(null, (c) => c.send("$SYS.REQ.USER.INFO"), (c) => c.hears(`"user":"${c.login}"`)),

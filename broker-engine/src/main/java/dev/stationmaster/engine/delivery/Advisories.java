@@ -51,6 +51,18 @@ public final class Advisories {
         }
     }
 
+    /// @param untilNanos 0 after a resume
+    void pause(String stream, String consumer, long untilNanos, boolean isPaused) {
+        String subject = ADVISORY + "CONSUMER.PAUSE." + stream + "." + consumer;
+        if (events.isHeard(subject)) {
+            events.publish(
+                    subject,
+                    consumerEvent("advisory.v1.consumer_pause", stream, consumer)
+                            .put("paused", isPaused)
+                            .put("pause_until", ApiTimes.format(untilNanos)));
+        }
+    }
+
     /// This node leads the stream from now on.
     public void streamLeader(String stream, String leader) {
         String subject = ADVISORY + "STREAM.LEADER_ELECTED." + stream;

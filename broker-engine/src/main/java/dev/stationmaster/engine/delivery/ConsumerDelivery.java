@@ -154,7 +154,10 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     public void configure(ConsumerConfig changed) {
         config = changed;
         samplePercent = Advisories.samplePercent(changed.sampleFrequency());
-        pausedUntilNanos = changed.pausedUntilNanos();
+        if (pausedUntilNanos != changed.pausedUntilNanos()) {
+            pausedUntilNanos = changed.pausedUntilNanos();
+            stream.advisories().pause(streamName(), name(), pausedUntilNanos, pauseLeftNanos() > 0);
+        }
         state.configure(changed);
         cursor.configure(changed);
         deliver();
@@ -190,6 +193,10 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     public final DamagedMessages damaged() {
         return damaged;
+    }
+
+    public final boolean isRetired() {
+        return retired;
     }
 
     private boolean isPaused() {

@@ -220,6 +220,7 @@ public final class JetStreamErrors {
             new JetStreamError(400, 10188, "message schedules is disabled");
     public static final JetStreamError MISSING_SEQUENCE_FOR_EXPECTED_LAST_SEQUENCE_PER_SUBJECT =
             new JetStreamError(400, 10193, "missing sequence for expected last sequence per subject");
+    public static final JetStreamError INVALID_RESET = new JetStreamError(400, 10204, "invalid reset: {err}");
     public static final JetStreamError BATCH_PUBLISH_IS_DISABLED =
             new JetStreamError(400, 10205, "batch publish is disabled");
     public static final JetStreamError CONSUMER_STREAM_IDENTITY_MISMATCH =

@@ -199,6 +199,8 @@ public final class ApiFront implements Router.ApiHandler {
                     CONSUMER_LIST,
                     CONSUMER_INFO,
                     CONSUMER_DELETE,
+                    CONSUMER_PAUSE,
+                    CONSUMER_RESET,
                     CONSUMER_MSG_NEXT,
                     DIRECT_GET -> toLeader(subject, request, from);
         }
@@ -225,7 +227,7 @@ public final class ApiFront implements Router.ApiHandler {
         // A request that deletes data names its stream exactly: `ORDERS` must not reach a partition of station
         // `orders`.
         StreamRef stream = switch (subject.call()) {
-            case STREAM_PURGE, STREAM_MSG_DELETE, CONSUMER_DELETE -> directory.stream(subject.stream());
+            case STREAM_PURGE, STREAM_MSG_DELETE, CONSUMER_DELETE, CONSUMER_RESET -> directory.stream(subject.stream());
             default -> PartitionNames.resolve(directory, subject.stream());
         };
         if (stream != null) {

@@ -36,6 +36,8 @@ record CallRights(String user, RolePermissions role, Router router) {
                     CONSUMER_LIST,
                     CONSUMER_INFO,
                     CONSUMER_DELETE,
+                    CONSUMER_PAUSE,
+                    CONSUMER_RESET,
                     CONSUMER_MSG_NEXT -> onStream(Right.READ, stream);
             case CONSUMER_CREATE, CONSUMER_DURABLE_CREATE ->
                 onStream(Right.READ, stream)

@@ -65,6 +65,8 @@ public record ClientChanges(Consumer<AuditEntry> log, InstantSource clock) {
             case STREAM_LEADER_STEPDOWN, CONSUMER_LEADER_STEPDOWN -> "elect a new leader for";
             case CONSUMER_CREATE, CONSUMER_DURABLE_CREATE ->
                 isDurable(body) ? "create or update consumer " + subject.consumer() + " of" : "";
+            case CONSUMER_PAUSE -> "pause or resume consumer " + subject.consumer() + " of";
+            case CONSUMER_RESET -> "reset consumer " + subject.consumer() + " of";
             case CONSUMER_DELETE -> "delete consumer " + subject.consumer() + " of";
             default -> "";
         };

@@ -68,6 +68,10 @@ public final class ConsumerConfigJson {
         draft.memoryStorage = json.flag("mem_storage");
         draft.direct = json.flag("direct");
         draft.metadata = json.texts("metadata");
+        long pauseUntilNanos = json.time("pause_until");
+        if (pauseUntilNanos != 0) {
+            draft.pauseUntil(pauseUntilNanos);
+        }
         return draft;
     }
 
@@ -119,6 +123,9 @@ public final class ConsumerConfigJson {
         json.put("num_replicas", config.replicas());
         flag(json, "mem_storage", config.memoryStorage());
         flag(json, "direct", config.direct());
+        if (config.pausedUntilNanos() != 0) {
+            json.put("pause_until", ApiTimes.format(config.pausedUntilNanos()));
+        }
         Map<String, String> metadata = new TreeMap<>(config.metadata());
         metadata.keySet().removeAll(ConsumerConfig.HIDDEN);
         if (!metadata.isEmpty()) {

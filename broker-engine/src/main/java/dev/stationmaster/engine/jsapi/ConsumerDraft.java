@@ -12,6 +12,9 @@ import java.util.Map;
 /// JetStream
 /// does. Used by one thread.
 public final class ConsumerDraft {
+    /// The latest end of a pause that [ConsumerConfig#pausedUntilNanos] reads back.
+    private static final long PAUSE_NANOS_MAX = 8_999_999_999_999_000_000L;
+
     private static final long ACK_WAIT_NANOS = 30_000_000_000L;
     private static final long INACTIVE_NANOS = 5_000_000_000L;
     private static final int MAX_WAITING = 512;
@@ -110,6 +113,16 @@ public final class ConsumerDraft {
             inactiveThresholdNanos = INACTIVE_NANOS;
         }
         return this;
+    }
+
+    /// @param nanos since 1970, limited to the year 2255; 0 or less for no pause
+    public void pauseUntil(long nanos) {
+        Map<String, String> all = new HashMap<>(metadata);
+        all.remove(ConsumerConfig.PAUSED);
+        if (nanos > 0) {
+            all.put(ConsumerConfig.PAUSED, Long.toString(Math.min(nanos, PAUSE_NANOS_MAX)));
+        }
+        metadata = all;
     }
 
     /// Clients do not see the hidden part of the metadata: an update of theirs leaves it as it is.

@@ -43,21 +43,20 @@ public enum RequestShape {
     STREAM_SNAPSHOT("deliver_subject no_consumers chunk_size window_size jsck format"),
     STREAM_RESTORE("config state", "", Map.of("config", STREAM)),
     MESSAGE_GET(
-            "seq last_by_subj next_by_subj",
-            "batch max_bytes start_time multi_last up_to_seq up_to_time no_hdr",
+            "seq last_by_subj next_by_subj start_time no_hdr",
+            "batch max_bytes multi_last up_to_seq up_to_time",
             Map.of()),
-    /// Clients that ask for a batch see by the answer that they get one message.
-    DIRECT_GET(
-            "seq last_by_subj next_by_subj batch max_bytes",
-            "start_time multi_last up_to_seq up_to_time no_hdr",
-            Map.of()),
+    DIRECT_GET("seq last_by_subj next_by_subj start_time no_hdr batch max_bytes multi_last up_to_seq up_to_time"),
+    CONSUMER_PAUSE("pause_until"),
+    CONSUMER_RESET("seq"),
     MESSAGE_DELETE("seq no_erase"),
     CONSUMER(
             "durable_name name description deliver_policy opt_start_seq opt_start_time ack_policy ack_wait max_deliver"
                     + " backoff filter_subject filter_subjects replay_policy rate_limit_bps sample_freq max_waiting"
                     + " max_ack_pending flow_control headers_only max_batch max_expires max_bytes deliver_subject"
-                    + " deliver_group idle_heartbeat inactive_threshold num_replicas mem_storage direct metadata",
-            "sourcing pause_until priority_groups priority_policy priority_timeout",
+                    + " deliver_group idle_heartbeat inactive_threshold num_replicas mem_storage direct metadata"
+                    + " pause_until",
+            "sourcing priority_groups priority_policy priority_timeout",
             Map.of()),
     CONSUMER_CREATE("stream_name config action", "pedantic", Map.of("config", CONSUMER));
 

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.leader;
 
-import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.DeliverPolicy;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.contract.ConsumerDetails;
@@ -12,14 +11,10 @@ import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.DeliveryState;
 import dev.stationmaster.engine.delivery.Reader;
 import dev.stationmaster.engine.delivery.StreamDelivery;
-import dev.stationmaster.engine.group.GroupScope;
-import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.RepairWait;
 import dev.stationmaster.engine.replication.Outcome;
-import dev.stationmaster.engine.replication.PartitionCommand;
-import dev.stationmaster.engine.replication.PartitionCommand.Action;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,9 +33,6 @@ final class ConsumerAdmin {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final long MILLI = 1_000_000;
-
-    /// In the year 2255: the latest end of a pause that [ConsumerConfig#pausedUntilNanos] reads back.
-    private static final long PAUSE_MILLIS_MAX = 8_999_999_999_999L;
 
     private final GroupLeader leader;
 
@@ -164,7 +156,7 @@ final class ConsumerAdmin {
             } else if (request.get().dryRun()) {
                 answer(message, reply(consumer, to));
             } else {
-                consumer.retire(() -> move(stream, consumer, to, message));
+                move(stream, consumer, to, message);
             }
         } catch (IllegalArgumentException _) {
             answer(message, ConsumerReset.Reply.without(ConsumerResult.INVALID));
@@ -185,16 +177,13 @@ final class ConsumerAdmin {
 
     private void move(StreamDelivery stream, ConsumerDelivery consumer, ConsumerPosition to, Message message) {
         ConsumerReset.Reply done = reply(consumer, to);
-        PartitionCommand move =
-                new PartitionCommand.MoveConsumer(stream.partition().streamId(), consumer.name(), to);
-        stream.context().propose(move, outcome -> {
+        ConsumerControl.reset(stream, consumer, () -> to, outcome -> {
             if (outcome instanceof Outcome.Done(byte[] before)) {
                 answer(
                         message,
                         new ConsumerReset.Reply(
                                 ConsumerResult.DONE, done.before(), done.next(), done.again(), done.skipped(), before));
             } else {
-                stream.reopen(consumer.name());
                 answer(message, ConsumerReset.Reply.without(ConsumerResult.FAILED));
             }
         });
@@ -269,29 +258,13 @@ final class ConsumerAdmin {
             answer(message, new ConsumerPause.Reply(missing(stream, request)));
             return;
         }
-        ConsumerConfig wanted = paused(consumer.config(), request.get().untilMillis());
-        if (!consumer.isReplicated()) {
-            consumer.configure(wanted);
-            answer(message, new ConsumerPause.Reply(ConsumerResult.DONE));
-            return;
-        }
-        GroupScope context = stream.context();
-        context.propose(
-                new PartitionCommand.PutConsumer(stream.partition().streamId(), wanted.name(), wanted, Action.UPDATE),
+        ConsumerControl.pause(
+                stream,
+                consumer,
+                TimeUnit.MILLISECONDS.toNanos(request.get().untilMillis()),
                 outcome -> answer(
                         message,
                         new ConsumerPause.Reply(
                                 outcome instanceof Outcome.Done ? ConsumerResult.DONE : ConsumerResult.FAILED)));
-    }
-
-    private static ConsumerConfig paused(ConsumerConfig config, long untilMillis) {
-        ConsumerDraft draft = new ConsumerDraft(config);
-        Map<String, String> metadata = new HashMap<>(config.metadata());
-        metadata.remove(ConsumerConfig.PAUSED);
-        if (untilMillis > 0) {
-            metadata.put(ConsumerConfig.PAUSED, Long.toString(Math.min(untilMillis, PAUSE_MILLIS_MAX) * MILLI));
-        }
-        draft.metadata = metadata;
-        return draft.build();
     }
 }

@@ -51,11 +51,13 @@ final class ConsumerCalls {
     private final Answers answers;
     private final InfoAnswers infos;
     private final AccountLimits limits;
+    private final ConsumerControlCalls controls;
 
     ConsumerCalls(Answers answers, InfoAnswers infos, AccountLimits limits) {
         this.limits = limits;
         this.answers = answers;
         this.infos = infos;
+        this.controls = new ConsumerControlCalls(answers, infos);
     }
 
     /// @throws ApiRefusal with the error to answer
@@ -69,6 +71,8 @@ final class ConsumerCalls {
             }
             case CONSUMER_CREATE, CONSUMER_DURABLE_CREATE -> create(stream, subject, message);
             case CONSUMER_DELETE -> delete(stream, subject, message);
+            case CONSUMER_PAUSE -> controls.pause(stream, find(stream, subject), message);
+            case CONSUMER_RESET -> controls.reset(stream, find(stream, subject), message);
             case CONSUMER_NAMES -> names(stream, message);
             case CONSUMER_LIST -> list(stream, message);
             default -> throw new ApiRefusal(JetStreamErrors.BAD_REQUEST);
@@ -197,6 +201,8 @@ final class ConsumerCalls {
         draft.ephemeral = before.ephemeral();
         draft.durable = before.durable();
         draft.named |= before.named();
+        // Only CONSUMER.PAUSE changes the pause of an existing consumer.
+        draft.pauseUntil(before.pausedUntilNanos());
         draft.keepHidden(before);
         ConsumerDraft same = new ConsumerDraft(before);
         same.named = draft.named;

@@ -48,6 +48,7 @@ final class LeaderApi {
     private final Answers answers;
     private final InfoAnswers infos;
     private final StreamCalls streams;
+    private final DirectGets directGets;
     private final SnapshotCalls snapshots;
     private final ConsumerCalls consumers;
     private final BrowseCalls pages;
@@ -60,6 +61,7 @@ final class LeaderApi {
         this.infos = new InfoAnswers(serverName, domain, cluster);
         this.snapshots = new SnapshotCalls(answers, infos);
         this.streams = new StreamCalls(answers, infos);
+        this.directGets = new DirectGets(answers);
         this.consumers = new ConsumerCalls(answers, infos, leader.limits());
         this.pages = new BrowseCalls(leader.context(), leader.partitions(), leader.router());
         this.admin = new ConsumerAdmin(leader);
@@ -111,7 +113,7 @@ final class LeaderApi {
                 }
                 handOver(subject, message);
             } else if (subject.call() == ApiSubject.Call.DIRECT_GET) {
-                streams.directGet(stream, subject, request);
+                directGets.handle(stream.partition(), subject, request);
             } else if (subject.consumer().isEmpty() && !subject.call().name().startsWith("CONSUMER")) {
                 streams.handle(stream, subject, message);
             } else {

@@ -3,27 +3,21 @@ package dev.stationmaster.engine.leader;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
-import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.jsapi.Answers;
-import dev.stationmaster.engine.jsapi.ApiLevel;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.ApiSubject;
 import dev.stationmaster.engine.jsapi.ApiTimes;
+import dev.stationmaster.engine.jsapi.MessageQuery;
 import dev.stationmaster.engine.jsapi.RequestBody;
-import dev.stationmaster.engine.jsapi.RequestShape;
 import dev.stationmaster.engine.leader.InfoAnswers.StreamDetails;
-import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
-import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.SubjectPage;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Calls about one stream that its leader answers: info, purge, messages by sequence or subject. Confined to the group
@@ -112,14 +106,16 @@ final class StreamCalls {
     }
 
     private void get(StreamDelivery stream, Message message) {
-        StoredMessage found = select(stream.partition(), RequestBody.parse(message.payload()));
+        MessageQuery query = MessageQuery.read(RequestBody.parse(message.payload()));
+        query.validate();
+        StoredMessage found = DirectGets.select(stream.partition(), query);
         if (found == null) {
             throw new ApiRefusal(JetStreamErrors.NO_MESSAGE_FOUND);
         }
         ObjectNode answer = Answers.answer("stream_msg_get");
         ObjectNode json = answer.putObject("message");
         json.put("subject", found.subject()).put("seq", found.sequence());
-        if (found.headers().length > 0) {
+        if (found.headers().length > 0 && !query.omitHeaders()) {
             json.put("hdrs", found.headers());
         }
         if (found.payload().length > 0) {
@@ -127,27 +123,6 @@ final class StreamCalls {
         }
         json.put("time", ApiTimes.format(found.timeNanos()));
         answers.send(message.reply(), answer);
-    }
-
-    private static boolean selectsNothing(RequestBody body) {
-        return body.unsigned("seq") == 0
-                && body.string("last_by_subj").isEmpty()
-                && body.string("next_by_subj").isEmpty();
-    }
-
-    /// The message that exactly one selector names, null when there is none.
-    private static @Nullable StoredMessage select(PartitionView partition, RequestBody body) {
-        long sequence = body.unsigned("seq");
-        String last = body.string("last_by_subj");
-        String next = body.string("next_by_subj");
-        boolean conflicting = !last.isEmpty() && (sequence > 0 || !next.isEmpty());
-        if (conflicting || selectsNothing(body)) {
-            throw new ApiRefusal(JetStreamErrors.BAD_REQUEST);
-        }
-        if (!last.isEmpty()) {
-            return partition.loadLast(last);
-        }
-        return next.isEmpty() ? partition.load(sequence) : partition.loadNext(Math.max(1, sequence), List.of(next));
     }
 
     private void delete(StreamDelivery stream, Message message) {
@@ -188,59 +163,5 @@ final class StreamCalls {
                 message.reply(),
                 kind,
                 error == null ? JetStreamErrors.JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE : error);
-    }
-
-    /// Answers with the stored message itself, or with a status.
-    void directGet(StreamDelivery stream, ApiSubject subject, GroupRequest request) {
-        Message message = request.message();
-        String reply = message.reply();
-        if (reply.isEmpty()) {
-            return;
-        }
-        PartitionView partition = stream.partition();
-        if (!partition.config().allowDirect()) {
-            if (request.from().noResponders()) {
-                answers.sendStatus(reply, "503");
-            }
-            return;
-        }
-        if (ApiLevel.isAbove(message.headers())) {
-            answers.sendStatus(reply, "412 Required Api Level");
-            return;
-        }
-        boolean bySubject = !subject.rest().isEmpty();
-        if (bySubject && message.payload().length > 0) {
-            answers.sendStatus(reply, "408 Bad Request");
-            return;
-        }
-        StoredMessage found;
-        try {
-            RequestBody body = RequestBody.parse(message.payload());
-            RequestShape.DIRECT_GET.check(body);
-            if (!bySubject && selectsNothing(body)) {
-                answers.sendStatus(reply, "408 Empty Request");
-                return;
-            }
-            found = bySubject ? partition.loadLast(subject.rest()) : select(partition, body);
-        } catch (ApiRefusal refusal) {
-            boolean malformed = refusal.error().equals(JetStreamErrors.INVALID_JSON);
-            answers.sendStatus(reply, malformed ? "408 Malformed Request" : "408 Bad Request");
-            return;
-        }
-        if (found == null) {
-            answers.sendStatus(reply, "404 Message Not Found");
-        } else {
-            answer(partition, found, message);
-        }
-    }
-
-    private void answer(PartitionView partition, StoredMessage found, Message request) {
-        String lines = "Nats-Stream: " + partition.config().name()
-                + "\r\nNats-Subject: " + found.subject()
-                + "\r\nNats-Sequence: " + found.sequence()
-                + "\r\nNats-Time-Stamp: " + ApiTimes.format(found.timeNanos()) + "\r\n";
-        answers.sendMessage(
-                request.reply(),
-                new Message(request.reply(), "", HeaderBlock.appendLines(found.headers(), lines), found.payload()));
     }
 }

@@ -671,6 +671,11 @@ public final class Partition implements PartitionView {
     }
 
     @Override
+    public SequenceSet lastPerSubject(List<String> filters, long throughInclusive, int limit) {
+        return reads.lastPerSubject(filters, throughInclusive, limit);
+    }
+
+    @Override
     public SubjectPage subjects(String pattern, int offset, int limit) {
         return reads.subjects(pattern, offset, limit);
     }

@@ -89,6 +89,9 @@ public interface PartitionView {
     /// First sequence whose group time is at or after `timeNanos`; last + 1 when there is none.
     long sequenceAt(long timeNanos);
 
+    /// For each matching subject, its last message at or below `throughInclusive`; at most `limit` sequences.
+    SequenceSet lastPerSubject(List<String> filters, long throughInclusive, int limit);
+
     /// Messages per subject that matches the pattern, ascending by subject.
     SubjectPage subjects(String pattern, int offset, int limit);
 

@@ -216,6 +216,27 @@ final class StreamReads {
         return last;
     }
 
+    SequenceSet lastPerSubject(List<String> filters, long throughInclusive, int limit) {
+        SequenceSet found = new SequenceSet();
+        stream.forEachSubject(SubjectFilter.of(filters), (subject, _) -> {
+            long last = found.count() < limit ? lastThrough(subject, throughInclusive) : 0;
+            if (last != 0) {
+                found.add(last);
+            }
+        });
+        return found;
+    }
+
+    private long lastThrough(String subject, long throughInclusive) {
+        long first = stream.firstSequence();
+        long sequence = stream.lastOf(subject);
+        while (sequence != 0 && (sequence > throughInclusive || !stream.has(sequence))) {
+            long from = Math.min(sequence - 1, throughInclusive);
+            sequence = from < first ? 0 : files.log().previous(subject, from, first);
+        }
+        return sequence;
+    }
+
     private Selection selection(List<String> filters) {
         Selection selection = selections.get(filters);
         if (selection == null) {

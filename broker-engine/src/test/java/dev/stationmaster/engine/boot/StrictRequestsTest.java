@@ -89,7 +89,6 @@ class StrictRequestsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            'pause_until':'2040-01-01T00:00:00Z'                       | pause_until
             'priority_groups':['a'],'priority_policy':'pinned_client'  | priority_groups
             'priority_policy':'overflow'                               | priority_policy
             'priority_timeout':1000000000                              | priority_timeout
@@ -153,9 +152,6 @@ class StrictRequestsTest {
             CONSUMER.MSG.NEXT.S.d | {'batch':1,'no_wait':true,'min_pending':10}     | 400
             CONSUMER.MSG.NEXT.S.d | {'batch':1,'no_wait':true,'min_ack_pending':10} | 400
             CONSUMER.MSG.NEXT.S.d | {'batch':1,'no_wait':true,'id':'x'}             | 400
-            DIRECT.GET.S          | {'start_time':'2020-01-01T00:00:00Z','next_by_subj':'s.>'} | 408
-            DIRECT.GET.S          | {'multi_last':['s.>']}                          | 408
-            DIRECT.GET.S          | {'seq':1,'no_hdr':true}                         | 408
             DIRECT.GET.S          | {'sequence':1,'next_by_subj':'s.>'}             | 408
             """)
     void readingOtherwiseThanAskedIsRefusedByAStatus(String call, String body, int status) throws Exception {

@@ -179,6 +179,17 @@ public final class FakePartition implements PartitionView {
     }
 
     @Override
+    public SequenceSet lastPerSubject(List<String> filters, long through, int limit) {
+        TreeMap<String, Long> last = new TreeMap<>();
+        messages.headMap(through, true).values().stream()
+                .filter(message -> matches(message.subject(), filters))
+                .forEach(message -> last.put(message.subject(), message.sequence()));
+        SequenceSet found = new SequenceSet();
+        last.values().stream().limit(limit).forEach(found::add);
+        return found;
+    }
+
+    @Override
     public StoredMessage loadNext(long from, List<String> filters) {
         loads++;
         return messages.tailMap(from).values().stream()

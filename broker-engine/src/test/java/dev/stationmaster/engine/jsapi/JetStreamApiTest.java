@@ -190,7 +190,7 @@ class JetStreamApiTest {
         assertThat(world.ask("$JS.API.DIRECT.GET.S", "{\"seq\":7}")).isEqualTo("404 Message Not Found");
         assertThat(world.ask("$JS.API.DIRECT.GET.S", "")).isEqualTo("408 Empty Request");
         assertThat(world.ask("$JS.API.DIRECT.GET.S", "{")).isEqualTo("408 Malformed Request");
-        assertThat(world.ask("$JS.API.DIRECT.GET.S.s.a", "x")).isEqualTo("408 Bad Request");
+        assertThat(world.ask("$JS.API.DIRECT.GET.S.s.a", "x")).isEqualTo("408 Malformed Request");
         assertThat(world.ask("$JS.API.DIRECT.GET.X", "{\"seq\":7}")).isEqualTo("503");
     }
 
