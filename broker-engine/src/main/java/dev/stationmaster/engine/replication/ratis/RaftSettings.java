@@ -69,6 +69,9 @@ final class RaftSettings {
         GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 16);
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, seconds(3));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, seconds(60));
+        // After failed requests a leader sleeps, and a reply does not wake it. With the default of 5 s, a follower
+        // that has returned receives no heartbeats for that long and loses its leader.
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 500ms," + Integer.MAX_VALUE);
     }
 
     private static void log(RaftProperties properties, NodeConfig.Sync sync) {

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.retry.MultipleLinearRandomRetry;
+import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,15 @@ class RaftSettingsTest {
                         RaftServerConfigKeys.Rpc.firstElectionTimeoutMax(properties)))
                 .map(timeout -> timeout.toLong(TimeUnit.MILLISECONDS))
                 .containsExactly(minMillis, 2 * minMillis, firstMinMillis, 2 * firstMinMillis);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {11, 31, 2_000, 100_000_000})
+    void aLeaderRetriesAnUnreachableFollowerWithinASecondButDoesNotSpin(int failures) {
+        String policy = RaftServerConfigKeys.Log.Appender.retryPolicy(RaftSettings.of(config(Path.of("/data")), 1));
+        RetryPolicy.Action action =
+                MultipleLinearRandomRetry.parseCommaSeparated(policy).handleAttemptFailure(() -> failures);
+        assertThat(action.getSleepTime().toLong(TimeUnit.MILLISECONDS)).isBetween(100L, 1000L);
     }
 
     private static NodeConfig config(Path directory) {
