@@ -58,9 +58,10 @@ final class Drill {
         }
         // The gateway's view may still be the one from before a short fault.
         await(TAIL, () -> false);
-        boolean isHealthy = status.error().isEmpty() && await(RECOVERY_TIMEOUT, () -> isHealthy(link));
-        Long recoveryMillis = isHealthy ? System.currentTimeMillis() - status.undoneAtMillis() : null;
-        await(TAIL, () -> false);
+        RecoveryTracker recovery = new RecoveryTracker();
+        boolean isHealthy = status.error().isEmpty()
+                && await(RECOVERY_TIMEOUT, () -> recovery.observe(isHealthy(link), System.currentTimeMillis()));
+        Long recoveryMillis = isHealthy ? recovery.recoveryMillis(status.undoneAtMillis()) : null;
         workload.stopPublishing();
         await(DELIVERY_TIMEOUT, () -> workload.publishedUntilMillis() != 0 && tally.seen() >= timeline.acknowledged());
         String problem = !status.error().isEmpty()

@@ -20,17 +20,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// An unmodified NATS client that keeps its own log during a drill. It publishes to a stream of its own, and listens
-/// to the drill's producer, which sends each message only after the previous one's ack, and reads what the drill's
-/// station has stored.
+/// An unmodified NATS client that keeps its own log during a drill. It publishes to a stream of its own, listens to
+/// the messages of the drill's producer and to their acks, and reads what the drill's station has stored.
 final class DrillWitness {
     static final String STREAM = "witness";
 
+    private static final Pattern ACK = Pattern.compile("\\{\"stream\":\"drill-[^\"]*\", ?\"seq\":(\\d+)");
+
     private final Connection connection;
+    private final Set<Connection> ackListeners = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Long> drillAckMillis = new ConcurrentSkipListMap<>();
     private final List<Connection> listeners = new ArrayList<>();
     private final Map<Integer, Long> overheardMillis = new ConcurrentSkipListMap<>();
     private final List<Long> ackMillis = new CopyOnWriteArrayList<>();
@@ -71,6 +78,19 @@ final class DrillWitness {
         overheardMillis.putIfAbsent(
                 Integer.valueOf(new String(message.getData(), US_ASCII)), System.currentTimeMillis());
         drillStream = message.getSubject().replace(".final", "");
+        Connection listener = message.getConnection();
+        if (ackListeners.add(listener)) {
+            String producerInbox = message.getReplyTo().replaceFirst("[^.]+$", "*");
+            listener.createDispatcher(this::onReply).subscribe(producerInbox);
+        }
+    }
+
+    private void onReply(Message reply) {
+        long nowMillis = System.currentTimeMillis();
+        Matcher ack = ACK.matcher(new String(reply.getData(), US_ASCII));
+        if (ack.lookingAt()) {
+            drillAckMillis.putIfAbsent(Long.valueOf(ack.group(1)), nowMillis);
+        }
     }
 
     private void publish(JetStream stream) {
@@ -122,8 +142,13 @@ final class DrillWitness {
         return overheardMillis.size();
     }
 
+    /// The longest gap between the producer's acks. Gaps between its messages would also include the time from an ack
+    /// until the next message is relayed.
     long drillPauseMillis(long sinceMillis) {
-        return longestGap(List.copyOf(overheardMillis.values()), sinceMillis);
+        assertThat(drillAckMillis)
+                .as("acks before the fault")
+                .anySatisfy((_, millis) -> assertThat(millis).isLessThan(sinceMillis));
+        return longestGap(List.copyOf(drillAckMillis.values()), sinceMillis);
     }
 
     long ownPauseMillis(long sinceMillis) {
