@@ -75,10 +75,17 @@ final class DirectGets {
             sendLastPerSubject(partition, query, reply);
         } else if (query.batch() > 0) {
             sendRange(partition, query, reply);
-        } else if (select(partition, query) instanceof StoredMessage found) {
-            send(partition, query, found, "", reply);
         } else {
+            sendOne(partition, query, reply);
+        }
+    }
+
+    private void sendOne(PartitionView partition, MessageQuery query, String reply) {
+        StoredMessage found = select(partition, query);
+        if (found == null) {
             answers.sendStatus(reply, NOT_FOUND);
+        } else {
+            send(partition, query, found, "", reply);
         }
     }
 
@@ -97,6 +104,15 @@ final class DirectGets {
                 : Math.max(1, query.sequence());
     }
 
+    /// Never beyond the last message, so that a client can repeat it to page through a stable result.
+    private static long endSequence(PartitionView partition, MessageQuery query) {
+        if (query.upToTimeNanos() != 0) {
+            return partition.sequenceAt(query.upToTimeNanos()) - 1;
+        }
+        long last = partition.lastSequence();
+        return query.upToSequence() == 0 ? last : Math.min(query.upToSequence(), last);
+    }
+
     private void sendRange(PartitionView partition, MessageQuery query, String reply) {
         long start = startSequence(partition, query);
         List<String> filters = query.filters();
@@ -109,9 +125,7 @@ final class DirectGets {
     }
 
     private void sendLastPerSubject(PartitionView partition, MessageQuery query, String reply) {
-        long upTo = query.upToTimeNanos() != 0
-                ? partition.sequenceAt(query.upToTimeNanos()) - 1
-                : query.upToSequence() != 0 ? query.upToSequence() : partition.lastSequence();
+        long upTo = endSequence(partition, query);
         SequenceSet selected = partition.lastPerSubject(query.multiLast(), upTo, SUBJECTS_MAX + 1);
         if (selected.isEmpty() || selected.count() > SUBJECTS_MAX) {
             answers.sendStatus(reply, selected.isEmpty() ? NO_RESULTS : "413 Too Many Results");
@@ -133,9 +147,11 @@ final class DirectGets {
         List<StoredMessage> batch = new ArrayList<>();
         long bytes = 0;
         long from = start;
-        while (batch.size() < messagesMax
-                && bytes < bytesMax
-                && partition.load(next.applyAsLong(from)) instanceof StoredMessage message) {
+        while (batch.size() < messagesMax && bytes < bytesMax) {
+            StoredMessage message = partition.load(next.applyAsLong(from));
+            if (message == null) {
+                break;
+            }
             batch.add(message);
             bytes += (long) message.subject().length() + message.headers().length + message.payload().length;
             from = message.sequence() + 1;
@@ -174,7 +190,7 @@ final class DirectGets {
                 + "\r\nNats-Sequence: " + message.sequence()
                 + "\r\nNats-Time-Stamp: " + ApiTimes.format(message.timeNanos()) + "\r\n"
                 + moreLines;
-        // As in nats-server, the values of several subjects keep their headers, which say whose they are.
+        // As in nats-server, the values of several subjects keep their headers, which name the subject.
         boolean omitsHeaders = query.omitHeaders() && query.multiLast().isEmpty();
         byte[] headers = omitsHeaders ? EMPTY : HeaderBlock.appendLines(message.headers(), lines);
         answers.sendMessage(reply, new Message(reply, "", headers, message.payload()));

@@ -120,6 +120,22 @@ class ConsumerControlTest {
     }
 
     @Test
+    void overlappingResetsAreAllAnswered() throws Exception {
+        create("d", "");
+        Message delivery = next("d");
+        Subscription replies = connection.subscribe(connection.createInbox());
+        delivery.ack();
+        for (int i = 0; i < 20; i++) {
+            connection.publish("$JS.API.CONSUMER.RESET.S.d", replies.getSubject(), json("{'seq':6}"));
+        }
+        for (int i = 0; i < 20; i++) {
+            assertThat(new String(replies.nextMessage(TIMEOUT).getData(), UTF_8))
+                    .containsAnyOf("\"reset_seq\":6", "another reset is in progress");
+        }
+        assertThat(next("d").metaData().streamSequence()).isEqualTo(6);
+    }
+
+    @Test
     void anInvalidRequestNamesTheValueAndTheLimit() throws Exception {
         create("from5", ",'deliver_policy':'by_start_sequence','opt_start_seq':5");
         create("last", ",'deliver_policy':'last'");

@@ -59,6 +59,7 @@ class DirectGetTest {
             {'multi_last':['S.a','S.*'],'batch':2}                   | 4 5 EOB 1 after 5 up to 6
             {'multi_last':['S.>'],'seq':6,'up_to_seq':6}             | 6 EOB 0 after 6 up to 6
             {'multi_last':['S.a','S.b'],'up_to_seq':4}               | 1 2 EOB 0 after 2 up to 4
+            {'multi_last':['S.c'],'up_to_seq':99}                    | 4 EOB 0 after 4 up to 6
             {'multi_last':['S.c'],'up_to_seq':3}                     | 404
             {'multi_last':['S.>'],'up_to_time':'2000-01-01T00:00:00Z'} | 404
             {'multi_last':['S..a']}                                  | 408
