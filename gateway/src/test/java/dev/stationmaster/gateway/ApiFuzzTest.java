@@ -174,7 +174,11 @@ class ApiFuzzTest {
         } catch (IllegalStateException | AssertionError e) {
             throw new AssertionError(call, e);
         }
-        if (answer.statusCode() != 501 || !operation.json().path("responses").has("501")) {
+        // The fake brokers have no monitoring port, so 503 is correct for a valid request about one connection.
+        if (operation.path().contains("/connections") && answer.body().contains("Node 1 is not responding")) {
+            assertThat(answer.statusCode()).as(call).isEqualTo(503);
+        } else if (answer.statusCode() != 501
+                || !operation.json().path("responses").has("501")) {
             assertThat(answer.statusCode()).as(call + ": " + answer.body()).isLessThan(500);
         }
         if (!operation.json().path("security").isEmpty()) {
