@@ -208,21 +208,45 @@ public final class JetStreamErrors {
     public static final JetStreamError STREAM_TRANSFORM_SOURCE =
             new JetStreamError(400, 10155, "stream transform source: {err}");
     public static final JetStreamError STREAM_TRANSFORM = new JetStreamError(400, 10156, "stream transform: {err}");
+    public static final JetStreamError INVALID_PER_MESSAGE_TTL =
+            new JetStreamError(400, 10165, "invalid per-message TTL");
     public static final JetStreamError PER_MESSAGE_TTL_IS_DISABLED =
             new JetStreamError(400, 10166, "per-message TTL is disabled");
     public static final JetStreamError MESSAGE_COUNTERS_IS_DISABLED =
             new JetStreamError(400, 10168, "message counters is disabled");
+    public static final JetStreamError MIRROR_WITH_COUNTERS =
+            new JetStreamError(400, 10173, "stream mirrors can not also calculate counters");
     public static final JetStreamError ATOMIC_PUBLISH_IS_DISABLED =
             new JetStreamError(400, 10174, "atomic publish is disabled");
     public static final JetStreamError JETSTREAM_MINIMUM_API_LEVEL_REQUIRED =
             new JetStreamError(412, 10185, "JetStream minimum api level required");
+    public static final JetStreamError MIRROR_WITH_SCHEDULES =
+            new JetStreamError(400, 10186, "stream mirrors can not also schedule messages");
+    public static final JetStreamError SOURCE_WITH_SCHEDULES =
+            new JetStreamError(400, 10187, "stream source can not also schedule messages");
     public static final JetStreamError MESSAGE_SCHEDULES_IS_DISABLED =
             new JetStreamError(400, 10188, "message schedules is disabled");
+    public static final JetStreamError SCHEDULE_PATTERN_INVALID =
+            new JetStreamError(400, 10189, "message schedules pattern is invalid");
+    public static final JetStreamError SCHEDULE_TARGET_INVALID =
+            new JetStreamError(400, 10190, "message schedules target is invalid");
+    public static final JetStreamError SCHEDULE_TTL_INVALID =
+            new JetStreamError(400, 10191, "message schedules invalid per-message TTL");
+    public static final JetStreamError SCHEDULE_ROLLUP_INVALID =
+            new JetStreamError(400, 10192, "message schedules invalid rollup");
     public static final JetStreamError MISSING_SEQUENCE_FOR_EXPECTED_LAST_SEQUENCE_PER_SUBJECT =
             new JetStreamError(400, 10193, "missing sequence for expected last sequence per subject");
+    public static final JetStreamError MIRROR_WITH_ATOMIC_PUBLISH =
+            new JetStreamError(400, 10198, "stream mirrors can not also use atomic publishing");
+    public static final JetStreamError SCHEDULE_SOURCE_INVALID =
+            new JetStreamError(400, 10203, "message schedules source is invalid");
     public static final JetStreamError INVALID_RESET = new JetStreamError(400, 10204, "invalid reset: {err}");
     public static final JetStreamError BATCH_PUBLISH_IS_DISABLED =
             new JetStreamError(400, 10205, "batch publish is disabled");
+    public static final JetStreamError SCHEDULER_INVALID =
+            new JetStreamError(400, 10212, "message schedules invalid scheduler");
+    public static final JetStreamError SCHEDULE_TIME_ZONE_INVALID =
+            new JetStreamError(400, 10223, "message schedules time zone is invalid");
     public static final JetStreamError CONSUMER_STREAM_IDENTITY_MISMATCH =
             new JetStreamError(400, 10225, "consumer's stream identity does not match: {msg}");
 

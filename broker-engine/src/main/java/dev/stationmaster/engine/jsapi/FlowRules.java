@@ -151,7 +151,7 @@ final class FlowRules {
         }
     }
 
-    private static void refuseIf(boolean condition, JetStreamError error) {
+    static void refuseIf(boolean condition, JetStreamError error) {
         if (condition) {
             throw new ApiRefusal(error);
         }

@@ -11,10 +11,12 @@ import dev.stationmaster.engine.meta.MetaClient.Result;
 import dev.stationmaster.engine.meta.StreamMoves;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.engine.stream.StreamFeatures;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class NameCalls {
     private static final int NAMES_LIMIT = 1024;
     private static final Duration INFO_TIMEOUT = Duration.ofSeconds(4);
+    private static final StreamFeatures ONLY_MESSAGE_TTL = new StreamFeatures(true, 0, false, false, false);
+    private static final Set<Integer> RETRY_WITHOUT_TTL = Set.of(
+            JetStreamErrors.BAD_REQUEST.errorCode(),
+            JetStreamErrors.STREAM_NAME_ALREADY_IN_USE_WITH_A_DIFFERENT.errorCode());
 
     private final Directory directory;
     private final MetaClient meta;
@@ -62,10 +68,23 @@ final class NameCalls {
                 "stream_create",
                 request,
                 checked -> answered(
-                        quota.change(checked, null, () -> meta.createStream(checked)),
+                        quota.change(checked, null, () -> createStream(checked)),
                         LeaderSubjects.CREATED,
                         "stream_create",
                         request));
+    }
+
+    /// nats-py sets `allow_msg_ttl` on every bucket, and earlier releases ignored it there. Its request must still
+    /// succeed for a bucket that they created, and while the feature level is too low.
+    private CompletableFuture<Result<StreamRef>> createStream(StreamConfig config) {
+        CompletableFuture<Result<StreamRef>> created = meta.createStream(config);
+        if (!config.name().startsWith("KV_") || !config.features().equals(ONLY_MESSAGE_TTL)) {
+            return created;
+        }
+        return created.thenCompose(result -> result instanceof Result.Failed<?>(JetStreamError error)
+                        && RETRY_WITHOUT_TTL.contains(error.errorCode())
+                ? meta.createStream(config.withFeatures(StreamFeatures.NONE))
+                : created);
     }
 
     private void answered(

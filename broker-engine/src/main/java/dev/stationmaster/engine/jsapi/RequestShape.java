@@ -28,9 +28,9 @@ public enum RequestShape {
             "name description subjects retention max_consumers max_msgs max_bytes max_age max_msgs_per_subject"
                     + " max_msg_size discard discard_new_per_subject storage num_replicas no_ack duplicate_window"
                     + " placement mirror sources compression first_seq subject_transform republish allow_direct"
-                    + " mirror_direct sealed deny_delete deny_purge allow_rollup_hdrs consumer_limits metadata",
-            "allow_msg_ttl subject_delete_marker_ttl allow_msg_counter allow_atomic allow_msg_schedules persist_mode"
-                    + " allow_batched pedantic template_owner",
+                    + " mirror_direct sealed deny_delete deny_purge allow_rollup_hdrs consumer_limits metadata"
+                    + " allow_msg_ttl subject_delete_marker_ttl allow_msg_counter allow_atomic allow_msg_schedules",
+            "persist_mode allow_batched pedantic template_owner",
             Map.of(
                     "placement", PLACEMENT,
                     "mirror", SOURCE,
@@ -84,18 +84,11 @@ public enum RequestShape {
             if (shape != null) {
                 json.inside(name).forEach(shape::check);
             } else if (notHere.contains(word)) {
-                refuseIf(json.asksFor(name) && !isHabit(word, json), word + " is not supported by this broker");
+                refuseIf(json.asksFor(name), word + " is not supported by this broker");
             } else {
                 refuseIf(!known.contains(word), "json: unknown field \"" + name + "\"");
             }
         }
-    }
-
-    /// nats-py allows a time to live in every bucket that it makes, wanted or not. A message that asks for one is
-    /// refused
-    /// by itself.
-    private static boolean isHabit(String word, RequestBody json) {
-        return word.equals("allow_msg_ttl") && json.string("name").startsWith("KV_");
     }
 
     private static void refuseIf(boolean condition, String text) {

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.stream.StreamConfig.Republish;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.stream.StreamConfig.Storage;
 import dev.stationmaster.engine.stream.StreamConfig.Transform;
+import dev.stationmaster.engine.stream.StreamFeatures;
 import dev.stationmaster.engine.stream.StreamSource;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,8 @@ public final class StreamConfigJson {
         long maxAge = json.number("max_age", 0);
         long window = json.number("duplicate_window", 0);
         boolean sealed = json.flag("sealed");
+        StreamFeatures features = features(json);
+        boolean impliedRollup = features.requiresRollup() && !json.flag("allow_rollup_hdrs");
         return new StreamConfig(
                 name,
                 json.string("description"),
@@ -61,8 +64,8 @@ public final class StreamConfigJson {
                 json.flag("allow_direct"),
                 sealed,
                 sealed || json.flag("deny_delete"),
-                sealed || json.flag("deny_purge"),
-                !sealed && json.flag("allow_rollup_hdrs"),
+                sealed || (json.flag("deny_purge") && !impliedRollup),
+                !sealed && (json.flag("allow_rollup_hdrs") || impliedRollup),
                 republish(json),
                 transform(json),
                 mirror,
@@ -72,7 +75,18 @@ public final class StreamConfigJson {
                 consumerLimits(json),
                 json.texts("metadata"),
                 0,
-                false);
+                false,
+                features);
+    }
+
+    private static StreamFeatures features(RequestBody json) {
+        long markerTtl = json.number("subject_delete_marker_ttl", 0);
+        return new StreamFeatures(
+                json.flag("allow_msg_ttl") || markerTtl > 0,
+                markerTtl,
+                json.flag("allow_msg_schedules"),
+                json.flag("allow_atomic"),
+                json.flag("allow_msg_counter"));
     }
 
     private static Discard discard(RequestBody json) {
@@ -165,11 +179,20 @@ public final class StreamConfigJson {
                 limits, "inactive_threshold", config.consumerLimits().inactiveThresholdNanos());
         ConsumerConfigJson.number(
                 limits, "max_ack_pending", config.consumerLimits().maxAckPending());
+        writeFeatures(json, config.features());
         if (!config.metadata().isEmpty()) {
             ObjectNode metadata = json.putObject("metadata");
             config.metadata().forEach(metadata::put);
         }
         return json;
+    }
+
+    private static void writeFeatures(ObjectNode json, StreamFeatures features) {
+        json.put("allow_msg_ttl", features.messageTtl());
+        ConsumerConfigJson.number(json, "subject_delete_marker_ttl", features.deleteMarkerTtlNanos());
+        ConsumerConfigJson.flag(json, "allow_msg_counter", features.counter());
+        ConsumerConfigJson.flag(json, "allow_atomic", features.atomic());
+        ConsumerConfigJson.flag(json, "allow_msg_schedules", features.schedules());
     }
 
     private static void writePlacement(ObjectNode json, @Nullable Placement placement) {

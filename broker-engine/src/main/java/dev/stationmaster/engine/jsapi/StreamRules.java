@@ -67,6 +67,7 @@ final class StreamRules {
                 !letters.equals(StreamConfig.KEEP),
                 "stream metadata '" + StreamConfig.DEAD_LETTERS + "' can only be '" + StreamConfig.KEEP + "', not '"
                         + letters + "'");
+        FeatureRules.check(config);
         FlowRules.checkMirror(config);
         FlowRules.checkSources(config);
         checkSubjects(config);
@@ -149,6 +150,9 @@ final class StreamRules {
             throw new ApiRefusal(JetStreamErrors.STREAM_MIRROR_CONFIGURATION_CAN_NOT_BE_UPDATED);
         }
         refuseIf(before.denyPurge() && !after.denyPurge(), "stream configuration update can not cancel deny purge");
+        before.features().updateProblem(after.features()).ifPresent(error -> {
+            throw new ApiRefusal(error);
+        });
     }
 
     static void refuseIf(boolean condition, String text) {

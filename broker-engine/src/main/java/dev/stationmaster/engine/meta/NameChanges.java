@@ -9,6 +9,7 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.engine.stream.StreamFeatures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -98,6 +99,9 @@ public final class NameChanges implements MetaClient {
 
     @Override
     public CompletableFuture<Result<StreamRef>> createStream(StreamConfig config) {
+        if (lacksLevel(config)) {
+            return failed(levelRefusal(config));
+        }
         Placement placement = placements.get();
         if (!placement.allows(config.replicas())) {
             return failed(placement.refusal(config.replicas()));
@@ -111,12 +115,23 @@ public final class NameChanges implements MetaClient {
                 .thenApply(NameChanges::stream));
     }
 
+    private boolean lacksLevel(StreamConfig config) {
+        return config.features().any() && !features.allows(StreamFeatures.FEATURE_LEVEL);
+    }
+
+    private JetStreamError levelRefusal(StreamConfig config) {
+        return features.refusal("a stream with " + config.features().names(), StreamFeatures.FEATURE_LEVEL);
+    }
+
     private CompletableFuture<List<String>> candidates(Placement placement, int replicas, int streams) {
         return choice.choose(placement.candidates(replicas, groups), streams);
     }
 
     @Override
     public CompletableFuture<Result<StreamRef>> restoreStream(StreamConfig config) {
+        if (lacksLevel(config)) {
+            return failed(levelRefusal(config));
+        }
         Placement placement = placements.get();
         if (!placement.allows(config.replicas())) {
             return failed(placement.refusal(config.replicas()));
@@ -188,6 +203,9 @@ public final class NameChanges implements MetaClient {
 
     @Override
     public CompletableFuture<Result<StreamRef>> updateStream(StreamConfig config) {
+        if (lacksLevel(config)) {
+            return failed(levelRefusal(config));
+        }
         long token = ThreadLocalRandom.current().nextLong();
         ChangeSteps steps = steps(patience.streams());
         MetaCommand begin = new MetaCommand.BeginUpdate(config, token);

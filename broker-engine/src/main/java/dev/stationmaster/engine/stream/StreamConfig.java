@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.stream;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// With [#mirror] the stream is a read-only copy of another one; from each of the [#sources] it takes a copy of every
 /// message beside what is published to it.
 ///
-/// The last two are ours and never shown in `STREAM.INFO`: with interest retention, how long to hold messages while no
+/// Two settings are ours and never shown in `STREAM.INFO`: with interest retention, how long to hold messages while no
 /// consumer exists, and whether an exhausted message counts as acknowledged.
 public record StreamConfig(
         String name,
@@ -45,7 +47,8 @@ public record StreamConfig(
         ConsumerLimits consumerLimits,
         Map<String, String> metadata,
         long holdWithoutConsumersNanos,
-        boolean exhaustedCountsAsAcked) {
+        boolean exhaustedCountsAsAcked,
+        StreamFeatures features) {
 
     /// Key of the metadata by which a stream of a NATS client has dead letters, and the only value that it takes.
     public static final String DEAD_LETTERS = "stationmaster.dead-letters";
@@ -92,6 +95,124 @@ public record StreamConfig(
         sources = sources == null ? List.of() : List.copyOf(sources);
         consumerLimits = consumerLimits == null ? ConsumerLimits.NONE : consumerLimits;
         metadata = Map.copyOf(metadata);
+        features = features == null ? StreamFeatures.NONE : features;
+    }
+
+    /// A configuration without [StreamFeatures].
+    public StreamConfig(
+            String name,
+            String description,
+            List<String> subjects,
+            Retention retention,
+            int maxConsumers,
+            long maxMessages,
+            long maxBytes,
+            long maxAgeNanos,
+            long maxMessagesPerSubject,
+            int maxMessageSize,
+            Discard discard,
+            boolean discardNewPerSubject,
+            Storage storage,
+            int replicas,
+            boolean noAck,
+            long duplicateWindowNanos,
+            String compression,
+            long firstSequence,
+            boolean allowDirect,
+            boolean sealed,
+            boolean denyDelete,
+            boolean denyPurge,
+            boolean allowRollup,
+            @Nullable Republish republish,
+            @Nullable Transform transform,
+            @Nullable StreamSource mirror,
+            List<StreamSource> sources,
+            boolean mirrorDirect,
+            @Nullable Placement placement,
+            ConsumerLimits consumerLimits,
+            Map<String, String> metadata,
+            long holdWithoutConsumersNanos,
+            boolean exhaustedCountsAsAcked) {
+        this(
+                name,
+                description,
+                subjects,
+                retention,
+                maxConsumers,
+                maxMessages,
+                maxBytes,
+                maxAgeNanos,
+                maxMessagesPerSubject,
+                maxMessageSize,
+                discard,
+                discardNewPerSubject,
+                storage,
+                replicas,
+                noAck,
+                duplicateWindowNanos,
+                compression,
+                firstSequence,
+                allowDirect,
+                sealed,
+                denyDelete,
+                denyPurge,
+                allowRollup,
+                republish,
+                transform,
+                mirror,
+                sources,
+                mirrorDirect,
+                placement,
+                consumerLimits,
+                metadata,
+                holdWithoutConsumersNanos,
+                exhaustedCountsAsAcked,
+                StreamFeatures.NONE);
+    }
+
+    /// The meta group stores this record as JSON. A stream without features keeps the bytes of earlier releases.
+    @JsonProperty("features")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public @Nullable StreamFeatures featuresIfAny() {
+        return features.any() ? features : null;
+    }
+
+    public StreamConfig withFeatures(StreamFeatures newFeatures) {
+        return new StreamConfig(
+                name,
+                description,
+                subjects,
+                retention,
+                maxConsumers,
+                maxMessages,
+                maxBytes,
+                maxAgeNanos,
+                maxMessagesPerSubject,
+                maxMessageSize,
+                discard,
+                discardNewPerSubject,
+                storage,
+                replicas,
+                noAck,
+                duplicateWindowNanos,
+                compression,
+                firstSequence,
+                allowDirect,
+                sealed,
+                denyDelete,
+                denyPurge,
+                allowRollup,
+                republish,
+                transform,
+                mirror,
+                sources,
+                mirrorDirect,
+                placement,
+                consumerLimits,
+                metadata,
+                holdWithoutConsumersNanos,
+                exhaustedCountsAsAcked,
+                newFeatures);
     }
 
     /// A stream with JetStream's defaults: limits retention, no limits, file, one replica, two minutes of dedupe.
@@ -197,7 +318,8 @@ public record StreamConfig(
                 newLimits,
                 metadata,
                 holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked);
+                exhaustedCountsAsAcked,
+                features);
     }
 
     public StreamConfig withReplicas(int count) {
@@ -234,7 +356,8 @@ public record StreamConfig(
                 consumerLimits,
                 metadata,
                 holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked);
+                exhaustedCountsAsAcked,
+                features);
     }
 
     /// Whether what its consumers give up becomes a dead letter. Stations have a switch of their own for that.
@@ -277,7 +400,8 @@ public record StreamConfig(
                 consumerLimits,
                 metadata,
                 holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked);
+                exhaustedCountsAsAcked,
+                features);
     }
 
     /// What a stream begins with that is restored from an archive: closed to publishers, copying nothing.
@@ -315,6 +439,7 @@ public record StreamConfig(
                 consumerLimits,
                 metadata,
                 holdWithoutConsumersNanos,
-                exhaustedCountsAsAcked);
+                exhaustedCountsAsAcked,
+                features);
     }
 }

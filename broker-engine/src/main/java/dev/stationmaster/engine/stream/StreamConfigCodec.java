@@ -12,14 +12,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Bytes of a [StreamConfig], the same in commands and images: a version, then the fields in order. Version 1 ends
-/// before transform, mirror, sources, placement and consumer limits.
+/// before transform, mirror, sources, placement and consumer limits. Version 3 adds
+/// [StreamFeatures] and is written only if one is on.
 public final class StreamConfigCodec {
-    private static final int VERSION = 2;
+    private static final int VERSION_WITHOUT_FEATURES = 2;
+    private static final int VERSION = 3;
 
     private StreamConfigCodec() {}
 
     public static void write(DataOutput out, StreamConfig config) throws IOException {
-        out.writeByte(VERSION);
+        boolean hasFeatures = config.features().any();
+        out.writeByte(hasFeatures ? VERSION : VERSION_WITHOUT_FEATURES);
         Fields.writeText(out, config.name());
         Fields.writeText(out, config.description());
         Fields.writeTexts(out, config.subjects());
@@ -48,12 +51,16 @@ public final class StreamConfigCodec {
         Fields.writeLimit(out, config.holdWithoutConsumersNanos());
         out.writeBoolean(config.exhaustedCountsAsAcked());
         StreamFlowCodec.write(out, config);
+        if (hasFeatures) {
+            config.features().write(out);
+        }
     }
 
     public static StreamConfig read(DataInput in) throws IOException {
         int version = Fields.readVersion(in, VERSION, "a stream configuration");
         StreamConfig first = readFirst(in);
-        return version == 1 ? first : first.with(StreamFlowCodec.read(in));
+        StreamConfig config = version == 1 ? first : first.with(StreamFlowCodec.read(in));
+        return version == VERSION ? config.withFeatures(StreamFeatures.read(in)) : config;
     }
 
     private static StreamConfig readFirst(DataInput in) throws IOException {

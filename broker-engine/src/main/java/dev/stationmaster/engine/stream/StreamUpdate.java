@@ -41,7 +41,7 @@ final class StreamUpdate {
         if (old.replicas() != next.replicas()) {
             return Optional.of(JetStreamErrors.REPLICAS_CONFIGURATION_CAN_NOT_BE_UPDATED);
         }
-        return Optional.empty();
+        return old.features().updateProblem(next.features());
     }
 
     /// The configuration as it takes effect: sealing ends expiry, deletes and roll-ups, and the private settings of
@@ -81,7 +81,8 @@ final class StreamUpdate {
                 next.consumerLimits(),
                 next.metadata(),
                 old.holdWithoutConsumersNanos(),
-                old.exhaustedCountsAsAcked());
+                old.exhaustedCountsAsAcked(),
+                next.features());
     }
 
     private static Optional<JetStreamError> refused(String why) {

@@ -72,11 +72,6 @@ class StrictRequestsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            'allow_msg_ttl':true                          | allow_msg_ttl
-            'subject_delete_marker_ttl':1000000000        | subject_delete_marker_ttl
-            'allow_msg_counter':true                      | allow_msg_counter
-            'allow_atomic':true                           | allow_atomic
-            'allow_msg_schedules':true                    | allow_msg_schedules
             'allow_batched':true                          | allow_batched
             'persist_mode':'async'                        | persist_mode
             'pedantic':true                               | pedantic
@@ -120,16 +115,27 @@ class StrictRequestsTest {
                 .contains("'name':'d'");
     }
 
-    /// nats-py 2.17 allows it in each; who uses it there is refused.
+    /// nats-py 2.17 sets it on every bucket, and earlier releases ignored it.
     @Test
-    void aBucketMayAllowTimesToLive() throws Exception {
+    void bucketWithoutMessageTtlCanBeCreatedAgainWithIt() throws Exception {
+        ask("STREAM.CREATE.KV_b", "{'name':'KV_b','subjects':['$KV.b.>']}");
         assertThat(ask("STREAM.CREATE.KV_b", "{'name':'KV_b','subjects':['$KV.b.>'],'allow_msg_ttl':true}"))
-                .contains("did_create");
-        NatsMessage brief = NatsMessage.builder()
-                .subject("$KV.b.a")
-                .headers(new Headers().add("Nats-TTL", "5"))
-                .build();
-        assertThat(text(connection.request(brief, PATIENCE))).contains("10166");
+                .contains("'allow_msg_ttl':false");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'subject_delete_marker_ttl':1000000000,'deny_purge':true | 'deny_purge':false,'allow_rollup_hdrs':true
+            'subject_delete_marker_ttl':5                            | at least 1 second
+            'allow_msg_schedules':true,'allow_atomic':true           | 'allow_atomic':true,'allow_msg_schedules':true
+            'allow_msg_schedules':true,'discard':'new'               | cannot use discard new
+            'allow_msg_schedules':true,'sources':[{'name':'S'}]      | 10187
+            'allow_msg_counter':true,'allow_msg_ttl':true            | cannot use message TTLs
+            """)
+    void streamFeaturesAreValidated(String settings, String expected) throws Exception {
+        String response = ask("STREAM.CREATE.F", "{'name':'F'," + settings + "}");
+        ask("STREAM.DELETE.F", "");
+        assertThat(response).contains(expected);
     }
 
     @ParameterizedTest

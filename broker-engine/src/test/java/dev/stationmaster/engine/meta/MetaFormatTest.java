@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.image.UnsupportedFormatException;
+import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.engine.stream.StreamFeatures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -40,6 +42,16 @@ class MetaFormatTest {
         assertThat(MetaCodec.decode(stored.getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(
                         new MetaCommand.RestoreSchemaTerms(7, List.of(new SchemaTerm("invoice", "json", 2, -3, 4, 5))));
+    }
+
+    @Test
+    void streamFeaturesAreStoredOnlyIfOneIsOn() {
+        StreamConfig plain = StreamConfig.of("s", List.of("s"));
+        assertThat(MetaCodec.JSON.writeValueAsString(plain)).doesNotContain("features");
+        for (StreamConfig config : List.of(plain, plain.withFeatures(new StreamFeatures(true, 5, true, false, true)))) {
+            MetaCommand update = new MetaCommand.BeginUpdate(config, 1);
+            assertThat(MetaCodec.decode(MetaCodec.encode(update))).isEqualTo(update);
+        }
     }
 
     @Test

@@ -82,6 +82,19 @@ class StreamConfigCodecTest {
     }
 
     @Test
+    void featuresFollowTheBytesOfVersionTwo() throws IOException {
+        byte[] plain = bytes(full());
+        byte[] stored = Arrays.copyOf(plain, plain.length + 5);
+        System.arraycopy(new byte[] {1, 9, 0, 1, 0}, 0, stored, plain.length, 5);
+        stored[0] = 3;
+        StreamConfig config = full().withFeatures(new StreamFeatures(true, 9, false, true, false));
+
+        assertThat(plain).startsWith(2);
+        assertThat(bytes(config)).isEqualTo(stored);
+        assertThat(read(stored)).isEqualTo(config);
+    }
+
+    @Test
     void readsWhatTheFirstVersionWrote() throws IOException {
         StreamConfig config = StreamConfig.of("s", List.of("s.>"));
         byte[] bytes = bytes(config);
