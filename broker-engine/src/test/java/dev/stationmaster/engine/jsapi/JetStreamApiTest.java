@@ -41,7 +41,7 @@ class JetStreamApiTest {
                         + "\"max_msg_size\":-1,\"discard\":\"old\",\"storage\":\"file\",\"num_replicas\":1,"
                         + "\"duplicate_window\":120000000000,\"compression\":\"none\",\"allow_direct\":false,"
                         + "\"mirror_direct\":false,\"sealed\":false,\"deny_delete\":false,\"deny_purge\":false,"
-                        + "\"allow_rollup_hdrs\":false,\"consumer_limits\":{}}");
+                        + "\"allow_rollup_hdrs\":false,\"consumer_limits\":{},\"allow_msg_ttl\":false}");
         assertThat(answer.get("state").toString())
                 .isEqualTo("{\"messages\":0,\"bytes\":0,\"first_seq\":0,\"first_ts\":\"0001-01-01T00:00:00Z\","
                         + "\"last_seq\":0,\"last_ts\":\"0001-01-01T00:00:00Z\",\"consumer_count\":0}");
