@@ -30,7 +30,7 @@ public final class NatsServer {
             arguments = Standby.await();
         }
         if (List.of(arguments).contains("--version") || List.of(arguments).contains("-v")) {
-            System.out.println("nats-server: v2.10.7");
+            System.out.println("nats-server: v2.14.0");
             return;
         }
         NatsServer server = new NatsServer();

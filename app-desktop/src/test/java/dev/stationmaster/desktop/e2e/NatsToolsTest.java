@@ -82,7 +82,7 @@ class NatsToolsTest {
                     .collect(Collectors.joining());
             assertThat(screens)
                     .as(key)
-                    .contains("NATS server version 2.10.7", "memphis-0", "java")
+                    .contains("NATS server version 2.14.0", "memphis-0", "java")
                     .doesNotContainIgnoringCase("error");
         }
     }

@@ -208,6 +208,7 @@ public final class JetStreamErrors {
     public static final JetStreamError STREAM_TRANSFORM_SOURCE =
             new JetStreamError(400, 10155, "stream transform source: {err}");
     public static final JetStreamError STREAM_TRANSFORM = new JetStreamError(400, 10156, "stream transform: {err}");
+    public static final JetStreamError PEDANTIC_MODE = new JetStreamError(400, 10157, "pedantic mode");
     public static final JetStreamError INVALID_PER_MESSAGE_TTL =
             new JetStreamError(400, 10165, "invalid per-message TTL");
     public static final JetStreamError PER_MESSAGE_TTL_IS_DISABLED =

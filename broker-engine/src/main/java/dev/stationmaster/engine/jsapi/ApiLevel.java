@@ -1,14 +1,11 @@
 package dev.stationmaster.engine.jsapi;
 
 import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.protocol.ServerInfo;
 import org.jspecify.annotations.Nullable;
 
-/// How much of JetStream's API is here, as nats-server counts it since 2.11: clients may say in a header which level
-/// they
-/// rely on. Nothing of what the levels above 0 stand for is here.
+/// Checks the header in which a client states the JetStream API level that its request needs (ADR-44).
 public final class ApiLevel {
-    public static final int HERE = 0;
-
     private static final String REQUIRED = "Nats-Required-Api-Level";
 
     private ApiLevel() {}
@@ -20,7 +17,7 @@ public final class ApiLevel {
             return false;
         }
         try {
-            return Integer.parseInt(required) > HERE;
+            return Integer.parseInt(required) > ServerInfo.API_LEVEL;
         } catch (NumberFormatException e) {
             return true;
         }

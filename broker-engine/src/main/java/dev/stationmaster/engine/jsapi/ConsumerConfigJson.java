@@ -3,6 +3,7 @@ package dev.stationmaster.engine.jsapi;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerConfig.DeliverPolicy;
+import dev.stationmaster.engine.error.JetStreamErrors;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,6 +45,10 @@ public final class ConsumerConfigJson {
         draft.deliverPolicy = json.choice("deliver_policy", DeliverPolicy.ALL, DELIVER);
         draft.startSequence = json.unsigned("opt_start_seq");
         draft.startTimeNanos = json.time("opt_start_time");
+        if (json.string("ack_policy").equals("flow_control")) {
+            throw new ApiRefusal(
+                    JetStreamErrors.INVALID_JSON.about("ack_policy flow_control is not supported by this broker"));
+        }
         draft.ackPolicy = AckPolicy.valueOf(json.word("ack_policy", "none", ACK).toUpperCase(Locale.ROOT));
         draft.ackWaitNanos = json.number("ack_wait", 0);
         draft.maxDeliver = json.clamped("max_deliver");
@@ -67,7 +72,7 @@ public final class ConsumerConfigJson {
         draft.replicas = json.count("num_replicas", 0);
         draft.memoryStorage = json.flag("mem_storage");
         draft.direct = json.flag("direct");
-        draft.metadata = json.texts("metadata");
+        draft.metadata = ApiMetadata.read(json);
         long pauseUntilNanos = json.time("pause_until");
         if (pauseUntilNanos != 0) {
             draft.pauseUntil(pauseUntilNanos);

@@ -15,7 +15,7 @@ public final class ConsumerDraft {
     /// The latest end of a pause that [ConsumerConfig#pausedUntilNanos] reads back.
     private static final long PAUSE_NANOS_MAX = 8_999_999_999_999_000_000L;
 
-    private static final long ACK_WAIT_NANOS = 30_000_000_000L;
+    static final long ACK_WAIT_NANOS = 30_000_000_000L;
     private static final long INACTIVE_NANOS = 5_000_000_000L;
     private static final int MAX_WAITING = 512;
     public static final int MAX_ACK_PENDING = 1000;

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.auth.AccountLimits;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.protocol.ServerInfo;
 import dev.stationmaster.engine.replication.GroupId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -92,7 +93,10 @@ final class GatherCalls {
                 .put("storage_max_stream_bytes", limits.storageStream())
                 .put("max_bytes_required", limits.bytesRequired());
         ConsumerConfigJson.text(answer, "domain", domain);
-        answer.putObject("api").put("total", calls).put("errors", errors + sums.getOrDefault("errors", 0L));
+        answer.putObject("api")
+                .put("level", ServerInfo.API_LEVEL)
+                .put("total", calls)
+                .put("errors", errors + sums.getOrDefault("errors", 0L));
         return answer;
     }
 

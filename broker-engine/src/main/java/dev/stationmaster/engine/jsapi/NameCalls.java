@@ -109,7 +109,11 @@ final class NameCalls {
 
     /// Goes on with the configuration once the streams that it copies have been looked at.
     private void whenChecked(StreamConfig config, String kind, Message request, Consumer<StreamConfig> next) {
-        origins.check(config).whenComplete((checked, failure) -> {
+        CompletableFuture<StreamConfig> effective = origins.check(config).thenApply(checked -> {
+            PedanticRules.checkStream(RequestBody.parse(request.payload()), checked);
+            return checked;
+        });
+        effective.whenComplete((checked, failure) -> {
             if (failure == null) {
                 next.accept(checked);
             } else {

@@ -29,8 +29,9 @@ public enum RequestShape {
                     + " max_msg_size discard discard_new_per_subject storage num_replicas no_ack duplicate_window"
                     + " placement mirror sources compression first_seq subject_transform republish allow_direct"
                     + " mirror_direct sealed deny_delete deny_purge allow_rollup_hdrs consumer_limits metadata"
-                    + " allow_msg_ttl subject_delete_marker_ttl allow_msg_counter allow_atomic allow_msg_schedules",
-            "persist_mode allow_batched pedantic template_owner",
+                    + " allow_msg_ttl subject_delete_marker_ttl allow_msg_counter allow_atomic allow_msg_schedules"
+                    + " pedantic",
+            "persist_mode allow_batched template_owner",
             Map.of(
                     "placement", PLACEMENT,
                     "mirror", SOURCE,
@@ -58,7 +59,7 @@ public enum RequestShape {
                     + " pause_until",
             "sourcing priority_groups priority_policy priority_timeout",
             Map.of()),
-    CONSUMER_CREATE("stream_name config action", "pedantic", Map.of("config", CONSUMER));
+    CONSUMER_CREATE("stream_name config action pedantic", "", Map.of("config", CONSUMER));
 
     private final Set<String> known;
     private final Set<String> notHere;

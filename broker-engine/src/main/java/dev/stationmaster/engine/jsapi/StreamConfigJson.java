@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Stream configurations as JSON, with JetStream's names and defaults.
 public final class StreamConfigJson {
-    private static final long DUPLICATE_WINDOW_NANOS = 120_000_000_000L;
+    static final long DUPLICATE_WINDOW_NANOS = 120_000_000_000L;
     private static final Map<String, Retention> RETENTION =
             Map.of("limits", Retention.LIMITS, "interest", Retention.INTEREST, "workqueue", Retention.WORK_QUEUE);
 
@@ -73,7 +73,7 @@ public final class StreamConfigJson {
                 json.flag("mirror_direct"),
                 placement(json),
                 consumerLimits(json),
-                json.texts("metadata"),
+                ApiMetadata.read(json),
                 0,
                 false,
                 features);

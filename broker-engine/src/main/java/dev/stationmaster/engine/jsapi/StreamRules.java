@@ -146,6 +146,10 @@ final class StreamRules {
         refuseIf(
                 before.denyDelete() && !after.denyDelete(),
                 "stream configuration update can not cancel deny message deletes");
+        if (before.mirror() != null && after.mirror() == null) {
+            throw new ApiRefusal(JetStreamErrors.STREAM_MIRROR_CONFIGURATION_CAN_NOT_BE_UPDATED.about(
+                    "promoting a mirror is not supported by this broker"));
+        }
         if (!Objects.equals(before.mirror(), after.mirror())) {
             throw new ApiRefusal(JetStreamErrors.STREAM_MIRROR_CONFIGURATION_CAN_NOT_BE_UPDATED);
         }

@@ -18,6 +18,7 @@ import dev.stationmaster.engine.jsapi.ApiSubject;
 import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.jsapi.ConsumerRequest;
 import dev.stationmaster.engine.jsapi.ConsumerRules;
+import dev.stationmaster.engine.jsapi.PedanticRules;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
@@ -114,6 +115,7 @@ final class ConsumerCalls {
         if (draft.name.isEmpty()) {
             draft.name = generatedName();
         }
+        PedanticRules.checkConsumer(message.payload(), config);
         ConsumerRules.check(draft, config);
         if (draft.direct) {
             requireIdentity(stream, message);

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.delivery.PushDelivery;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.jsapi.Answers;
+import dev.stationmaster.engine.jsapi.ApiMetadata;
 import dev.stationmaster.engine.jsapi.ApiTimes;
 import dev.stationmaster.engine.jsapi.ConsumerConfigJson;
 import dev.stationmaster.engine.jsapi.StreamConfigJson;
@@ -46,7 +47,10 @@ final class InfoAnswers {
         PartitionView partition = desk.partition();
         int replicas =
                 cluster.plannedReplicas(partition.streamId(), partition.config().replicas());
-        json.set("config", StreamConfigJson.write(partition.config().withReplicas(replicas)));
+        json.set(
+                "config",
+                ApiMetadata.addToStream(
+                        StreamConfigJson.write(partition.config().withReplicas(replicas))));
         json.put("created", ApiTimes.format(partition.createdNanos()));
         json.set("state", state(desk, details));
         if (!domain.isEmpty()) {
@@ -154,7 +158,7 @@ final class InfoAnswers {
         json.put("stream_name", desk.partition().config().name());
         json.put("name", desk.name());
         json.put("created", ApiTimes.format(desk.createdNanos()));
-        json.set("config", ConsumerConfigJson.write(desk.config()));
+        json.set("config", ApiMetadata.addToConsumer(ConsumerConfigJson.write(desk.config())));
         json.set("delivered", sequences(state.deliveredConsumer(), state.deliveredStream(), desk.lastDeliveredNanos()));
         json.set("ack_floor", sequences(state.ackFloorConsumer(), state.ackFloorStream(), desk.lastAckedNanos()));
         json.put("num_ack_pending", state.ackPending());

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.leaf;
 
+import dev.stationmaster.engine.protocol.ServerInfo;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -10,7 +11,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param domain of JetStream, `""` for none
 record LeafWords(String serverId, String serverName, String domain, boolean jetstream, int maxPayload) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final String VERSION = "2.10.7";
 
     /// What the accepting side says first, and again with the account when the other has logged in.
     ///
@@ -19,7 +19,7 @@ record LeafWords(String serverId, String serverName, String domain, boolean jets
         ObjectNode info = JSON.createObjectNode()
                 .put("server_id", serverId)
                 .put("server_name", serverName)
-                .put("version", VERSION)
+                .put("version", ServerInfo.NATS_VERSION)
                 .put("proto", 1)
                 .put("git_commit", "stationmaster")
                 .put("go", "java" + Runtime.version().feature())
@@ -28,6 +28,7 @@ record LeafWords(String serverId, String serverName, String domain, boolean jets
                 .put("headers", true)
                 .put("auth_required", true)
                 .put("max_payload", maxPayload)
+                .put("api_lvl", ServerInfo.API_LEVEL)
                 .put("client_id", number)
                 .put("info_on_connect", true);
         info.putArray("leafnode_urls").add(host + ":" + port);
@@ -48,7 +49,7 @@ record LeafWords(String serverId, String serverName, String domain, boolean jets
 
     byte[] connect(LeafSettings.Address to, LeafSettings.Remote remote) {
         ObjectNode connect = JSON.createObjectNode()
-                .put("version", VERSION)
+                .put("version", ServerInfo.NATS_VERSION)
                 .put("tls_required", false)
                 .put("server_id", serverId)
                 .put("name", serverName)

@@ -228,7 +228,7 @@ public final class ClientServer implements AutoCloseable {
         return new ServerInfo(
                 settings.serverId(),
                 settings.serverName(),
-                "2.10.7",
+                ServerInfo.NATS_VERSION,
                 host,
                 port,
                 services.limits().payloadBytesMax(),

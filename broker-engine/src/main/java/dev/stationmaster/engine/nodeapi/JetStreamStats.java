@@ -1,7 +1,7 @@
 package dev.stationmaster.engine.nodeapi;
 
-import dev.stationmaster.engine.jsapi.ApiLevel;
 import dev.stationmaster.engine.partition.ReplicaUsage;
+import dev.stationmaster.engine.protocol.ServerInfo;
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -38,7 +38,10 @@ record JetStreamStats(Optional<ReplicaUsage> usage, int accounts, long haAssets,
                 .put("reserved_memory", used.reservedMemoryBytes())
                 .put("reserved_storage", used.reservedFileBytes()));
         json.put("accounts", accounts).put("ha_assets", haAssets);
-        json.putObject("api").put("level", ApiLevel.HERE).put("total", apiCalls).put("errors", apiErrors);
+        json.putObject("api")
+                .put("level", ServerInfo.API_LEVEL)
+                .put("total", apiCalls)
+                .put("errors", apiErrors);
         return json;
     }
 }

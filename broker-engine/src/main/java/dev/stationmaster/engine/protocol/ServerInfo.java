@@ -31,6 +31,12 @@ public record ServerInfo(
         List<String> webSocketUrls,
         boolean lameDuck) {
 
+    /// The nats-server release whose API is served. From 2.15 on, clients would expect the calls of level 5.
+    public static final String NATS_VERSION = "2.14.0";
+
+    /// The JetStream API level of that release (ADR-44).
+    public static final int API_LEVEL = 4;
+
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     public ServerInfo {
@@ -58,6 +64,7 @@ public record ServerInfo(
         putIf(json, "tls_available", tlsAvailable);
         json.put("max_payload", maxPayload);
         putIf(json, "jetstream", jetstream);
+        json.put("api_lvl", API_LEVEL);
         json.put("client_id", clientId);
         json.put("client_ip", clientIp);
         json.put("connection_id", connectionId);

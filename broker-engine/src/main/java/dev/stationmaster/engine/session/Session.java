@@ -7,7 +7,6 @@ import dev.stationmaster.engine.auth.Permissions;
 import dev.stationmaster.engine.auth.SubjectSpace;
 import dev.stationmaster.engine.auth.Verdict;
 import dev.stationmaster.engine.message.ClientIdentity;
-import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.protocol.ClientOp;
 import dev.stationmaster.engine.protocol.ClientOpDecoder;
@@ -20,9 +19,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +35,6 @@ import org.slf4j.LoggerFactory;
 /// Confined to the connection's event loop, except [#send] and what deliverers ask, which are thread-safe.
 public final class Session {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
-    private static final Set<String> ONLY_TRACED = Set.of("1", "true", "on");
     private static final String REVOKED = "User Authentication Revoked";
 
     private enum Stage {
@@ -358,20 +354,21 @@ public final class Session {
             error("Permissions Violation for Publish to \"" + message.subject() + "\"");
         } else if (message.hasReply() && !access.mayRequestReplyOn(message.reply())) {
             error("Permissions Violation for Publish with Reply of \"" + message.reply() + "\"");
-        } else if (isOnlyTraced(message.headers())) {
-            okIfVerbose();
         } else {
             okIfVerbose();
-            services.router().publish(access.routed(message), identity);
+            route(message);
         }
     }
 
-    /// Whether the client wants to know the way that a message would take, and sends none. Nobody here tells it the
-    /// way,
-    /// but nobody must take the message for a real one either.
-    private static boolean isOnlyTraced(byte[] headers) {
-        @Nullable String only = headers.length == 0 ? null : HeaderBlock.value(headers, "Nats-Trace-Only");
-        return only != null && ONLY_TRACED.contains(only.toLowerCase(Locale.ROOT));
+    private void route(Message message) {
+        if (!TraceRequests.isTraceOnly(message.headers())) {
+            services.router().publish(access.routed(message), identity);
+        }
+        // Internal clients forward the headers of other users, who must not gain their permissions.
+        @Nullable Message refusal = identity.internal() ? null : TraceRequests.refusal(message.headers());
+        if (refusal != null && access.mayPublish(refusal.subject(), false)) {
+            services.router().publish(access.routed(refusal), identity);
+        }
     }
 
     private void onPing() {

@@ -74,7 +74,6 @@ class StrictRequestsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'allow_batched':true                          | allow_batched
             'persist_mode':'async'                        | persist_mode
-            'pedantic':true                               | pedantic
             """)
     void aStreamsSettingThatIsNotHereIsRefusedWhenItAsksForSomething(String setting, String name) throws Exception {
         assertThat(ask("STREAM.CREATE.X", "{'name':'X'," + setting + "}"))
@@ -139,7 +138,7 @@ class StrictRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 10185", "x, 10185", "0, ''"})
+    @CsvSource({"5, 10185", "x, 10185", "4, ''"})
     void aHigherLevelOfTheApiIsRefused(String level, String error) throws Exception {
         NatsMessage request = NatsMessage.builder()
                 .subject("$JS.API.STREAM.INFO.S")

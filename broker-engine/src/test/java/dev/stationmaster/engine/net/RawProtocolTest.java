@@ -40,7 +40,12 @@ class RawProtocolTest {
         try (RawClient client = broker.raw()) {
             assertThat(client.line())
                     .startsWith("INFO {")
-                    .contains("\"server_id\":\"NTEST\"", "\"version\":\"2.10.7\"", "\"proto\":1", "\"headers\":true")
+                    .contains(
+                            "\"server_id\":\"NTEST\"",
+                            "\"version\":\"2.14.0\"",
+                            "\"api_lvl\":4",
+                            "\"proto\":1",
+                            "\"headers\":true")
                     .contains("\"max_payload\":1048576", "\"jetstream\":true", "\"client_ip\":\"127.0.0.1\"")
                     .contains("\"connection_id\":\"\"")
                     .doesNotContain("auth_required", "tls", "connect_urls");
