@@ -28,6 +28,12 @@ const hasSchema = (attached) => (c) => async () => ((await c.settings()).schema 
 const schema = (c) => ({ name: c.name, type: "json", schema_content: "{}", created_by_username: "root" });
 const withSchema = (c) => Promise.all([c.station(), c.must("$memphis_schema_creations", schema(c))]);
 const pending = (c) => c.group().then(() => c.pull(c.partition));
+const pinOf = async (c) => (await c.consumer()).priority_groups[0].pinned_client_id;
+const pinned = async (c) => {
+  await c.durable({ priority_groups: ["a"], priority_policy: "pinned_client", priority_timeout: 3_600e9 });
+  await c.root.request(`$JS.API.CONSUMER.MSG.NEXT.${c.name}.g`, JSON.stringify({ group: "a" }), { timeout: 60_000 });
+  await until("a pinned client", () => pinOf(c));
+};
 const givenUp = () => ({ partition: 1, cg_name: "g", seq: 1, error: "no" });
 const rootsInbox = (c) => `_INBOX.of-root-${c.name}.1`;
 /// The broker answers too: that it has stored the request, or that nobody listens.
@@ -119,6 +125,7 @@ const TRIALS = {
   "$JS.API.CONSUMER.DELETE": api("CONSUMER.DELETE", "durable", null, (c) => async () => (await c.consumer()).error?.code === 404, ".g"),
   "$JS.API.CONSUMER.PAUSE": api("CONSUMER.PAUSE", "durable", () => ({ pause_until: "2200-01-01T00:00:00Z" }), (c) => async () => (await c.consumer()).paused, ".g"),
   "$JS.API.CONSUMER.RESET": api("CONSUMER.RESET", "durable", () => ({ seq: 2 }), (c) => async () => (await c.consumer()).ack_floor.stream_seq, ".g"),
+  "$JS.API.CONSUMER.UNPIN": api("CONSUMER.UNPIN", pinned, () => ({ group: "a" }), (c) => async () => !(await pinOf(c)), ".g"),
   "$JS.API.CONSUMER.MSG.NEXT": api("CONSUMER.MSG.NEXT", "durable", () => "1", (c) => async () => (await c.consumer()).delivered.stream_seq, ".g"),
   "$JS.ACK": trial(pending, (c, message) => c.send(message.reply, "+ACK"), (c) => async () => (await c.consumer(c.partition)).ack_floor.stream_seq),
   "$SYS.REQ.USER.INFO": trial(null, (c) => c.send("$SYS.REQ.USER.INFO"), (c) => c.hears(`"user":"${c.login}"`)),

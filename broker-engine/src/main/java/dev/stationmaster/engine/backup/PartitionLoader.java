@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.backup;
 
 import dev.stationmaster.engine.consumer.ConsumerState;
+import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.FeatureLevel;
@@ -42,6 +43,7 @@ final class PartitionLoader {
     private final StreamRef stream;
     private final StreamConfig config;
     private final GroupClient groups;
+    private final FeatureLevel features;
     private final String source;
     private final Semaphore window = new Semaphore(IN_FLIGHT_KILOBYTES);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
@@ -50,6 +52,7 @@ final class PartitionLoader {
         this.stream = target.stream();
         this.config = target.config();
         this.groups = groups;
+        this.features = features;
         this.source = features.allows(IDS_FEATURE_LEVEL) ? OriginCopy.ARCHIVE_WITH_IDS : OriginCopy.ARCHIVE;
     }
 
@@ -120,6 +123,9 @@ final class PartitionLoader {
     /// @param missing includes messages that were removed during the backup, for which no ack could ever arrive
     private void loadConsumer(byte[] image, SequenceSet missing) throws IOException {
         ConsumerState state = ConsumerState.read(new DataInputStream(new ByteArrayInputStream(image)));
+        if (state.config().priority().isEnabled() && !features.allows(PriorityGroups.FEATURE_LEVEL)) {
+            require(new Outcome.Refused(features.refusal(PriorityGroups.FEATURE, PriorityGroups.FEATURE_LEVEL)));
+        }
         SequenceSet pending = new SequenceSet();
         state.forEachPending(pending::add);
         pending.forEach(sequence -> {

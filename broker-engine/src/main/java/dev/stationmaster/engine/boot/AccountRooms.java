@@ -268,7 +268,7 @@ final class AccountRooms implements AutoCloseable {
                 new RestoreCalls(
                         router,
                         directory,
-                        new StreamRestorer(router, names, groups, inquiries, events),
+                        new StreamRestorer(router, names, groups, inquiries, events, groups.features()),
                         config.directory().resolve("restore")),
                 new ApiAudit(router, events, config.serverName(), changes),
                 () -> !isAlone(),

@@ -48,7 +48,8 @@ public record ConsumerConfig(
         boolean memoryStorage,
         boolean direct,
         Map<String, String> metadata,
-        boolean ephemeral) {
+        boolean ephemeral,
+        PriorityGroups priority) {
 
     /// Key of the metadata that no client sees: who joined or left the consumer group last.
     public static final String MARK = "_sm.mark";
@@ -127,6 +128,7 @@ public record ConsumerConfig(
                 memoryStorage,
                 direct,
                 metadata,
-                ephemeral);
+                ephemeral,
+                priority);
     }
 }

@@ -9,14 +9,17 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Bytes of a [ConsumerConfig], the same in commands and images: a version, then the fields in order.
+/// Bytes of a [ConsumerConfig], the same in commands and images: a version, then the fields in order. Version 2
+/// adds [PriorityGroups] and is written only for a consumer that has them.
 public final class ConsumerConfigCodec {
-    private static final int VERSION = 1;
+    private static final int VERSION_WITHOUT_PRIORITY = 1;
+    static final int VERSION = 2;
 
     private ConsumerConfigCodec() {}
 
     public static void write(DataOutput out, ConsumerConfig config) throws IOException {
-        out.writeByte(VERSION);
+        boolean hasPriority = config.priority().isEnabled();
+        out.writeByte(hasPriority ? VERSION : VERSION_WITHOUT_PRIORITY);
         Fields.writeText(out, config.name());
         out.writeBoolean(config.durable());
         out.writeBoolean(config.named());
@@ -52,10 +55,13 @@ public final class ConsumerConfigCodec {
         out.writeBoolean(config.direct());
         Fields.writeMap(out, config.metadata());
         out.writeBoolean(config.ephemeral());
+        if (hasPriority) {
+            config.priority().write(out);
+        }
     }
 
     public static ConsumerConfig read(DataInput in) throws IOException {
-        Fields.requireVersion(in, VERSION, "consumer configuration");
+        int version = Fields.readVersion(in, VERSION, "consumer configuration");
         return new ConsumerConfig(
                 Fields.readText(in),
                 in.readBoolean(),
@@ -88,7 +94,8 @@ public final class ConsumerConfigCodec {
                 in.readBoolean(),
                 in.readBoolean(),
                 Fields.readMap(in),
-                in.readBoolean());
+                in.readBoolean(),
+                version == VERSION_WITHOUT_PRIORITY ? PriorityGroups.NONE : PriorityGroups.read(in));
     }
 
     private static List<Long> readCounts(DataInput in) throws IOException {

@@ -429,6 +429,11 @@ public final class ConsumerState {
         Fields.writeCount(out, floorConsumer);
     }
 
+    /// Whether storing this image needs [PriorityGroups#FEATURE_LEVEL].
+    public static boolean hasPriorityGroups(byte[] image) {
+        return image.length > 1 && image[1] == ConsumerConfigCodec.VERSION;
+    }
+
     public static ConsumerState read(DataInput in) throws IOException {
         Fields.requireVersion(in, VERSION, "consumer state");
         ConsumerConfig config = ConsumerConfigCodec.read(in);

@@ -85,6 +85,7 @@ public final class ConsumerUpdate {
                 config.memoryStorage(),
                 config.direct(),
                 config.metadata(),
-                config.ephemeral());
+                config.ephemeral(),
+                config.priority());
     }
 }

@@ -63,6 +63,29 @@ public final class Advisories {
         }
     }
 
+    void pinned(String stream, String consumer, String group, String pinId) {
+        String subject = ADVISORY + "CONSUMER.PINNED." + stream + "." + consumer;
+        if (events.isHeard(subject)) {
+            events.publish(
+                    subject,
+                    consumerEvent("advisory.v1.consumer_group_pinned", stream, consumer)
+                            .put("group", group)
+                            .put("pinned_id", pinId));
+        }
+    }
+
+    /// @param reason `admin` or `timeout`
+    void unpinned(String stream, String consumer, String group, String reason) {
+        String subject = ADVISORY + "CONSUMER.UNPINNED." + stream + "." + consumer;
+        if (events.isHeard(subject)) {
+            events.publish(
+                    subject,
+                    consumerEvent("advisory.v1.consumer_group_unpinned", stream, consumer)
+                            .put("group", group)
+                            .put("reason", reason));
+        }
+    }
+
     /// This node leads the stream from now on.
     public void streamLeader(String stream, String leader) {
         String subject = ADVISORY + "STREAM.LEADER_ELECTED." + stream;

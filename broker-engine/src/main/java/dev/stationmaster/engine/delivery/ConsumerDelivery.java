@@ -59,6 +59,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     private long lastActiveTicks;
     private boolean closed;
     private boolean retired;
+    private boolean restarting;
     private long pausedUntilNanos;
     /// How many messages had been removed from the stream when pending ones were last compared with it.
     private long removedSeen;
@@ -480,6 +481,16 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             recorder.close();
             then.run();
         });
+    }
+
+    /// As [#retire], but waiting pulls and the pin pass to the deliveries that follow the reset.
+    public final void retireForRestart(Runnable then) {
+        restarting = true;
+        retire(then);
+    }
+
+    final boolean isRestarting() {
+        return restarting;
     }
 
     /// A client gave its reason for giving a message up, with or just after the `+TERM`.

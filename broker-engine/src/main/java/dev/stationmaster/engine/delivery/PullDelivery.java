@@ -1,24 +1,32 @@
 package dev.stationmaster.engine.delivery;
 
+import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.PriorityGroups.Policy;
 import dev.stationmaster.engine.jsapi.GoDuration;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.StoredMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/// Serves pulls: first come, first served, in rotation while they want more. A pull whose inbox nobody listens to is
-/// dropped before a message is spent on it. Confined to the group loop.
+/// Serves pulls: first come, first served, in rotation while they want more, unless a priority policy selects among
+/// them. A pull whose inbox nobody listens to is dropped before a message is spent on it. Confined to the group loop.
 public final class PullDelivery extends ConsumerDelivery {
     /// A pull from another node may arrive a moment before that node's interest in its inbox does.
     private static final long GRACE_NANOS = 250_000_000;
 
     private static final long GRACE_RETRY_NANOS = 10_000_000;
 
+    private static final Comparator<WaitingPull> BY_RANK =
+            Comparator.comparingLong(pull -> pull.request.priority().rank());
+
     private final ArrayDeque<WaitingPull> waiting = new ArrayDeque<>();
     private List<Held> held = new ArrayList<>();
+    private ClientPin pin;
     private int noWaiters;
     private long nextPullDue = Long.MAX_VALUE;
 
@@ -27,6 +35,34 @@ public final class PullDelivery extends ConsumerDelivery {
 
     PullDelivery(StreamDelivery stream, Opening opening) {
         super(stream, opening);
+        this.pin = new ClientPin(stream, opening.config().name());
+    }
+
+    public ClientPin pin() {
+        return pin;
+    }
+
+    /// Ends the pin, so that the next message pins a waiting client.
+    public void unpin(String group) {
+        pin.release(group, "admin");
+        deliver();
+    }
+
+    @Override
+    public void configure(ConsumerConfig changed) {
+        if (changed.priority().policy() != Policy.PINNED_CLIENT) {
+            pin.clear();
+        }
+        super.configure(changed);
+    }
+
+    /// Takes over the waiting pulls and the pin of the same consumer before its reset.
+    void adopt(PullDelivery previous) {
+        waiting.addAll(previous.waiting);
+        previous.waiting.clear();
+        noWaiters = previous.noWaiters;
+        nextPullDue = previous.nextPullDue;
+        pin = previous.pin;
     }
 
     /// A client asks for messages; its inbox is the request's reply.
@@ -48,6 +84,9 @@ public final class PullDelivery extends ConsumerDelivery {
             router.deliver(inbox, withLeft(pull, StatusFrame.REQUEST_TIMEOUT));
             return;
         }
+        if (pin.isHeld() && pull.pinId.equals(pin.id())) {
+            pin.renew(config().priority().timeoutNanos());
+        }
         waiting.addLast(pull);
         noWaiters += request.noWait() ? 1 : 0;
         nextPullDue = Math.min(nextPullDue, pull.nextDue());
@@ -60,9 +99,6 @@ public final class PullDelivery extends ConsumerDelivery {
         int batchMax = config().maxBatch();
         long expiresMax = config().maxExpiresNanos();
         int bytesMax = config().maxBytes();
-        if (!request.refusal().isEmpty()) {
-            return request.refusal();
-        }
         if (request.heartbeatTooLarge()) {
             return StatusFrame.HEARTBEAT_TOO_LARGE;
         }
@@ -74,6 +110,13 @@ public final class PullDelivery extends ConsumerDelivery {
         }
         if (bytesMax > 0 && request.maxBytes() > bytesMax) {
             return "409 Exceeded MaxRequestMaxBytes of " + bytesMax;
+        }
+        String unsuitable = request.priority().refusal(config().priority());
+        if (!unsuitable.isEmpty()) {
+            return unsuitable;
+        }
+        if (pin.isHeld() && pin.isStale(request.priority().pinId())) {
+            return StatusFrame.PIN_MISMATCH;
         }
         if (waiting.size() >= waitingMax()) {
             dropStale(context.ticker());
@@ -90,6 +133,10 @@ public final class PullDelivery extends ConsumerDelivery {
 
     /// Whether the pulls before this one will take everything that is there.
     private boolean isSpokenFor() {
+        if (config().priority().isEnabled()) {
+            // Earlier pulls may be standing by, or rank behind this one.
+            return false;
+        }
         long wanted = 0;
         for (WaitingPull pull : waiting) {
             wanted += pull.left;
@@ -131,28 +178,85 @@ public final class PullDelivery extends ConsumerDelivery {
     /// Gives the message to the first pull that can take it.
     private boolean serve(StoredMessage message, long now) {
         Message frame = frame(message);
-        int bytes = frame.subject().length() + frame.reply().length() + frame.size();
-        boolean recordFirst = needsRecordFirst(message.sequence());
+        long sequence = message.sequence();
+        return switch (config().priority().policy()) {
+            case NONE -> serveInRotation(frame, sequence, now);
+            case OVERFLOW -> serveFirst(acceptingBacklog(sequence), frame, sequence, now) != null;
+            case PRIORITIZED -> serveFirst(waiting.stream().sorted(BY_RANK).toList(), frame, sequence, now) != null;
+            case PINNED_CLIENT -> servePinned(frame, sequence, now);
+        };
+    }
+
+    private boolean serveInRotation(Message frame, long sequence, long now) {
         for (int candidates = waiting.size(); candidates > 0; candidates--) {
-            WaitingPull pull = waiting.removeFirst();
-            if (pull.isExpired(now)) {
-                endWithPending(pull, StatusFrame.REQUEST_TIMEOUT);
-            } else if (pull.limitsBytes() && bytes > pull.bytesLeft) {
-                endWithPending(pull, StatusFrame.SIZE_EXCEEDS);
-            } else if (recordFirst ? router.hasInterest(pull.inbox) : router.deliver(pull.inbox, frame)) {
-                if (recordFirst) {
-                    // Before it is counted: that may end the pull, whose status must not overtake this message.
-                    pull.held++;
-                    held.add(new Held(pull, frame, message.sequence()));
-                }
-                count(pull, message.sequence(), bytes, now, !recordFirst);
+            if (offer(waiting.removeFirst(), frame, sequence, now)) {
                 return true;
-            } else if (now - pull.arrivedAt < GRACE_NANOS) {
-                waiting.addLast(pull);
-                nextPullDue = Math.min(nextPullDue, now + GRACE_RETRY_NANOS);
-            } else {
-                forget(pull);
             }
+        }
+        return false;
+    }
+
+    private List<WaitingPull> acceptingBacklog(long sequence) {
+        // The message at hand counts as pending, also if it is a redelivery.
+        long pending = undelivered() + (state.nextDeliveries(sequence) > 1 ? 1 : 0);
+        return waiting.stream()
+                .filter(pull -> pull.request.priority().acceptsBacklog(pending, state.ackPending()))
+                .toList();
+    }
+
+    /// Serves the pinned client. Without one, pins the first client that takes the message.
+    private boolean servePinned(Message frame, long sequence, long now) {
+        List<WaitingPull> eligible = new ArrayList<>();
+        for (Iterator<WaitingPull> pulls = waiting.iterator(); pulls.hasNext(); ) {
+            WaitingPull pull = pulls.next();
+            if (pin.isStale(pull.pinId)) {
+                pulls.remove();
+                endWithPending(pull, StatusFrame.WRONG_PIN);
+            } else if (pull.pinId.equals(pin.id())) {
+                eligible.add(pull);
+            }
+        }
+        String pinId = pin.idForDelivery();
+        WaitingPull served = serveFirst(eligible, ClientPin.withHeader(frame, pinId), sequence, now);
+        if (served != null && !pin.isHeld()) {
+            pin.assign(served, pinId, config().priority().timeoutNanos());
+        }
+        return served != null;
+    }
+
+    /// Returns the first of these waiting pulls that took the message, or null.
+    private @Nullable WaitingPull serveFirst(List<WaitingPull> eligible, Message frame, long sequence, long now) {
+        for (WaitingPull pull : eligible) {
+            if (waiting.remove(pull) && offer(pull, frame, sequence, now)) {
+                return pull;
+            }
+        }
+        return null;
+    }
+
+    /// Offers the message to a pull that was taken out of the queue, and queues the pull again unless it has ended.
+    ///
+    /// @return whether the pull took the message
+    private boolean offer(WaitingPull pull, Message frame, long sequence, long now) {
+        int bytes = frame.subject().length() + frame.reply().length() + frame.size();
+        boolean recordFirst = needsRecordFirst(sequence);
+        if (pull.isExpired(now)) {
+            endWithPending(pull, StatusFrame.REQUEST_TIMEOUT);
+        } else if (pull.limitsBytes() && bytes > pull.bytesLeft) {
+            endWithPending(pull, StatusFrame.SIZE_EXCEEDS);
+        } else if (recordFirst ? router.hasInterest(pull.inbox) : router.deliver(pull.inbox, frame)) {
+            if (recordFirst) {
+                // Before it is counted: that may end the pull, whose status must not overtake this message.
+                pull.held++;
+                held.add(new Held(pull, frame, sequence));
+            }
+            count(pull, sequence, bytes, now, !recordFirst);
+            return true;
+        } else if (now - pull.arrivedAt < GRACE_NANOS) {
+            waiting.addLast(pull);
+            nextPullDue = Math.min(nextPullDue, now + GRACE_RETRY_NANOS);
+        } else {
+            forget(pull);
         }
         return false;
     }
@@ -239,6 +343,7 @@ public final class PullDelivery extends ConsumerDelivery {
 
     @Override
     void onTick(long now) {
+        pin.expire(now);
         nextPullDue = Long.MAX_VALUE;
         for (Iterator<WaitingPull> pulls = waiting.iterator(); pulls.hasNext(); ) {
             WaitingPull pull = pulls.next();
@@ -268,7 +373,7 @@ public final class PullDelivery extends ConsumerDelivery {
 
     @Override
     long nextDue() {
-        return nextPullDue;
+        return Math.min(nextPullDue, pin.expiresAt());
     }
 
     @Override

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// @param maxBytes 0: no limit
 /// @param expiresNanos 0: never; -1: it has expired already
 /// @param heartbeatNanos 0: none
-/// @param refusal status for what it asks of a kind of consumer that is not here, `""` when it asks for none
-record PullRequest(int batch, long maxBytes, long expiresNanos, boolean noWait, long heartbeatNanos, String refusal) {
+record PullRequest(
+        int batch, long maxBytes, long expiresNanos, boolean noWait, long heartbeatNanos, PullPriority priority) {
     /// Reads JSON, a bare number or nothing.
     ///
     /// @return null when it is JSON that cannot be read
     static @Nullable PullRequest parse(byte[] payload) {
         String text = new String(payload, StandardCharsets.UTF_8).strip();
         if (!text.startsWith("{")) {
-            return new PullRequest(batch(text), 0, 0, false, 0, "");
+            return new PullRequest(batch(text), 0, 0, false, 0, PullPriority.NONE);
         }
         try {
             RequestBody body = RequestBody.parse(payload);
@@ -29,18 +29,10 @@ record PullRequest(int batch, long maxBytes, long expiresNanos, boolean noWait, 
                     Math.clamp(body.number("expires", 0), -1, Long.MAX_VALUE / 2),
                     body.flag("no_wait"),
                     Math.clamp(body.number("idle_heartbeat", 0), 0, Long.MAX_VALUE / 2),
-                    refusal(body));
+                    PullPriority.of(body));
         } catch (ApiRefusal e) {
             return null;
         }
-    }
-
-    /// As nats-server answers pulls that only consumers with a priority policy understand.
-    private static String refusal(RequestBody body) {
-        if (body.number("min_pending", 0) != 0 || body.number("min_ack_pending", 0) != 0) {
-            return StatusFrame.NOT_OVERFLOW;
-        }
-        return body.string("id").isEmpty() ? "" : StatusFrame.NOT_PINNED;
     }
 
     private static int batch(String text) {

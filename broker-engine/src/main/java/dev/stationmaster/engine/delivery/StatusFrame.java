@@ -18,6 +18,15 @@ public final class StatusFrame {
 
     static final String NOT_OVERFLOW = "400 Bad Request - Not a Overflow Priority consumer";
     static final String NOT_PINNED = "400 Bad Request - Not a Pinned Client Priority consumer";
+    static final String PRIORITY_OUT_OF_RANGE = "400 Bad Request - Priority must be between 0 and 9";
+    static final String GROUP_MISSING = "400 Bad Request - Priority Group missing";
+    static final String GROUP_INVALID = "400 Bad Request - Invalid Priority Group";
+
+    /// For a request that arrives while another client is pinned.
+    static final String PIN_MISMATCH = "423 Nats-Pin-Id mismatch";
+
+    /// For a waiting request whose pin has ended.
+    static final String WRONG_PIN = "423 Nats-Wrong-Pin-Id";
 
     private static final byte[] NO_PAYLOAD = new byte[0];
 

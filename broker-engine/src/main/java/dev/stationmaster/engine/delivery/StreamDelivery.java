@@ -15,6 +15,7 @@ import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The consumers of one stream as its leader works with them: those of the replicated state and those that live here
@@ -130,13 +131,39 @@ public final class StreamDelivery {
         }
     }
 
-    /// The consumer stands elsewhere now, or was to: who waits for its messages asks again.
+    /// Opens a replicated consumer again after it was moved or reset, or after the attempt failed.
     public void reopen(String name) {
-        close(name, CloseReason.LEADERSHIP_LOST);
+        replace(name, () -> {
+            ConsumerView view = partition.consumer(name);
+            return view == null ? null : openReplicated(view);
+        });
+    }
+
+    /// Resets a consumer that exists only on the leader, so that it continues at this stream sequence.
+    public void restartEphemeral(ConsumerDelivery consumer, long sequence) {
+        StartPosition start = StartPosition.of(partition.restart(consumer.config(), sequence));
+        consumer.retireForRestart(
+                () -> replace(consumer.name(), () -> openEphemeral(consumer.config(), consumer.createdNanos(), start)));
+    }
+
+    /// Waiting pulls are kept if the consumer is restarting; otherwise their clients ask again.
+    private void replace(String name, Supplier<@Nullable ConsumerDelivery> opener) {
         note(DeliveryEvents.Kind.MOVED, name, null, 0, 0, context().ticker());
-        ConsumerView view = partition.consumer(name);
-        if (view != null) {
-            openReplicated(view);
+        ConsumerDelivery previous = consumers.remove(name);
+        try {
+            ConsumerDelivery next = opener.get();
+            if (next != null && previous != null && previous.isRestarting()) {
+                if (next instanceof PullDelivery pulls && previous instanceof PullDelivery earlier) {
+                    pulls.adopt(earlier);
+                }
+                next.wake();
+                // Not at once: the response to the reset reports the state before any delivery.
+                context().execute(next::deliver);
+            }
+        } finally {
+            if (previous != null) {
+                previous.close(CloseReason.LEADERSHIP_LOST);
+            }
         }
     }
 
@@ -155,20 +182,24 @@ public final class StreamDelivery {
         return deliveryRecorder.page(host.node(), request);
     }
 
-    private void openReplicated(ConsumerView view) {
+    private ConsumerDelivery openReplicated(ConsumerView view) {
         ProgressRecorder recorder = new ProgressRecorder(context(), partition, view.name(), true);
         DeliveryState state = new DeliveryState(
                 view, recorder.draft(), context().ticker(), context().groupTimeNanos());
-        open(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
+        return open(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
     }
 
     /// Opens a consumer that lives on the leader only.
     public ConsumerDelivery openEphemeral(ConsumerConfig config) {
         StartPosition start = StartPosition.of(partition.start(config));
+        tell(config, Advisories.Action.CREATED);
+        return openEphemeral(config, context().leaderTimeNanos(), start);
+    }
+
+    private ConsumerDelivery openEphemeral(ConsumerConfig config, long createdNanos, StartPosition start) {
         ProgressRecorder recorder = new ProgressRecorder(context(), partition, config.name(), false);
         DeliveryState state = new DeliveryState(config, start.first(), recorder.draft());
-        tell(config, Advisories.Action.CREATED);
-        return open(config, context().leaderTimeNanos(), state, recorder, start);
+        return open(config, createdNanos, state, recorder, start);
     }
 
     private ConsumerDelivery open(

@@ -17,6 +17,9 @@ final class WaitingPull {
     long bytesLeft;
     int delivered;
 
+    /// The ID in the request, or the one assigned when this pull's client was pinned; otherwise `""`.
+    String pinId;
+
     /// Deliveries that wait for their progress record, and the status that must not overtake them.
     int held;
 
@@ -32,6 +35,7 @@ final class WaitingPull {
         this.expiresAt = request.expiresNanos() == 0 ? Long.MAX_VALUE : nowTicks + request.expiresNanos();
         this.left = request.batch();
         this.bytesLeft = request.maxBytes();
+        this.pinId = request.priority().pinId();
     }
 
     boolean limitsBytes() {

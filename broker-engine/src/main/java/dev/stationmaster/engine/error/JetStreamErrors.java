@@ -209,6 +209,14 @@ public final class JetStreamErrors {
             new JetStreamError(400, 10155, "stream transform source: {err}");
     public static final JetStreamError STREAM_TRANSFORM = new JetStreamError(400, 10156, "stream transform: {err}");
     public static final JetStreamError PEDANTIC_MODE = new JetStreamError(400, 10157, "pedantic mode");
+    public static final JetStreamError PRIORITY_POLICY_WITHOUT_GROUP =
+            new JetStreamError(400, 10159, "Setting PriorityPolicy requires at least one PriorityGroup to be set");
+    public static final JetStreamError PRIORITY_GROUP_NOT_FOUND =
+            new JetStreamError(400, 10160, "Provided priority group does not exist for this consumer");
+    public static final JetStreamError PRIORITY_GROUP_NAME_EMPTY =
+            new JetStreamError(400, 10161, "Group name cannot be an empty string");
+    public static final JetStreamError PRIORITY_GROUP_NAME_INVALID = new JetStreamError(
+            400, 10162, "Valid priority group name must match A-Z, a-z, 0-9, -_/=)+ and may not exceed 16 characters");
     public static final JetStreamError INVALID_PER_MESSAGE_TTL =
             new JetStreamError(400, 10165, "invalid per-message TTL");
     public static final JetStreamError PER_MESSAGE_TTL_IS_DISABLED =
@@ -219,6 +227,8 @@ public final class JetStreamErrors {
             new JetStreamError(400, 10173, "stream mirrors can not also calculate counters");
     public static final JetStreamError ATOMIC_PUBLISH_IS_DISABLED =
             new JetStreamError(400, 10174, "atomic publish is disabled");
+    public static final JetStreamError PRIORITY_GROUPS_WITH_PUSH_CONSUMER =
+            new JetStreamError(400, 10178, "priority groups can not be used with push consumers");
     public static final JetStreamError JETSTREAM_MINIMUM_API_LEVEL_REQUIRED =
             new JetStreamError(412, 10185, "JetStream minimum api level required");
     public static final JetStreamError MIRROR_WITH_SCHEDULES =
@@ -237,6 +247,10 @@ public final class JetStreamErrors {
             new JetStreamError(400, 10192, "message schedules invalid rollup");
     public static final JetStreamError MISSING_SEQUENCE_FOR_EXPECTED_LAST_SEQUENCE_PER_SUBJECT =
             new JetStreamError(400, 10193, "missing sequence for expected last sequence per subject");
+    public static final JetStreamError PRIORITY_GROUPS_WITHOUT_POLICY =
+            new JetStreamError(400, 10196, "consumer can not have priority groups when policy is none");
+    public static final JetStreamError PRIORITY_TIMEOUT_WITHOUT_POLICY =
+            new JetStreamError(400, 10197, "PinnedTTL cannot be set when PriorityPolicy is none");
     public static final JetStreamError MIRROR_WITH_ATOMIC_PUBLISH =
             new JetStreamError(400, 10198, "stream mirrors can not also use atomic publishing");
     public static final JetStreamError SCHEDULE_SOURCE_INVALID =

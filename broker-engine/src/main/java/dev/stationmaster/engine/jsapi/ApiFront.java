@@ -201,6 +201,7 @@ public final class ApiFront implements Router.ApiHandler {
                     CONSUMER_DELETE,
                     CONSUMER_PAUSE,
                     CONSUMER_RESET,
+                    CONSUMER_UNPIN,
                     CONSUMER_MSG_NEXT,
                     DIRECT_GET -> toLeader(subject, request, from);
         }

@@ -35,6 +35,7 @@ public record ApiSubject(Call call, String stream, String consumer, String rest)
         CONSUMER_DELETE("consumer_delete", 2),
         CONSUMER_PAUSE("consumer_pause", 2, RequestShape.CONSUMER_PAUSE),
         CONSUMER_RESET("consumer_reset", 2, RequestShape.CONSUMER_RESET),
+        CONSUMER_UNPIN("consumer_unpin", 2, RequestShape.CONSUMER_UNPIN),
         CONSUMER_LEADER_STEPDOWN("consumer_leader_stepdown", 2),
         META_LEADER_STEPDOWN("meta_leader_stepdown", 0),
         CONSUMER_MSG_NEXT("consumer_msg_next", 2),

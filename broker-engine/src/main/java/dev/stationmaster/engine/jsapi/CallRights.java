@@ -38,6 +38,7 @@ record CallRights(String user, RolePermissions role, Router router) {
                     CONSUMER_DELETE,
                     CONSUMER_PAUSE,
                     CONSUMER_RESET,
+                    CONSUMER_UNPIN,
                     CONSUMER_MSG_NEXT -> onStream(Right.READ, stream);
             case CONSUMER_CREATE, CONSUMER_DURABLE_CREATE ->
                 onStream(Right.READ, stream)

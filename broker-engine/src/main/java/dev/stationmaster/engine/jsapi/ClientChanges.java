@@ -67,6 +67,7 @@ public record ClientChanges(Consumer<AuditEntry> log, InstantSource clock) {
                 isDurable(body) ? "create or update consumer " + subject.consumer() + " of" : "";
             case CONSUMER_PAUSE -> "pause or resume consumer " + subject.consumer() + " of";
             case CONSUMER_RESET -> "reset consumer " + subject.consumer() + " of";
+            case CONSUMER_UNPIN -> "unpin the client of consumer " + subject.consumer() + " of";
             case CONSUMER_DELETE -> "delete consumer " + subject.consumer() + " of";
             default -> "";
         };

@@ -3,6 +3,8 @@ package dev.stationmaster.engine.jsapi;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerConfig.DeliverPolicy;
+import dev.stationmaster.engine.consumer.PriorityGroups;
+import dev.stationmaster.engine.consumer.PriorityGroups.Policy;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +27,11 @@ public final class ConsumerConfigJson {
             "by_start_time", DeliverPolicy.BY_START_TIME,
             "last_per_subject", DeliverPolicy.LAST_PER_SUBJECT);
     private static final Set<String> ACK = Set.of("none", "all", "explicit");
+    private static final Map<String, Policy> PRIORITY = Map.of(
+            "none", Policy.NONE,
+            "overflow", Policy.OVERFLOW,
+            "pinned_client", Policy.PINNED_CLIENT,
+            "prioritized", Policy.PRIORITIZED);
 
     private ConsumerConfigJson() {}
 
@@ -73,6 +80,10 @@ public final class ConsumerConfigJson {
         draft.memoryStorage = json.flag("mem_storage");
         draft.direct = json.flag("direct");
         draft.metadata = ApiMetadata.read(json);
+        draft.priority = new PriorityGroups(
+                json.choice("priority_policy", Policy.NONE, PRIORITY),
+                json.strings("priority_groups"),
+                Math.max(0, json.number("priority_timeout", 0)));
         long pauseUntilNanos = json.time("pause_until");
         if (pauseUntilNanos != 0) {
             draft.pauseUntil(pauseUntilNanos);
@@ -131,12 +142,22 @@ public final class ConsumerConfigJson {
         if (config.pausedUntilNanos() != 0) {
             json.put("pause_until", ApiTimes.format(config.pausedUntilNanos()));
         }
+        writePriority(json, config.priority());
         Map<String, String> metadata = new TreeMap<>(config.metadata());
         metadata.keySet().removeAll(ConsumerConfig.HIDDEN);
         if (!metadata.isEmpty()) {
             metadata.forEach(json.putObject("metadata")::put);
         }
         return json;
+    }
+
+    private static void writePriority(ObjectNode json, PriorityGroups priority) {
+        if (priority.isEnabled()) {
+            ArrayNode groups = json.putArray("priority_groups");
+            priority.names().forEach(groups::add);
+            json.put("priority_policy", priority.policy().name().toLowerCase(Locale.ROOT));
+            number(json, "priority_timeout", priority.timeoutNanos());
+        }
     }
 
     static void text(ObjectNode json, String name, String value) {

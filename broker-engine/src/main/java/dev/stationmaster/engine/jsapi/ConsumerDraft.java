@@ -3,6 +3,7 @@ package dev.stationmaster.engine.jsapi;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerConfig.DeliverPolicy;
+import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.stream.StreamConfig.ConsumerLimits;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class ConsumerDraft {
     public boolean direct;
     public Map<String, String> metadata = Map.of();
     public boolean ephemeral;
+    public PriorityGroups priority = PriorityGroups.NONE;
 
     public ConsumerDraft() {}
 
@@ -88,6 +90,7 @@ public final class ConsumerDraft {
         direct = from.direct();
         metadata = from.metadata();
         ephemeral = from.ephemeral();
+        priority = from.priority();
     }
 
     /// Fills in JetStream's defaults, the stream's own first.
@@ -112,6 +115,7 @@ public final class ConsumerDraft {
         if (!durable && inactiveThresholdNanos == 0) {
             inactiveThresholdNanos = INACTIVE_NANOS;
         }
+        priority = priority.withDefaults();
         return this;
     }
 
@@ -170,6 +174,7 @@ public final class ConsumerDraft {
                 memoryStorage,
                 direct,
                 metadata,
-                ephemeral);
+                ephemeral,
+                priority);
     }
 }

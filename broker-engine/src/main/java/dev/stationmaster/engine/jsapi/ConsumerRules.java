@@ -70,6 +70,7 @@ public final class ConsumerRules {
                         "err",
                         "mirroring or sourcing a stream with interest retention is not supported by this broker"));
         checkLimits(draft, stream.consumerLimits());
+        PriorityRules.check(draft.priority, !draft.deliverSubject.isEmpty());
         checkWorkQueue(draft, stream);
     }
 

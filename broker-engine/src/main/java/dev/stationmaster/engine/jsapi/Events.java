@@ -53,7 +53,8 @@ public final class Events {
         return ApiTimes.format(time.getAsLong());
     }
 
-    private static String newId() {
+    /// A random ID in the form of a NUID.
+    public static String newId() {
         StringBuilder id = new StringBuilder(ID_LENGTH);
         for (int i = 0; i < ID_LENGTH; i++) {
             id.append(ID_CHARS.charAt(ThreadLocalRandom.current().nextInt(ID_CHARS.length())));

@@ -50,14 +50,15 @@ public enum RequestShape {
     DIRECT_GET("seq last_by_subj next_by_subj start_time no_hdr batch max_bytes multi_last up_to_seq up_to_time"),
     CONSUMER_PAUSE("pause_until"),
     CONSUMER_RESET("seq"),
+    CONSUMER_UNPIN("group"),
     MESSAGE_DELETE("seq no_erase"),
     CONSUMER(
             "durable_name name description deliver_policy opt_start_seq opt_start_time ack_policy ack_wait max_deliver"
                     + " backoff filter_subject filter_subjects replay_policy rate_limit_bps sample_freq max_waiting"
                     + " max_ack_pending flow_control headers_only max_batch max_expires max_bytes deliver_subject"
                     + " deliver_group idle_heartbeat inactive_threshold num_replicas mem_storage direct metadata"
-                    + " pause_until",
-            "sourcing priority_groups priority_policy priority_timeout",
+                    + " pause_until priority_groups priority_policy priority_timeout",
+            "sourcing",
             Map.of()),
     CONSUMER_CREATE("stream_name config action pedantic", "", Map.of("config", CONSUMER));
 

@@ -1,7 +1,10 @@
 package dev.stationmaster.engine.jsapi;
 
+import dev.stationmaster.engine.consumer.ConsumerState;
+import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupClient;
 import dev.stationmaster.engine.jsapi.archive.UploadedArchive;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -43,8 +46,16 @@ public final class StreamRestorer {
     private final Inquiries inquiries;
     private final Answers answers;
     private final Events events;
+    private final FeatureLevel features;
 
-    public StreamRestorer(Router router, MetaClient meta, GroupClient groups, Inquiries inquiries, Events events) {
+    public StreamRestorer(
+            Router router,
+            MetaClient meta,
+            GroupClient groups,
+            Inquiries inquiries,
+            Events events,
+            FeatureLevel features) {
+        this.features = features;
         this.events = events;
         this.meta = meta;
         this.groups = groups;
@@ -123,6 +134,9 @@ public final class StreamRestorer {
             throws IOException, Failure, InterruptedException {
         StreamArchive.Head head = archive.head();
         for (byte[] consumer : head.consumers()) {
+            if (ConsumerState.hasPriorityGroups(consumer) && !features.allows(PriorityGroups.FEATURE_LEVEL)) {
+                throw new Failure(features.refusal(PriorityGroups.FEATURE, PriorityGroups.FEATURE_LEVEL));
+            }
             propose(stream, new PartitionCommand.RestoreConsumer(stream.id(), consumer));
         }
         putMessages(stream, archive);

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.leader;
 import dev.stationmaster.engine.auth.AccountLimits;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
+import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.ConsumerDelivery.CloseReason;
 import dev.stationmaster.engine.delivery.PullDelivery;
@@ -11,6 +12,7 @@ import dev.stationmaster.engine.delivery.StatusFrame;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.jsapi.Answers;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
@@ -74,6 +76,7 @@ final class ConsumerCalls {
             case CONSUMER_DELETE -> delete(stream, subject, message);
             case CONSUMER_PAUSE -> controls.pause(stream, find(stream, subject), message);
             case CONSUMER_RESET -> controls.reset(stream, find(stream, subject), message);
+            case CONSUMER_UNPIN -> controls.unpin(stream, find(stream, subject), message);
             case CONSUMER_NAMES -> names(stream, message);
             case CONSUMER_LIST -> list(stream, message);
             default -> throw new ApiRefusal(JetStreamErrors.BAD_REQUEST);
@@ -117,6 +120,10 @@ final class ConsumerCalls {
         }
         PedanticRules.checkConsumer(message.payload(), config);
         ConsumerRules.check(draft, config);
+        FeatureLevel features = stream.context().features();
+        if (draft.priority.isEnabled() && !features.allows(PriorityGroups.FEATURE_LEVEL)) {
+            throw new ApiRefusal(features.refusal(PriorityGroups.FEATURE, PriorityGroups.FEATURE_LEVEL));
+        }
         if (draft.direct) {
             requireIdentity(stream, message);
         }

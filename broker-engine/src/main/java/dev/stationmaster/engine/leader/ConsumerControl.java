@@ -9,11 +9,17 @@ import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.PartitionCommand.Action;
+import dev.stationmaster.engine.replication.PartitionCommand.MoveConsumer;
+import dev.stationmaster.engine.replication.PartitionCommand.ResetConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Pauses and resets consumers, for the JetStream API and the management API. Confined to the group loop.
 final class ConsumerControl {
+    private static final Outcome RESET_IN_PROGRESS =
+            new Outcome.Refused(JetStreamErrors.INVALID_RESET.with("err", "another reset is in progress"));
+
     private ConsumerControl() {}
 
     /// @param untilNanos since 1970; 0 resumes
@@ -33,7 +39,8 @@ final class ConsumerControl {
         }
     }
 
-    /// Stops a replicated consumer's deliveries and moves it. Refused while another reset of it is in progress.
+    /// Stops a replicated consumer's deliveries and moves it; its consumer sequence continues. Refused while another
+    /// reset of it is in progress.
     ///
     /// @param position is called once the acks so far are replicated
     static void reset(
@@ -42,18 +49,39 @@ final class ConsumerControl {
             Supplier<ConsumerPosition> position,
             Consumer<Outcome> then) {
         if (consumer.isRetired()) {
-            then.accept(new Outcome.Refused(JetStreamErrors.INVALID_RESET.with("err", "another reset is in progress")));
+            then.accept(RESET_IN_PROGRESS);
             return;
         }
-        consumer.retire(() -> {
-            PartitionCommand move =
-                    new PartitionCommand.MoveConsumer(stream.partition().streamId(), consumer.name(), position.get());
-            stream.context().propose(move, outcome -> {
-                if (!(outcome instanceof Outcome.Done)) {
-                    stream.reopen(consumer.name());
-                }
-                then.accept(outcome);
-            });
+        long streamId = stream.partition().streamId();
+        String name = consumer.name();
+        consumer.retire(() -> propose(stream, name, new MoveConsumer(streamId, name, position.get()), then));
+    }
+
+    /// Restarts any consumer at a stream sequence, with consumer sequence 1. Waiting pulls are kept. A replicated
+    /// consumer needs [ResetConsumer#FEATURE_LEVEL].
+    ///
+    /// @param sequence is called once the acks so far are replicated
+    static void restart(
+            StreamDelivery stream, ConsumerDelivery consumer, LongSupplier sequence, Consumer<Outcome> then) {
+        if (consumer.isRetired()) {
+            then.accept(RESET_IN_PROGRESS);
+        } else if (consumer.isReplicated()) {
+            long streamId = stream.partition().streamId();
+            String name = consumer.name();
+            consumer.retireForRestart(
+                    () -> propose(stream, name, new ResetConsumer(streamId, name, sequence.getAsLong()), then));
+        } else {
+            stream.restartEphemeral(consumer, sequence.getAsLong());
+            then.accept(Outcome.Done.EMPTY);
+        }
+    }
+
+    private static void propose(StreamDelivery stream, String name, PartitionCommand command, Consumer<Outcome> then) {
+        stream.context().propose(command, outcome -> {
+            if (!(outcome instanceof Outcome.Done)) {
+                stream.reopen(name);
+            }
+            then.accept(outcome);
         });
     }
 }

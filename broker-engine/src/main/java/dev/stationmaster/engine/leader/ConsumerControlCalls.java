@@ -4,25 +4,35 @@ import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.DeliverPolicy;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
+import dev.stationmaster.engine.delivery.PullDelivery;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.jsapi.Answers;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.ApiTimes;
+import dev.stationmaster.engine.jsapi.PriorityRules;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.replication.Outcome;
+import dev.stationmaster.engine.replication.PartitionCommand.ResetConsumer;
+import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Answers `CONSUMER.PAUSE` and `CONSUMER.RESET` (NATS ADR-60). Confined to the group loop.
+/// Answers `CONSUMER.PAUSE`, `CONSUMER.RESET` (NATS ADR-60) and `CONSUMER.UNPIN` (ADR-42). Confined to the group loop.
 final class ConsumerControlCalls {
     private static final String PAUSE = "consumer_pause";
     private static final String RESET = "consumer_reset";
+
+    /// Leaves room for arithmetic on sequences.
+    private static final long SEQUENCE_MAX = 1L << 62;
 
     private final Answers answers;
     private final InfoAnswers infos;
@@ -55,36 +65,48 @@ final class ConsumerControlCalls {
     /// @throws ApiRefusal if the request is invalid, or the consumer cannot be reset to that sequence
     void reset(StreamDelivery stream, ConsumerDelivery consumer, Message request) {
         long requested = RequestBody.parse(request.payload()).unsigned("seq");
-        PartitionView partition = stream.partition();
-        ConsumerView replicated = partition.consumer(consumer.name());
-        if (!consumer.isReplicated() || replicated == null) {
-            throw invalidReset("consumer " + consumer.name() + " is not durable; create it again instead");
+        if (consumer.config().direct()) {
+            throw invalidReset("consumer " + consumer.name() + " belongs to a mirror or source");
         }
-        validate(partition, consumer.config(), requested);
+        if (requested != 0) {
+            validate(stream.partition(), consumer.config(), requested);
+        }
         long[] sequence = {requested};
-        ConsumerControl.reset(
+        LongSupplier target = () -> {
+            if (requested == 0) {
+                sequence[0] = firstUnacknowledged(consumer);
+            }
+            return sequence[0];
+        };
+        Consumer<Outcome> respond = outcome -> reply(
                 stream,
-                consumer,
-                () -> {
-                    if (requested == 0) {
-                        sequence[0] = Math.max(replicated.ackFloorStreamSequence() + 1, replicated.startSequence());
-                    }
-                    return ConsumerPosition.after(sequence[0] - 1);
-                },
-                outcome -> reply(
-                        stream,
-                        consumer.name(),
-                        request,
-                        RESET,
-                        outcome,
-                        moved -> infos.consumer(Answers.answer(RESET), moved).put("reset_seq", sequence[0])));
+                consumer.name(),
+                request,
+                RESET,
+                outcome,
+                moved -> infos.consumer(Answers.answer(RESET), moved).put("reset_seq", sequence[0]));
+        FeatureLevel features = stream.context().features();
+        if (!consumer.isReplicated() || features.allows(ResetConsumer.FEATURE_LEVEL)) {
+            ConsumerControl.restart(stream, consumer, target, respond);
+        } else if (consumer.config().deliverPolicy() == DeliverPolicy.LAST_PER_SUBJECT
+                || requested > stream.partition().lastSequence() + 1) {
+            throw new ApiRefusal(features.refusal(
+                    "a reset with deliver policy last_per_subject or beyond the end of the stream",
+                    ResetConsumer.FEATURE_LEVEL));
+        } else {
+            ConsumerControl.reset(stream, consumer, () -> ConsumerPosition.after(target.getAsLong() - 1), respond);
+        }
+    }
+
+    private static long firstUnacknowledged(ConsumerDelivery consumer) {
+        ConsumerView replicated = consumer.isReplicated() ? consumer.partition().consumer(consumer.name()) : null;
+        return replicated == null
+                ? consumer.state().ackFloorStream() + 1
+                : Math.max(replicated.ackFloorStreamSequence() + 1, replicated.startSequence());
     }
 
     private static void validate(PartitionView partition, ConsumerConfig config, long sequence) {
         DeliverPolicy policy = config.deliverPolicy();
-        if (sequence == 0 && policy != DeliverPolicy.LAST_PER_SUBJECT) {
-            return;
-        }
         long lowest = switch (policy) {
             case ALL -> 1;
             case BY_START_SEQUENCE -> config.startSequence();
@@ -97,10 +119,21 @@ final class ConsumerControlCalls {
             String start = policy == DeliverPolicy.BY_START_TIME ? "time" : "seq";
             throw invalidReset("below start " + start + ": sequence " + sequence + ", minimum " + lowest);
         }
-        long next = partition.lastSequence() + 1;
-        if (sequence > next) {
-            throw invalidReset("beyond the end of the stream: sequence " + sequence + ", maximum " + next);
+        // A stream that removes acknowledged messages would keep the skipped ones forever.
+        long highest = partition.config().retention() == Retention.LIMITS ? SEQUENCE_MAX : partition.lastSequence() + 1;
+        if (sequence > highest) {
+            throw invalidReset("beyond the end of the stream: sequence " + sequence + ", maximum " + highest);
         }
+    }
+
+    /// @throws ApiRefusal if the request does not name a priority group of the consumer
+    void unpin(StreamDelivery stream, ConsumerDelivery consumer, Message request) {
+        String group =
+                PriorityRules.groupToUnpin(request.payload(), consumer.config().priority());
+        if (consumer instanceof PullDelivery pulls) {
+            stream.guard(() -> pulls.unpin(group));
+        }
+        answers.send(request.reply(), Answers.answer("consumer_unpin"));
     }
 
     private static ApiRefusal invalidReset(String reason) {

@@ -2,8 +2,10 @@ package dev.stationmaster.engine.leader;
 
 import dev.stationmaster.engine.copying.CopyStatus;
 import dev.stationmaster.engine.copying.StreamCopiers;
+import dev.stationmaster.engine.delivery.ClientPin;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.DeliveryState;
+import dev.stationmaster.engine.delivery.PullDelivery;
 import dev.stationmaster.engine.delivery.PushDelivery;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.error.JetStreamError;
@@ -169,10 +171,23 @@ final class InfoAnswers {
         if (desk instanceof PushDelivery push && push.isActive()) {
             json.put("push_bound", true);
         }
+        if (desk instanceof PullDelivery pulls && desk.config().priority().isEnabled()) {
+            priorityGroup(json.putArray("priority_groups").addObject(), pulls);
+        }
         if (desk.pauseLeftNanos() > 0) {
             json.put("paused", true).put("pause_remaining", desk.pauseLeftNanos());
         }
         return json.put("ts", ApiTimes.format(desk.context.leaderTimeNanos()));
+    }
+
+    /// Like nats-server, reports the first group only: all groups share one pin.
+    private static void priorityGroup(ObjectNode json, PullDelivery consumer) {
+        ClientPin pin = consumer.pin();
+        json.put("group", consumer.config().priority().names().getFirst());
+        if (!pin.id().isEmpty()) {
+            json.put("pinned_client_id", pin.id());
+        }
+        json.put("pinned_ts", ApiTimes.format(pin.pinnedNanos()));
     }
 
     private static ObjectNode sequences(long consumerSequence, long streamSequence, long lastNanos) {

@@ -23,6 +23,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.OutboxDone;
 import dev.stationmaster.engine.replication.PartitionCommand.Progress;
 import dev.stationmaster.engine.replication.PartitionCommand.PurgeStream;
 import dev.stationmaster.engine.replication.PartitionCommand.PutConsumer;
+import dev.stationmaster.engine.replication.PartitionCommand.ResetConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
 import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
@@ -277,6 +278,14 @@ public final class DataMachine implements GroupMachine, Partitions {
                     Outcome outcome = held.partition.moveConsumer(move.consumer(), move.position());
                     if (outcome instanceof Outcome.Done) {
                         tell(new Effect.ConsumerMoved(held.partition, move.consumer()));
+                    }
+                    return outcome;
+                });
+            case ResetConsumer reset ->
+                inStream(reset.streamId(), held -> {
+                    Outcome outcome = held.partition.resetConsumer(reset.consumer(), reset.sequence());
+                    if (outcome instanceof Outcome.Done) {
+                        tell(new Effect.ConsumerMoved(held.partition, reset.consumer()));
                     }
                     return outcome;
                 });

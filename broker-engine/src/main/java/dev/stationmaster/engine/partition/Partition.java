@@ -437,6 +437,20 @@ public final class Partition implements PartitionView {
         });
     }
 
+    /// Replaces a consumer's state with that of a new one that starts at this sequence.
+    public Outcome resetConsumer(String name, long sequence) {
+        return change(() -> {
+            ConsumerEntry entry = consumers.find(name);
+            if (entry == null) {
+                return new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
+            }
+            consumers.add(
+                    ConsumerState.create(entry.config(), entry.createdNanos(), restart(entry.config(), sequence)));
+            dropUnneeded();
+            return Outcome.Done.EMPTY;
+        });
+    }
+
     /// Takes in what a consumer's leader did. Twice, or after a later record, it changes nothing. A consumer that is
     /// gone meanwhile is passed over.
     ///

@@ -121,6 +121,16 @@ public interface PartitionView {
     /// Where a consumer with this configuration would begin now.
     ConsumerStart start(ConsumerConfig config);
 
+    /// Where a consumer begins after a reset to this sequence. With `last_per_subject`, the messages are chosen again.
+    default ConsumerStart restart(ConsumerConfig config, long sequence) {
+        if (config.deliverPolicy() != ConsumerConfig.DeliverPolicy.LAST_PER_SUBJECT) {
+            return ConsumerStart.at(sequence);
+        }
+        ConsumerStart chosen = start(config);
+        chosen.initial().removeBelow(sequence);
+        return new ConsumerStart(sequence, chosen.initial(), chosen.initialThrough());
+    }
+
     Collection<? extends ConsumerView> consumers();
 
     @Nullable

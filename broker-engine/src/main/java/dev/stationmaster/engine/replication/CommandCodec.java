@@ -19,6 +19,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.OutboxDone;
 import dev.stationmaster.engine.replication.PartitionCommand.Progress;
 import dev.stationmaster.engine.replication.PartitionCommand.PurgeStream;
 import dev.stationmaster.engine.replication.PartitionCommand.PutConsumer;
+import dev.stationmaster.engine.replication.PartitionCommand.ResetConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
 import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
@@ -89,13 +90,14 @@ public final class CommandCodec {
     private static final int BEGIN_IMPORT = 23;
     private static final int IMPORT_PART = 24;
     private static final int RESUME_PUBLISHING = 25;
+    private static final int RESET_CONSUMER = 30;
 
     private CommandCodec() {}
 
     /// Whether [#read] knows this kind and version.
     public static boolean understands(int kind, int version) {
         return switch (version) {
-            case VERSION -> kind >= APPEND && kind <= RESUME_PUBLISHING;
+            case VERSION -> (kind >= APPEND && kind <= RESUME_PUBLISHING) || kind == RESET_CONSUMER;
             case PLAIN_VERSION ->
                 kind == APPEND || kind == APPEND_COPY || kind == UPLOAD_COMMIT || kind == UPLOAD_COMMIT_COPY;
             case VERSION + LATER, PLAIN_VERSION + LATER -> kind == APPEND_COPY || kind == UPLOAD_COMMIT_COPY;
@@ -244,6 +246,10 @@ public final class CommandCodec {
                 Fields.writeText(out, move.consumer());
                 move.position().write(out);
             }
+            case ResetConsumer reset -> {
+                Fields.writeText(out, reset.consumer());
+                Fields.writeCount(out, reset.sequence());
+            }
             case Progress progress -> {
                 Fields.writeText(out, progress.consumer());
                 ConsumerProgressCodec.write(out, progress.progress());
@@ -322,6 +328,7 @@ public final class CommandCodec {
             case DELETE_CONSUMER -> new DeleteConsumer(streamId, Fields.readText(in));
             case DELETE_MARKED_CONSUMER -> new DeleteMarkedConsumer(streamId, Fields.readText(in), Fields.readText(in));
             case MOVE_CONSUMER -> new MoveConsumer(streamId, Fields.readText(in), ConsumerPosition.read(in));
+            case RESET_CONSUMER -> new ResetConsumer(streamId, Fields.readText(in), Fields.readCount(in));
             case PROGRESS -> new Progress(streamId, Fields.readText(in), ConsumerProgressCodec.read(in));
             case OUTBOX_DONE -> new OutboxDone(readLongs(in));
             case TICK -> new Tick();
@@ -414,6 +421,7 @@ public final class CommandCodec {
             case DeleteConsumer _ -> DELETE_CONSUMER;
             case DeleteMarkedConsumer _ -> DELETE_MARKED_CONSUMER;
             case MoveConsumer _ -> MOVE_CONSUMER;
+            case ResetConsumer _ -> RESET_CONSUMER;
             case Progress _ -> PROGRESS;
             case OutboxDone _ -> OUTBOX_DONE;
             case Tick _ -> TICK;

@@ -63,6 +63,11 @@ public sealed interface PartitionCommand {
     /// Puts a consumer elsewhere in its stream. Done's reply is where it was, as [ConsumerPosition#toBytes()].
     record MoveConsumer(long streamId, String consumer, ConsumerPosition position) implements PartitionCommand {}
 
+    /// Restarts a consumer at a stream sequence, and its consumer sequence at 1.
+    record ResetConsumer(long streamId, String consumer, long sequence) implements PartitionCommand {
+        public static final int FEATURE_LEVEL = 4;
+    }
+
     /// What the leader delivered and settled since the last record.
     record Progress(long streamId, String consumer, ConsumerProgress progress) implements PartitionCommand {}
 

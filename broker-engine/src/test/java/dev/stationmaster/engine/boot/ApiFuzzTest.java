@@ -46,6 +46,10 @@ class ApiFuzzTest {
             + "\"replay_policy\":\"instant\",\"max_ack_pending\":10,\"max_waiting\":512,\"backoff\":[1000000000],"
             + "\"headers_only\":false,\"sample_freq\":\"100\",\"inactive_threshold\":5000000000,"
             + "\"opt_start_time\":null,\"metadata\":{\"a\":\"b\"}}";
+    private static final String PINNED = "{\"stream_name\":\"FUZZ\",\"config\":{\"durable_name\":\"P\","
+            + "\"ack_policy\":\"explicit\",\"priority_policy\":\"pinned_client\",\"priority_groups\":[\"a\"],"
+            + "\"priority_timeout\":1000000000}}";
+    private static final String OVERFLOW = PINNED.replace("\"P\"", "\"O\"").replace("pinned_client", "overflow");
 
     /// Calls with what they may be asked.
     private static final Map<String, String> CALLS = new TreeMap<>(Map.ofEntries(
@@ -73,6 +77,14 @@ class ApiFuzzTest {
             Map.entry("CONSUMER.DELETE.FUZZ.C", ""),
             Map.entry("CONSUMER.LEADER.STEPDOWN.FUZZ.C", ""),
             Map.entry("CONSUMER.MSG.NEXT.FUZZ.C", "{\"batch\":1,\"expires\":100000000,\"no_wait\":true}"),
+            Map.entry("CONSUMER.DURABLE.CREATE.FUZZ.P", PINNED),
+            Map.entry("CONSUMER.MSG.NEXT.FUZZ.P", "{\"batch\":2,\"group\":\"a\",\"id\":\"\",\"priority\":1}"),
+            Map.entry(
+                    "CONSUMER.MSG.NEXT.FUZZ.O",
+                    "{\"batch\":2,\"group\":\"a\",\"min_pending\":2,\"min_ack_pending\":1}"),
+            Map.entry("CONSUMER.PAUSE.FUZZ.P", "{\"pause_until\":\"2200-01-01T00:00:00Z\"}"),
+            Map.entry("CONSUMER.RESET.FUZZ.O", "{\"seq\":2}"),
+            Map.entry("CONSUMER.UNPIN.FUZZ.P", "{\"group\":\"a\"}"),
             Map.entry("DIRECT.GET.FUZZ", "{\"seq\":1,\"next_by_subj\":\"fuzz.a\"}"),
             Map.entry("DIRECT.GET.FUZZ.fuzz.a", ""),
             Map.entry("NO.SUCH.CALL", "{}")));
@@ -133,6 +145,8 @@ class ApiFuzzTest {
                 "$JS.API.CONSUMER.DURABLE.CREATE.FUZZ.C",
                 ("{\"stream_name\":\"FUZZ\",\"config\":" + CONSUMER + "}").getBytes(UTF_8),
                 Duration.ofSeconds(60));
+        connection.request("$JS.API.CONSUMER.CREATE.FUZZ.P", PINNED.getBytes(UTF_8), Duration.ofSeconds(60));
+        connection.request("$JS.API.CONSUMER.CREATE.FUZZ.O", OVERFLOW.getBytes(UTF_8), Duration.ofSeconds(60));
     }
 
     /// A pull that waits may be answered late or, with a spoilt expiry, never; all else is answered at once.

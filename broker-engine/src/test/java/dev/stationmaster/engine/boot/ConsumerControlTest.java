@@ -9,6 +9,7 @@ import io.nats.client.JetStreamManagement;
 import io.nats.client.Message;
 import io.nats.client.Subscription;
 import io.nats.client.api.ConsumerInfo;
+import io.nats.client.impl.NatsJetStreamMetaData;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -116,7 +119,57 @@ class ConsumerControlTest {
         api("CONSUMER.RESET.S.d", "{'seq':4}");
         stop();
         open();
-        assertThat(next("d").metaData().streamSequence()).isEqualTo(4);
+        NatsJetStreamMetaData first = next("d").metaData();
+        assertThat(first.streamSequence()).isEqualTo(4);
+        assertThat(first.consumerSequence()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'durable_name':'c'", "'inactive_threshold':600000000000"})
+    void aResetRestartsTheConsumerSequenceAndKeepsWaitingPullsAndThePin(String lifetime) throws Exception {
+        api(
+                "CONSUMER.CREATE.S.c",
+                "{'stream_name':'S','config':{'ack_policy':'explicit','ack_wait':600000000000,'priority_groups':['a'],"
+                        + "'priority_policy':'pinned_client'," + lifetime + "}}");
+        Subscription inbox = connection.subscribe(connection.createInbox());
+        connection.publish("$JS.API.CONSUMER.MSG.NEXT.S.c", inbox.getSubject(), json("{'batch':11,'group':'a'}"));
+        String pin = inbox.nextMessage(TIMEOUT).getHeaders().getFirst("Nats-Pin-Id");
+        for (int i = 1; i < 10; i++) {
+            inbox.nextMessage(TIMEOUT);
+        }
+
+        ConsumerInfo reset = streams.resetConsumer("S", "c", 7);
+
+        assertThat(reset.getDelivered().getConsumerSequence()).isZero();
+        assertThat(reset.getAckFloor().getStreamSequence()).isEqualTo(6);
+        assertThat(reset.getNumPending()).isEqualTo(4);
+        Message again = inbox.nextMessage(TIMEOUT);
+        assertThat(again.metaData().streamSequence()).isEqualTo(7);
+        assertThat(again.metaData().consumerSequence()).isOne();
+        assertThat(again.getHeaders().getFirst("Nats-Pin-Id")).isEqualTo(pin);
+        assertThat(api("CONSUMER.RESET.S.c", "").get("reset_seq").asInt()).isEqualTo(7);
+    }
+
+    @Test
+    void aResetBeyondTheEndSkipsTheMessagesBeforeThatSequence() throws Exception {
+        create("d", "");
+        assertThat(streams.resetConsumer("S", "d", 13).getNumPending()).isZero();
+        stop();
+        open();
+        for (int i = 0; i < 3; i++) {
+            connection.request("S", new byte[1], TIMEOUT);
+        }
+        assertThat(streams.getConsumerInfo("S", "d").getNumPending()).isOne();
+        assertThat(next("d").metaData().streamSequence()).isEqualTo(13);
+    }
+
+    @Test
+    void aResetOfLastPerSubjectChoosesTheLastMessagesAgain() throws Exception {
+        create("d", ",'deliver_policy':'last_per_subject','filter_subject':'S'");
+        assertThat(next("d").metaData().streamSequence()).isEqualTo(10);
+        connection.request("S", new byte[1], TIMEOUT);
+        assertThat(streams.resetConsumer("S", "d").getNumPending()).isOne();
+        assertThat(next("d").metaData().streamSequence()).isEqualTo(11);
     }
 
     @Test
@@ -139,12 +192,12 @@ class ConsumerControlTest {
     void anInvalidRequestNamesTheValueAndTheLimit() throws Exception {
         create("from5", ",'deliver_policy':'by_start_sequence','opt_start_seq':5");
         create("last", ",'deliver_policy':'last'");
-        api("CONSUMER.CREATE.S.temporary", "{'stream_name':'S','config':{'inactive_threshold':600000000000}}");
+        api("STREAM.CREATE.I", "{'name':'I','retention':'interest'}");
+        api("CONSUMER.CREATE.I.d", "{'stream_name':'I','config':{'durable_name':'d'}}");
 
         assertThat(error("RESET.S.from5", "{'seq':4}")).contains("10204", "sequence 4, minimum 5");
-        assertThat(error("RESET.S.from5", "{'seq':12}")).contains("10204", "sequence 12, maximum 11");
+        assertThat(error("RESET.I.d", "{'seq':2}")).contains("10204", "sequence 2, maximum 1");
         assertThat(error("RESET.S.last", "{'seq':4}")).contains("10204", "deliver policy last");
-        assertThat(error("RESET.S.temporary", "")).contains("10204", "not durable");
         assertThat(error("RESET.S.from5", "{'sequence':6}")).contains("10025", "sequence");
         assertThat(error("PAUSE.S.from5", "{'pause_until':'soon'}")).contains("10025");
         assertThat(error("PAUSE.S.missing", "")).contains("10014");

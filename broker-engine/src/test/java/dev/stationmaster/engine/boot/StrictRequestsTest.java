@@ -83,10 +83,7 @@ class StrictRequestsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            'priority_groups':['a'],'priority_policy':'pinned_client'  | priority_groups
-            'priority_policy':'overflow'                               | priority_policy
-            'priority_timeout':1000000000                              | priority_timeout
-            'sourcing':true                                            | sourcing
+            'sourcing':true | sourcing
             """)
     void aConsumersSettingThatIsNotHereIsRefusedWhenItAsksForSomething(String setting, String name) throws Exception {
         assertThat(ask("CONSUMER.CREATE.S", consumer(setting)))

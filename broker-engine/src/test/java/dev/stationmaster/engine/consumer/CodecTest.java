@@ -9,6 +9,7 @@ import dev.stationmaster.engine.consumer.ConsumerProgress.Count;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Delay;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
+import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamConfigCodec;
 import java.io.ByteArrayInputStream;
@@ -16,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -61,7 +63,13 @@ class CodecTest {
             true,
             false,
             Map.of("k", "v", "a", "b"),
-            true);
+            true,
+            PriorityGroups.NONE);
+
+    /// [#CONSUMER] after its version, as releases before feature level 4 store it.
+    private static final String CONSUMER_FIELDS =
+            "0163010001640d42595f53544152545f54494d4503fffffffffffffffb03414c4c02000201020201"
+                    + "6103622e3e0001090335302581040065010002030402746f0567726f75700a0401000201610162016b017601";
 
     @Test
     void progressComesBackAsItWas() throws IOException {
@@ -79,6 +87,40 @@ class CodecTest {
         DataInputStream in = input(out.toByteArray());
         assertThat(ConsumerConfigCodec.read(in)).isEqualTo(CONSUMER);
         assertThat(StreamConfigCodec.read(in)).isEqualTo(stream);
+    }
+
+    @Test
+    void aConsumerWithoutPriorityGroupsKeepsVersion1() throws IOException {
+        assertThat(hex(CONSUMER)).isEqualTo("01" + CONSUMER_FIELDS);
+    }
+
+    @Test
+    void priorityGroupsFollowTheFieldsOfVersion1() throws IOException {
+        String stored = "02" + CONSUMER_FIELDS + "0d50494e4e45445f434c49454e54" + "010161" + "07";
+        ConsumerConfig config = ConsumerConfigCodec.read(input(HexFormat.of().parseHex(stored)));
+        assertThat(config.priority())
+                .isEqualTo(new PriorityGroups(PriorityGroups.Policy.PINNED_CLIENT, List.of("a"), 7));
+        assertThat(hex(config)).isEqualTo(stored);
+    }
+
+    @Test
+    void anImageShowsWhetherItHasPriorityGroups() throws IOException {
+        ConsumerDraft draft = new ConsumerDraft(CONSUMER);
+        draft.priority = new PriorityGroups(PriorityGroups.Policy.OVERFLOW, List.of("a"), 0);
+        assertThat(ConsumerState.hasPriorityGroups(image(draft.build()))).isTrue();
+        assertThat(ConsumerState.hasPriorityGroups(image(CONSUMER))).isFalse();
+    }
+
+    private static byte[] image(ConsumerConfig config) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ConsumerState.create(config, 0, ConsumerStart.at(1)).write(new DataOutputStream(out));
+        return out.toByteArray();
+    }
+
+    private static String hex(ConsumerConfig config) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ConsumerConfigCodec.write(new DataOutputStream(out), config);
+        return HexFormat.of().formatHex(out.toByteArray());
     }
 
     @Test

@@ -36,6 +36,18 @@ class PullDeliveryTest {
     }
 
     @Test
+    void belowFeatureLevel4AResetMovesTheConsumer() {
+        world.consumer("S", "d", "");
+        world.store("S", "s.a", 3);
+        assertThat(world.call("$JS.API.CONSUMER.RESET.S.d", "{\"seq\":5}").toString())
+                .contains("requires feature level 4");
+        world.call("$JS.API.CONSUMER.RESET.S.d", "{\"seq\":3}");
+        assertThat(world.group.applied).noneMatch(PartitionCommand.ResetConsumer.class::isInstance);
+        world.pull("S", "d", "I", "");
+        assertThat(world.got("I")).isEqualTo("#3*1(0)");
+    }
+
+    @Test
     void saysHowMuchWasLeftWhenAPullExpires() {
         world.consumer("S", "d", "");
         world.pull("S", "d", "I", "{\"batch\":5,\"max_bytes\":1000,\"expires\":1000000000}");

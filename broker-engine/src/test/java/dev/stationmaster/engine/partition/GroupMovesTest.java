@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
+import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.replication.CommandCodec;
@@ -64,7 +65,8 @@ class GroupMovesTest {
             false,
             false,
             Map.of(),
-            false);
+            false,
+            PriorityGroups.NONE);
     private static final Outcome MOVING = new Outcome.Refused(JetStreamErrors.STREAM_IS_MOVING);
 
     @TempDir

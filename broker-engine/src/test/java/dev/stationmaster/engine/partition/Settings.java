@@ -3,6 +3,7 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerConfig.DeliverPolicy;
+import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamConfig.Discard;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
@@ -117,7 +118,8 @@ public final class Settings {
                 false,
                 false,
                 metadata,
-                false);
+                false,
+                PriorityGroups.NONE);
     }
 
     public static ConsumerConfig consumer(String name, String... filters) {

@@ -30,6 +30,7 @@ class CommandCodecTest {
                 new PartitionCommand.DeleteConsumer(4, "c"),
                 new PartitionCommand.DeleteMarkedConsumer(4, "c", "m"),
                 new PartitionCommand.MoveConsumer(4, "c", ConsumerPosition.after(7)),
+                new PartitionCommand.ResetConsumer(4, "c", 7),
                 new PartitionCommand.Progress(
                         4,
                         "c",
@@ -56,6 +57,13 @@ class CommandCodecTest {
                 new PartitionCommand.RestoreDone(
                         4, StreamConfig.of("s", List.of("s.>")), 3, 9, 77, java.util.Map.of("o > >", 5L)),
                 new PartitionCommand.UploadCommitCopy(4, 8, new OriginCopy("", 7, 5, 99), HeaderRules.PLAIN));
+    }
+
+    @Test
+    void consumerResetKeepsItsStoredForm() {
+        assertThat(CommandCodec.header(new PartitionCommand.ResetConsumer(4, "c", 7)))
+                .asHexString()
+                .isEqualTo("1E01" + "0000000000000004" + "0163" + "07");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -127,7 +128,8 @@ final class SimulatedConsumer {
                 false,
                 false,
                 Map.of(),
-                false);
+                false,
+                PriorityGroups.NONE);
         return new PartitionCommand.PutConsumer(stream.id(), name, config, PartitionCommand.Action.CREATE_OR_UPDATE);
     }
 }

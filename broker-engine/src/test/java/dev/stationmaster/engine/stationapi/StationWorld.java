@@ -11,6 +11,7 @@ import dev.stationmaster.engine.delivery.FakeRouter;
 import dev.stationmaster.engine.delivery.RecordingBudget;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupClient;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.jsapi.ApiAudit;
@@ -115,7 +116,13 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
                         new RestoreCalls(
                                 router,
                                 this,
-                                new StreamRestorer(router, this, this, inquiries, new Events(router, 1, () -> 0, "")),
+                                new StreamRestorer(
+                                        router,
+                                        this,
+                                        this,
+                                        inquiries,
+                                        new Events(router, 1, () -> 0, ""),
+                                        new FeatureLevel()),
                                 Path.of("no-such-folder")),
                         new ApiAudit(router, new Events(router, 1, () -> 0, ""), "node-1", changes),
                         () -> false,
