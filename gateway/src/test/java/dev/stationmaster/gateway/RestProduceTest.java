@@ -71,6 +71,23 @@ class RestProduceTest {
                 .orElse(null);
     }
 
+    @Test
+    void timingParametersAndHeadersReachTheBrokerInItsSpelling() {
+        String url = gateway.rest() + "/stations/timed/produce/single";
+        post(url + "?every=1h&ttl=1m", bytes("a"), "Authorization", token, "Content-Type", "text/plain");
+        single("timed", bytes("b"), "Content-Type", "text/plain", "nats-ttl", "5s");
+        HttpResponse<String> refused = post(
+                url + "?cron=@daily&time_zone=Mars", bytes("c"), "Authorization", token, "Content-Type", "text/plain");
+
+        List<FakeBrokers.Stored> stored = gateway.brokers.messages("timed$1");
+        assertThat(stored).hasSize(2);
+        assertThat(header(stored.getFirst(), "Nats-Schedule")).isEqualTo("@every 3600s");
+        assertThat(header(stored.getFirst(), "Nats-Schedule-TTL")).isEqualTo("60s");
+        assertThat(header(stored.getLast(), "Nats-TTL")).isEqualTo("5s");
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(refused.body()).contains("time_zone: 'Mars' is not a time zone");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "plain", "{ \"odd\" :   [1 ,2]}", "\u0000\u0001", "日本"})
     void storesTheVeryBytesThatWereSent(String payload) {

@@ -67,6 +67,8 @@ class SendMessageTest {
             orders | {"subject":"a"} | only to NATS streams
             orders | {"messageId":"a","headers":{"Msg-Id":"b"}} | cannot be combined
             orders | {"messageId":"a\\r\\nb: c"} | line break
+            orders | {"timing":{"every":"0"}} | must be a whole number of seconds
+            stream:EVENTS | {"timing":{"delay":"1m"}} | only to stations
             stream:EVENTS | {"key":"a"} | only to stations
             stream:EVENTS | {"subject":"orders$1.final"} | stream EVENTS stores EVENTS.final
             """)

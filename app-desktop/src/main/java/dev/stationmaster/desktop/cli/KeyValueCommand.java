@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "kv", mixinStandardHelpOptions = true, description = "Manage key-value buckets.")
 final class KeyValueCommand extends CommandGroup {
     private static final int INPUT_BYTES_MAX = 64 << 20;
-    private static final String ROW = "%-40s %10s %-9s %10s  %s";
-    private static final String HEADING = ROW.formatted("KEY", "REVISION", "OPERATION", "BYTES", "CHANGED");
+    private static final String ROW = "%-40s %10s %-9s %10s  %-19s  %s";
+    private static final String HEADING = ROW.formatted("KEY", "REVISION", "OPERATION", "BYTES", "CHANGED", "EXPIRES");
 
     /// The operands that name a key.
     static final class KeyOperands {
@@ -97,10 +97,17 @@ final class KeyValueCommand extends CommandGroup {
                     Integer history,
             @Option(names = "--replicas", paramLabel = "1|3|5", description = "Number of replicas (default: 1).")
                     @Nullable
-                    Integer replicas) {
+                    Integer replicas,
+            @Option(
+                            names = "--marker-ttl",
+                            paramLabel = "DURATION",
+                            description = "Allow keys with a TTL, and keep the marker of an expired key this long.")
+                    @Nullable
+                    String markerTtl) {
         try (ApiClient api = remote.connect()) {
             remote.report(
-                    new HttpBucketLink(api).create(BucketKind.KEY_VALUE, new BucketRequest(bucket, history, replicas)),
+                    new HttpBucketLink(api)
+                            .create(BucketKind.KEY_VALUE, new BucketRequest(bucket, history, replicas, markerTtl)),
                     "Created bucket " + bucket + ".");
         }
         return 0;
@@ -116,7 +123,9 @@ final class KeyValueCommand extends CommandGroup {
             KeyRevision found = new HttpBucketLink(api).value(operands.bucket, operands.key, revision);
             if (!found.hasValue()) {
                 throw ClusterException.failed(
-                        "SM-KEY-UNKNOWN", "Key " + operands.key + " was deleted in revision " + found.revision());
+                        "SM-KEY-UNKNOWN",
+                        "Key " + operands.key + (found.expired() ? " expired" : " was deleted") + " in revision "
+                                + found.revision());
             }
             if (remote.json()) {
                 Output.stdout().printJson(found);
@@ -157,7 +166,14 @@ final class KeyValueCommand extends CommandGroup {
                             paramLabel = "N",
                             description = "Fail unless this is the current revision; 0 if the key must not exist.")
                     @Nullable
-                    Long revision)
+                    Long revision,
+            @Option(
+                            names = "--ttl",
+                            paramLabel = "DURATION",
+                            description =
+                                    "Delete the key after this duration. The key must be new, and the bucket must have a marker TTL.")
+                    @Nullable
+                    String ttl)
             throws IOException {
         try (ApiClient api = remote.connect()) {
             byte[] bytes = value == null ? readStandardInput() : value.getBytes(UTF_8);
@@ -165,7 +181,11 @@ final class KeyValueCommand extends CommandGroup {
                     remote,
                     "Set",
                     operands,
-                    new HttpBucketLink(api).put(operands.bucket, operands.key, KeyUpdate.of(bytes, revision)));
+                    new HttpBucketLink(api)
+                            .put(
+                                    operands.bucket,
+                                    operands.key,
+                                    KeyUpdate.of(bytes, revision).withTtl(ttl)));
         }
         return 0;
     }
@@ -211,7 +231,13 @@ final class KeyValueCommand extends CommandGroup {
     }
 
     private static String row(KeyRevision key) {
+        Long expires = key.expiresMillis();
         return ROW.formatted(
-                key.key(), key.revision(), key.operation(), key.size(), TypedValues.formatTime(key.storedMillis()));
+                key.key(),
+                key.revision(),
+                key.expired() ? "expired" : key.operation(),
+                key.size(),
+                TypedValues.formatTime(key.storedMillis()),
+                expires == null ? "-" : TypedValues.formatTime(expires));
     }
 }

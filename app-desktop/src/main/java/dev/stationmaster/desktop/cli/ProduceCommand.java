@@ -77,6 +77,9 @@ final class ProduceCommand implements Callable<Integer> {
                     "Choose the partition by this partition key. Messages with the same key go to the same partition.")
     private @Nullable String key;
 
+    @Mixin
+    private final TimingOptions timing = new TimingOptions();
+
     private record InFlight(CompletableFuture<PublishAck> ack, int bytes) {}
 
     private final Queue<InFlight> inFlight = new ArrayDeque<>();
@@ -90,10 +93,11 @@ final class ProduceCommand implements Callable<Integer> {
         if (key != null && partition != null) {
             throw ClusterException.wrongUsage("--key and --partition cannot be combined");
         }
+        List<Map.Entry<String, String>> given = timing.append(input.headers());
         try (StationClient client = remote.brokers()) {
             long bytesMax = client.connection().getServerInfo().getMaxPayload();
             Iterator<byte[]> payloads = input.payloads(message, System.in, bytesMax);
-            Headers headers = headers(client);
+            Headers headers = headers(given, client);
             send(payloads, headers, partitions(client.createProducer(station, PRODUCER)), client);
             client.destroyProducer(station, PRODUCER);
         } catch (InputLines.LineTooLongException cause) {
@@ -106,7 +110,7 @@ final class ProduceCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void send(Iterator<byte[]> payloads, Headers headers, List<Integer> partitions, StationClient client)
+    private void send(Iterator<byte[]> payloads, Headers common, List<Integer> partitions, StationClient client)
             throws Exception {
         JetStream stream = client.connection().jetStream();
         long bytesMax = client.connection().getServerInfo().getMaxPayload();
@@ -115,6 +119,7 @@ final class ProduceCommand implements Callable<Integer> {
                 byte[] payload = isTemplate
                         ? MessageTemplate.of(payloads.next(), Clock.systemUTC()).fill(sent + 1)
                         : payloads.next();
+                Headers headers = timing.isRelative() ? headers(timing.append(input.headers()), client) : common;
                 int bytes = payload.length + headers.serializedLength();
                 if (bytes > bytesMax) {
                     awaitAll();
@@ -161,7 +166,8 @@ final class ProduceCommand implements Callable<Integer> {
             Output.stdout().printJson(reply);
         } else {
             Output.stdout()
-                    .println("Stored " + TypedValues.formatCount(stored, "message") + " in station " + station + ".");
+                    .println((timing.schedules() ? "Scheduled " : "Stored ")
+                            + TypedValues.formatCount(stored, "message") + " in station " + station + ".");
         }
     }
 
@@ -180,8 +186,8 @@ final class ProduceCommand implements Callable<Integer> {
         return List.of(partition);
     }
 
-    private Headers headers(StationClient client) {
-        List<Map.Entry<String, String>> all = new ArrayList<>(input.headers());
+    private Headers headers(List<Map.Entry<String, String>> given, StationClient client) {
+        List<Map.Entry<String, String>> all = new ArrayList<>(given);
         all.forEach(header -> Outgoing.checkHeaderName(header.getKey()));
         all.add(Map.entry("$memphis_connectionId", client.connectionId()));
         all.add(Map.entry("$memphis_producedBy", PRODUCER));

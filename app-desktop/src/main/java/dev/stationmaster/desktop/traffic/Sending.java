@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.traffic;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.task.BackgroundTask.Progress;
+import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -13,9 +14,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param isTemplate whether the gaps of a template are filled in
 /// @param perSecond at most; a slow cluster gets fewer
-public record Sending(MessageDraft draft, boolean isTemplate, int times, int perSecond) {
+public record Sending(MessageDraft draft, boolean isTemplate, int times, int perSecond, MessageTiming timing) {
     public static final int TIMES_MAX = 100_000;
     public static final int PER_SECOND_MAX = 1_000;
+
+    public Sending(MessageDraft draft, boolean isTemplate, int times, int perSecond) {
+        this(draft, isTemplate, times, perSecond, MessageTiming.NONE);
+    }
 
     /// The message of a number, from 1.
     public MessageDraft message(long number, Clock clock) {
@@ -49,7 +54,7 @@ public record Sending(MessageDraft draft, boolean isTemplate, int times, int per
         }
     }
 
-    private static ProduceRequest request(MessageDraft message, boolean isRepeated) {
+    private ProduceRequest request(MessageDraft message, boolean isRepeated) {
         return new ProduceRequest(
                 null,
                 message.text(),
@@ -58,7 +63,8 @@ public record Sending(MessageDraft draft, boolean isTemplate, int times, int per
                 isRepeated ? Boolean.TRUE : null,
                 emptyToNull(message.key()),
                 emptyToNull(message.messageId()),
-                emptyToNull(message.subject()));
+                emptyToNull(message.subject()),
+                timing.equals(MessageTiming.NONE) ? null : timing);
     }
 
     private static @Nullable String emptyToNull(String text) {

@@ -88,7 +88,10 @@ class CommandLineTest {
                 "bench both --window 4001",
                 "bench streams --streams 0",
                 "bench both --window 4000 --size 1000000",
-                "bench consume --replicas 2"
+                "bench consume --replicas 2",
+                "dls ls --limit 1001",
+                "produce orders x --delay soon",
+                "produce orders x --ttl 1m --header Nats-TTL=5s"
             })
     void wrongUsageExitsWithTwoAndSaysWhatIsExpected(String words) {
         assertThat(run(words + " --data " + directory)).isEqualTo(2);

@@ -1,8 +1,10 @@
 package dev.stationmaster.gateway.bucket;
 
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.contract.KeyRevision;
 import dev.stationmaster.gateway.contract.KeyUpdate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -67,23 +69,40 @@ public final class BucketKey {
         }
         byte[] value = decode(update.value());
         Long expected = update.revision();
+        if (update.ttl() != null) {
+            return create(ttlHeader(update.ttl(), expected), value);
+        }
         if (expected == null) {
             return new KeyUpdate.Result(stream.awaitAck(stream.publish(subject, List.of(), value)));
         }
         if (expected < 0) {
             throw Refusal.invalid("Field 'revision' must not be negative, but is " + expected);
         }
-        return expected == 0 ? create(value) : update(List.of(), value, expected);
+        return expected == 0 ? create(List.of(), value) : update(List.of(), value, expected);
+    }
+
+    /// Only a new key can have a TTL: when a later revision expires, an earlier value could become current again.
+    private List<Map.Entry<String, String>> ttlHeader(String ttl, @Nullable Long expected) {
+        Duration duration = BucketStream.parseTtl("TTL", ttl);
+        if (expected != null && expected != 0) {
+            throw Refusal.invalid(
+                    "A TTL can be set only when a key is created, not together with revision " + expected);
+        }
+        if (!stream.allowsTtl()) {
+            throw Refusal.invalid("Bucket " + stream.name()
+                    + " does not allow a TTL for each key; create a bucket with a marker TTL");
+        }
+        return List.of(Map.entry(TimingHeaders.TTL, TimingHeaders.format(duration)));
     }
 
     /// A deleted key counts as absent.
-    private KeyUpdate.Result create(byte[] value) {
+    private KeyUpdate.Result create(List<Map.Entry<String, String>> headers, byte[] value) {
         Optional<KeyRevision> current = stream.last(subject).map(message -> message.toRevision(key, 0));
         OptionalLong revision = current.filter(KeyRevision::hasValue).isPresent()
                 ? OptionalLong.empty()
                 : stream.tryPublish(
                         subject,
-                        List.of(),
+                        headers,
                         value,
                         current.map(KeyRevision::revision).orElse(0L));
         return new KeyUpdate.Result(revision.orElseThrow(() -> new Refusal(

@@ -2,23 +2,33 @@ package dev.stationmaster.gateway.bucket;
 
 import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.contract.KeyRevision;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /// A message of a bucket's stream.
 ///
-/// @param keyOperation the value of [#OPERATION_HEADER], empty for none
+/// @param headers the first value of each
 /// @param payload may be only the beginning
 /// @param size of the whole payload
-record BucketMessage(String subject, long sequence, long storedMillis, String keyOperation, byte[] payload, int size) {
+record BucketMessage(
+        String subject, long sequence, long storedMillis, Map<String, String> headers, byte[] payload, int size) {
     static final String OPERATION_HEADER = "KV-Operation";
     static final String DELETE = "DEL";
     static final String PURGE = "PURGE";
     static final int PREVIEW_BYTES = 256;
+
+    /// On a marker that the brokers wrote.
+    private static final String MARKER_HEADER = "Nats-Marker-Reason";
+
+    private static final String EXPIRED = "MaxAge";
 
     /// @param message of a response to `STREAM.MSG.GET`
     static BucketMessage of(JsonNode message) {
@@ -29,10 +39,8 @@ record BucketMessage(String subject, long sequence, long storedMillis, String ke
                 message.path("seq").asLong(),
                 Instant.parse(message.path("time").asString()).toEpochMilli(),
                 HeaderBlock.headers(headers).stream()
-                        .filter(header -> header.name().equals(OPERATION_HEADER))
-                        .map(header -> header.value())
-                        .findFirst()
-                        .orElse(""),
+                        .collect(Collectors.toMap(
+                                header -> header.name(), header -> header.value(), (first, _) -> first)),
                 payload,
                 payload.length);
     }
@@ -43,19 +51,18 @@ record BucketMessage(String subject, long sequence, long storedMillis, String ke
                 message.sequence(),
                 TimeUnit.NANOSECONDS.toMillis(message.storedNanos()),
                 message.headers().stream()
-                        .filter(header -> header.name().equals(OPERATION_HEADER))
-                        .map(BrowsePage.Header::value)
-                        .findFirst()
-                        .orElse(""),
+                        .collect(Collectors.toMap(
+                                header -> header.name(), header -> header.value(), (first, _) -> first)),
                 message.payload(),
                 message.payloadBytes());
     }
 
     /// @param valueBytesMax how much of the value to include
     KeyRevision toRevision(String key, int valueBytesMax) {
-        String operation = switch (keyOperation) {
-            case DELETE -> KeyRevision.DELETE;
-            case PURGE -> KeyRevision.PURGE;
+        String reason = headers.getOrDefault(MARKER_HEADER, "");
+        String operation = switch (headers.getOrDefault(OPERATION_HEADER, reason)) {
+            case DELETE, "Remove" -> KeyRevision.DELETE;
+            case PURGE, "Purge", EXPIRED -> KeyRevision.PURGE;
             default -> KeyRevision.PUT;
         };
         byte[] value = payload.length <= valueBytesMax ? payload : Arrays.copyOf(payload, valueBytesMax);
@@ -65,6 +72,10 @@ record BucketMessage(String subject, long sequence, long storedMillis, String ke
                 storedMillis,
                 operation,
                 size,
-                Base64.getEncoder().encodeToString(value));
+                Base64.getEncoder().encodeToString(value),
+                reason.equals(EXPIRED),
+                Optional.ofNullable(headers.get(TimingHeaders.TTL))
+                        .flatMap(ttl -> TimingHeaders.expiryMillis(storedMillis, ttl))
+                        .orElse(null));
     }
 }

@@ -2,14 +2,17 @@ package dev.stationmaster.gateway.bucket;
 
 import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.Outgoing;
 import dev.stationmaster.gateway.broker.PubAck;
+import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.contract.BucketKind;
 import dev.stationmaster.gateway.contract.BucketRequest;
 import dev.stationmaster.gateway.contract.BucketsView;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +94,23 @@ public final class BucketStream {
                 hasKeys ? (int) history() : null,
                 TimeUnit.NANOSECONDS.toMillis(config.path("max_age").asLong(0)),
                 config.path("num_replicas").asInt(1),
-                isReadOnly());
+                isReadOnly(),
+                hasKeys && allowsTtl());
+    }
+
+    boolean allowsTtl() {
+        return config.path("allow_msg_ttl").asBoolean(false);
+    }
+
+    /// Parses a TTL that a user entered.
+    ///
+    /// @param what such as `TTL`
+    static Duration parseTtl(String what, String text) {
+        try {
+            return TimingHeaders.wholeSeconds(text);
+        } catch (InvalidInputException e) {
+            throw Refusal.invalid(what + ": " + e.getMessage());
+        }
     }
 
     String name() {

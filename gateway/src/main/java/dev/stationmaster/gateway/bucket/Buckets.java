@@ -105,6 +105,12 @@ public final class Buckets {
         if (kind == BucketKind.KEY_VALUE) {
             config.put("max_msgs_per_subject", history(request));
             config.put("deny_delete", true);
+            if (request.markerTtl() != null) {
+                config.put("allow_msg_ttl", true);
+                config.put(
+                        "subject_delete_marker_ttl",
+                        BucketStream.parseTtl("Marker TTL", request.markerTtl()).toNanos());
+            }
         }
         if (api.read("STREAM.INFO." + kind.stream(name), Map.of()).isPresent()) {
             throw new Refusal(Refusal.Kind.EXISTS, "SM-BUCKET-EXISTS", title(kind, name) + " already exists");

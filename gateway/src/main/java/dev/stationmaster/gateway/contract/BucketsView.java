@@ -14,6 +14,7 @@ public record BucketsView(List<Bucket> buckets, List<String> missing) {
     /// @param history revisions that are kept of each key; null for an object store
     /// @param ttlMillis 0 if nothing expires
     /// @param readOnly whether it is sealed or a mirror
+    /// @param allowsKeyTtl whether a key can have a TTL of its own
     public record Bucket(
             BucketKind kind,
             String name,
@@ -25,5 +26,33 @@ public record BucketsView(List<Bucket> buckets, List<String> missing) {
             @Nullable Integer history,
             long ttlMillis,
             int replicas,
-            boolean readOnly) {}
+            boolean readOnly,
+            boolean allowsKeyTtl) {
+        public Bucket(
+                BucketKind kind,
+                String name,
+                @Nullable Long keys,
+                long messages,
+                long bytes,
+                long revision,
+                @Nullable Long changedMillis,
+                @Nullable Integer history,
+                long ttlMillis,
+                int replicas,
+                boolean readOnly) {
+            this(
+                    kind,
+                    name,
+                    keys,
+                    messages,
+                    bytes,
+                    revision,
+                    changedMillis,
+                    history,
+                    ttlMillis,
+                    replicas,
+                    readOnly,
+                    false);
+        }
+    }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param key the partition key; not together with `partition`, and not for a stream
 /// @param messageId a message with an ID that was seen within the idempotency window is not stored again
 /// @param subject only for a stream; optional if the stream has a single subject without wildcards
+/// @param timing a schedule or a TTL; its times are UTC by default
 public record ProduceRequest(
         @Nullable String payload,
         @Nullable String text,
@@ -18,7 +19,20 @@ public record ProduceRequest(
         @Nullable Boolean repeated,
         @Nullable String key,
         @Nullable String messageId,
-        @Nullable String subject) {
+        @Nullable String subject,
+        @Nullable MessageTiming timing) {
+    public ProduceRequest(
+            @Nullable String payload,
+            @Nullable String text,
+            @Nullable Map<String, String> headers,
+            @Nullable Integer partition,
+            @Nullable Boolean repeated,
+            @Nullable String key,
+            @Nullable String messageId,
+            @Nullable String subject) {
+        this(payload, text, headers, partition, repeated, key, messageId, subject, null);
+    }
+
     public ProduceRequest(
             @Nullable String payload,
             @Nullable String text,

@@ -1,10 +1,13 @@
 package dev.stationmaster.gateway.message;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.broker.Outgoing;
 import dev.stationmaster.gateway.broker.PubAck;
+import dev.stationmaster.gateway.broker.TimingHeaders;
+import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.sdk.Name;
@@ -14,6 +17,8 @@ import dev.stationmaster.gateway.sdk.Retry;
 import dev.stationmaster.gateway.station.StationAdmin;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -28,6 +33,8 @@ final class MessageSender {
 
     private static final Duration FAILOVER_TIME = Duration.ofSeconds(8);
     private static final Duration ACK_TIMEOUT = Duration.ofSeconds(15);
+    private static final TimingHeaders TIMING =
+            new TimingHeaders(ZoneOffset.UTC, field -> "'timing." + field.replace("time-zone", "timeZone") + "'");
 
     private final BrokerLink link;
     private final StationAdmin stations;
@@ -70,6 +77,10 @@ final class MessageSender {
         String name = stream.name().substring(StationsReply.STREAM.length());
         if (!orEmpty(request.key()).isEmpty()) {
             throw Refusal.invalid("'key' applies only to stations, and " + name + " is a NATS stream; use 'subject'");
+        }
+        if (timing(request).schedules()) {
+            throw Refusal.invalid("A schedule in 'timing' applies only to stations, and " + name
+                    + " is a NATS stream; use the headers Nats-Schedule and Nats-Schedule-Target");
         }
         String subject =
                 new StreamSubjects(name, stations.subjects(stream)).resolve(orEmpty(request.subject()), rights);
@@ -127,7 +138,15 @@ final class MessageSender {
         if (!id.isEmpty()) {
             headers.add(Map.entry(idHeader, id));
         }
-        return headers;
+        try {
+            return TIMING.append(headers, timing(request), Instant.now());
+        } catch (InvalidInputException e) {
+            throw Refusal.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static MessageTiming timing(ProduceRequest request) {
+        return Objects.requireNonNullElse(request.timing(), MessageTiming.NONE);
     }
 
     private static byte[] payload(ProduceRequest request) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.rest;
 
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.http.Headers;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,10 @@ final class MessageHeaders {
     /// Headers of a trace, which its readers look up by the very names of the W3C.
     private static final Set<String> LOWER_CASE = Set.of("traceparent", "tracestate", "baggage");
 
+    /// Headers that the brokers read, and whose spelling is not the canonical one.
+    private static final Map<String, String> EXACT =
+            Map.of("nats-ttl", TimingHeaders.TTL, "nats-schedule-ttl", TimingHeaders.SCHEDULE_TTL);
+
     private final List<String> forwarded;
 
     /// @param forwarded as in [RestSettings#forwardedHeaders]
@@ -45,7 +50,9 @@ final class MessageHeaders {
                         "header " + header.getKey() + " is reserved: header names must not start with $memphis");
             }
             if (isForwarded(name)) {
-                headers.add(Map.entry(LOWER_CASE.contains(name) ? name : canonical(name), header.getValue()));
+                headers.add(Map.entry(
+                        LOWER_CASE.contains(name) ? name : EXACT.getOrDefault(name, canonical(name)),
+                        header.getValue()));
             }
         }
         return headers;

@@ -1,11 +1,14 @@
 package dev.stationmaster.gateway.rest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.auth.Session;
 import dev.stationmaster.gateway.broker.BrokerException.Kind;
 import dev.stationmaster.gateway.broker.PubAck;
+import dev.stationmaster.gateway.broker.TimingHeaders;
+import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.endpoint.Parameter;
 import dev.stationmaster.gateway.http.Request;
 import dev.stationmaster.gateway.http.Response;
@@ -14,7 +17,10 @@ import dev.stationmaster.gateway.produce.Produce;
 import dev.stationmaster.gateway.produce.ProduceBatch;
 import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.gateway.sdk.PartitionChoice;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +32,20 @@ final class ProduceRoutes {
                         "Partition key. Messages with the same key go to the same partition. Alternative: header X-Memphis-Partition-Key"),
         Parameter.text("partition_number")
                 .means("Partition to produce to. Alternative: header X-Memphis-Partition-Number"),
+        Parameter.text("delay").means("Publish after this duration, such as `10m`"),
+        Parameter.text("at").means("Publish at this time, such as `2030-01-01T09:00:00Z`"),
+        Parameter.text("every").means("Publish repeatedly at this interval, such as `1h`"),
+        Parameter.text("cron").means("Publish repeatedly by this cron expression, such as `0 9 * * mon-fri`"),
+        Parameter.text("time_zone").means("Time zone of `at` and `cron`, such as `Europe/Berlin`; UTC by default"),
+        Parameter.text("ttl").means("Delete the message this long after it is published, such as `1h`"),
         Parameter.header("msg-id", "Message ID for deduplication. Alternative: header Idempotency-Key"),
         Parameter.header("X-Memphis-Async", "If `true`, respond without waiting for the message to be stored")
     };
 
     static final Parameter.Text OUTCOMES =
             Parameter.oneOf("outcomes", "true", "false").means("If `true`, report the outcome of each message");
+
+    private static final TimingHeaders TIMING = new TimingHeaders(ZoneOffset.UTC, option -> option.replace('-', '_'));
 
     /// Body of a batch that did not go through whole: the older and the documented shape in one.
     record BatchOutcome(boolean success, List<String> error, List<String> errors, int sent, int fail) {}
@@ -130,9 +144,24 @@ final class ProduceRoutes {
     private Produce.Order order(Request request) {
         return new Produce.Order(
                 Name.ofStation(request.pathValue("station")),
-                headers.of(request.headers()),
+                messageHeaders(request),
                 MessageHeaders.messageId(request.headers()),
                 choice(request));
+    }
+
+    private List<Map.Entry<String, String>> messageHeaders(Request request) {
+        MessageTiming timing = new MessageTiming(
+                request.query("delay").orElse(null),
+                request.query("at").orElse(null),
+                request.query("every").orElse(null),
+                request.query("cron").orElse(null),
+                request.query("time_zone").orElse(null),
+                request.query("ttl").orElse(null));
+        try {
+            return TIMING.append(headers.of(request.headers()), timing, Instant.now());
+        } catch (InvalidInputException e) {
+            throw Refusal.invalid(String.valueOf(e.getMessage()));
+        }
     }
 
     private static PartitionChoice choice(Request request) {

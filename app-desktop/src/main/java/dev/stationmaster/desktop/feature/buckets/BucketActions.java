@@ -30,14 +30,20 @@ record BucketActions(Desk desk, BucketsModel model) {
         ComboBox<Integer> replicas = form.add("bucket-replicas", t("buckets.column.replicas"), new ComboBox<>());
         replicas.getItems().setAll(1, 3, 5);
         replicas.setValue(1);
+        TextField markerTtl = form.add("bucket-marker-ttl", t("buckets.marker.ttl"), new TextField());
+        markerTtl.setPromptText(t("buckets.marker.ttl.prompt"));
+        markerTtl.setVisible(kind == BucketKind.KEY_VALUE);
         form.show(action.text(""), name, t("buckets.create"), () -> {
             String revisions = history.getText().strip();
             if (!revisions.matches("\\d{1,9}")) {
                 form.showProblem(t("buckets.history.invalid"));
                 return;
             }
-            BucketRequest request =
-                    new BucketRequest(name.getText().strip(), Integer.valueOf(revisions), replicas.getValue());
+            BucketRequest request = new BucketRequest(
+                    name.getText().strip(),
+                    Integer.valueOf(revisions),
+                    replicas.getValue(),
+                    markerTtl.getText().isBlank() ? null : markerTtl.getText().strip());
             BucketLink link = desk.session().link().buckets();
             model.once(
                     "create " + request.name(),

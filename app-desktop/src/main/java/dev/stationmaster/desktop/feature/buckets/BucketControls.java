@@ -104,6 +104,9 @@ final class BucketControls {
         if (bucket.ttlMillis() > 0) {
             parts.add(t("buckets.fact.ttl", Figures.span(bucket.ttlMillis())));
         }
+        if (bucket.allowsKeyTtl()) {
+            parts.add(t("buckets.fact.key.ttl"));
+        }
         parts.add(t("buckets.fact.replicas", bucket.replicas()));
         return String.join(" · ", parts);
     }

@@ -45,6 +45,10 @@ final class BucketForm {
         problem.managedProperty().bind(problem.textProperty().isNotEmpty());
     }
 
+    void addNote(String text) {
+        body.getChildren().add(Labels.paragraph(text, "dialog-text", "tone-text-warn"));
+    }
+
     /// @param beside shown to the right of the field
     <T extends Control> T add(String id, String label, T field, Node... beside) {
         field.setId(id);

@@ -30,7 +30,7 @@ final class KeyColumns {
         return Tables.text(
                 t("buckets.column.size"),
                 70,
-                row -> row.hasValue() ? Figures.bytes((long) row.size()) : t("kv.operation." + row.operation()),
+                row -> row.hasValue() ? Figures.bytes((long) row.size()) : t("kv.operation." + markerKind(row)),
                 "figure");
     }
 
@@ -46,11 +46,16 @@ final class KeyColumns {
                     if (row.hasValue()) {
                         cell.setText(preview(row, mask));
                     } else {
-                        cell.setGraphic(Labels.pill(t("kv.operation." + row.operation()), "plain"));
-                        cell.setAccessibleText(t("kv.operation." + row.operation()));
+                        cell.setGraphic(Labels.pill(t("kv.operation." + markerKind(row)), "plain"));
+                        cell.setAccessibleText(t("kv.operation." + markerKind(row)));
                     }
                 },
                 "mono");
+    }
+
+    /// Why a revision has no value, as the last part of a text's key.
+    static String markerKind(KeyRevision marker) {
+        return marker.expired() ? "expire" : marker.operation();
     }
 
     /// The beginning of a value on one line: text, or hexadecimal for a binary value.

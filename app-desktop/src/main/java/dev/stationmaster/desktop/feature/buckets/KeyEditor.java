@@ -13,6 +13,7 @@ import dev.stationmaster.gateway.contract.KeyRevision;
 import dev.stationmaster.gateway.contract.KeyUpdate;
 import java.util.Arrays;
 import java.util.Optional;
+import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.TraversalDirection;
 import javafx.scene.control.Button;
@@ -37,6 +38,7 @@ final class KeyEditor {
     private final TextField key = new TextField();
     private final ComboBox<ValueFormat> format = new ComboBox<>();
     private final TextArea value = new TextArea();
+    private final TextField ttl = new TextField();
     private final Button overwrite = Labels.button("kv-overwrite", t("kv.overwrite"), () -> {}, "danger");
     private ValueFormat valueFormat = ValueFormat.TEXT;
     private boolean isValueHidden;
@@ -50,6 +52,9 @@ final class KeyEditor {
     void create() {
         BucketForm form = new BucketForm(desk, t("kv.create.text"));
         form.add("kv-key", t("kv.key"), key);
+        if (model.state().best().map(shown -> shown.bucket().allowsKeyTtl()).orElse(false)) {
+            form.add("kv-ttl", t("kv.ttl"), ttl);
+        }
         show(form, Action.KEY_CREATE.text("", model.bucket()), key, 0);
     }
 
@@ -67,6 +72,9 @@ final class KeyEditor {
         String introduction = isLarge ? "kv.edit.large" : isValueHidden ? "kv.edit.masked" : "kv.edit.text";
         BucketForm form = new BucketForm(
                 desk, t(introduction, Figures.count(current.revision()), Figures.bytes((long) stored.length)));
+        if (current.hasValue() && current.expiresMillis() != null) {
+            form.addNote(t("kv.edit.ttl"));
+        }
         show(form, Action.KEY_EDIT.text("", model.bucket(), current.key()), value, current.revision());
     }
 
@@ -124,10 +132,11 @@ final class KeyEditor {
             form.showProblem(t(name.isEmpty() ? "kv.key.required" : "kv.value.required"));
             return;
         }
+        String duration = ttl.getText().isBlank() ? null : ttl.getText().strip();
         BucketLink link = desk.session().link().buckets();
         model.once(
                 "save " + name,
-                _ -> put(link, name, KeyUpdate.of(source.parse(input), expected)),
+                _ -> put(link, name, KeyUpdate.of(source.parse(input), expected).withTtl(duration)),
                 outcome -> outcome.conflict().ifPresentOrElse(current -> showConflict(form, file, current), () -> {
                     form.close();
                     desk.notices().done(t("kv.saved", name, Figures.count(outcome.revision())));
@@ -161,6 +170,13 @@ final class KeyEditor {
                 Figures.count(current.revision()),
                 shown)));
         overwrite.setOnAction(_ -> save(form, file, current.revision()));
-        overwrite.visibleProperty().bind(key.textProperty().map(String::strip).map(current.key()::equals));
+        // Only a new key can have a TTL.
+        overwrite
+                .visibleProperty()
+                .bind(Bindings.createBooleanBinding(
+                        () -> key.getText().strip().equals(current.key())
+                                && ttl.getText().isBlank(),
+                        key.textProperty(),
+                        ttl.textProperty()));
     }
 }

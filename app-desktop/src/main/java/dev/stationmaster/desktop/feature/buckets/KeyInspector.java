@@ -34,6 +34,7 @@ final class KeyInspector {
     private final TableView<KeyRevision> revisions = Tables.table("kv-history");
     private final PayloadView payload;
     private final Label message = Labels.paragraph("", "faint", "centred");
+    private final Label expiry = Labels.paragraph("", "key-value", "why");
     private final Card root;
     private @Nullable KeyRevision shown;
 
@@ -48,6 +49,10 @@ final class KeyInspector {
         revisions.setPrefHeight(Tables.ROW * 5.5);
         payload.setId("kv-payload");
         message.visibleProperty().bind(payload.visibleProperty().not());
+        expiry.setId("kv-expiry");
+        expiry.setMaxWidth(Double.MAX_VALUE);
+        expiry.visibleProperty().bind(expiry.textProperty().isNotEmpty());
+        expiry.managedProperty().bind(expiry.visibleProperty());
         StackPane value = new StackPane(payload, message);
         value.setPrefHeight(200);
         VBox.setVgrow(value, Priority.ALWAYS);
@@ -56,7 +61,7 @@ final class KeyInspector {
         root = new Card(head)
                 .with(new StatePane<>(
                         life,
-                        new VBox(revisions, Card.rule(), value),
+                        new VBox(revisions, Card.rule(), expiry, value),
                         model,
                         Map.of(
                                 ViewState.Reason.NONE_EXIST,
@@ -83,8 +88,10 @@ final class KeyInspector {
 
     private void showValue(@Nullable KeyRevision revision) {
         shown = revision;
+        Long expires = revision == null || !revision.hasValue() ? null : revision.expiresMillis();
+        expiry.setText(expires == null ? "" : t("messages.expires", Figures.day(expires)));
         if (revision == null || !revision.hasValue()) {
-            showMessage(revision == null ? "" : t("kv.marker." + revision.operation()));
+            showMessage(revision == null ? "" : t("kv.marker." + KeyColumns.markerKind(revision)));
             return;
         }
         showMessage("");

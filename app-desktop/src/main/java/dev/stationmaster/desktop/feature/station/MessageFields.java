@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.traffic.MessageDraft;
+import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -30,11 +31,12 @@ final class MessageFields {
     private final TextField messageId = new TextField();
     private final TextField subject = new TextField();
     private final ComboBox<Integer> partition = new ComboBox<>();
+    private final TimingFields timing;
     private final VBox attributes;
 
     MessageFields(Lifetime life, StationModel station) {
         body.setId("send-body");
-        body.setPrefRowCount(6);
+        body.setPrefRowCount(4);
         body.setPrefWidth(600);
         body.setAccessibleText(t("station.send.body"));
         headers.setPrefRowCount(2);
@@ -62,7 +64,8 @@ final class MessageFields {
                         labeled("send-key", t("station.send.key"), key),
                         labeled("send-partition", t("station.send.partition"), partition),
                         id);
-        attributes = new VBox(8, labeled("send-headers", t("station.send.headers"), headers), row);
+        timing = new TimingFields(life, !StationName.isStream(station.name()));
+        attributes = new VBox(8, labeled("send-headers", t("station.send.headers"), headers), row, timing.node());
     }
 
     Node body() {
@@ -78,6 +81,7 @@ final class MessageFields {
         List.of(body, headers, key, messageId, subject)
                 .forEach(field -> life.follow(field.textProperty(), _ -> changed.run()));
         life.follow(partition.valueProperty(), _ -> changed.run());
+        timing.onChange(life, changed);
     }
 
     void set(MessageDraft message) {
@@ -99,9 +103,14 @@ final class MessageFields {
                 subject.getText().strip());
     }
 
-    /// What is wrong with the headers; `""` if nothing is.
+    MessageTiming timing() {
+        return timing.timing();
+    }
+
+    /// What is wrong with the headers or the timing; `""` if nothing is.
     String problem() {
-        return HeaderLines.parse(headers.getText()).problem();
+        String problem = HeaderLines.parse(headers.getText()).problem();
+        return problem.isEmpty() ? timing.problem() : problem;
     }
 
     private void offerPartitions(StationView view) {
@@ -109,7 +118,7 @@ final class MessageFields {
                 .forEach(partition.getItems()::add);
     }
 
-    private static Node labeled(String id, String name, Control field) {
+    static Node labeled(String id, String name, Control field) {
         field.setId(id);
         field.setAccessibleText(name);
         field.setMaxWidth(Double.MAX_VALUE);

@@ -52,6 +52,7 @@ final class MessageInspector {
     private final VBox headers = new VBox();
     private final VBox delivery = new VBox();
     private final VBox why = new VBox(3);
+    private final Label timing = Labels.paragraph("", "key-value", "why");
     private final Drawing explained = new Drawing();
     private final StackPane body = new StackPane();
     private final HBox head;
@@ -117,6 +118,10 @@ final class MessageInspector {
         tabs.add("inspect-headers", t("messages.headers"), new PlainScroll(headers));
         tabs.add("inspect-delivery", t("messages.delivery.tab"), new PlainScroll(delivery));
         VBox.setVgrow(body, Priority.ALWAYS);
+        timing.setId("inspect-timing");
+        timing.setMaxWidth(Double.MAX_VALUE);
+        timing.visibleProperty().bind(timing.textProperty().isNotEmpty());
+        timing.managedProperty().bind(timing.visibleProperty());
         why.setId("inspect-why");
         why.getStyleClass().add("why");
         why.managedProperty().bind(why.visibleProperty());
@@ -126,7 +131,7 @@ final class MessageInspector {
         foot = Labels.row(10, compare);
         foot.getStyleClass().add("table-foot");
         foot.managedProperty().bind(foot.visibleProperty());
-        card.getChildren().addAll(head, why, tabs, body, foot);
+        card.getChildren().addAll(head, timing, why, tabs, body, foot);
         card.setId("inspector");
         tabs.select(0);
     }
@@ -148,7 +153,7 @@ final class MessageInspector {
             return;
         }
         if (card.getChildren().size() < 4) {
-            card.getChildren().setAll(head, why, tabs, body, foot);
+            card.getChildren().setAll(head, timing, why, tabs, body, foot);
         }
         if (message.equals(shown)) {
             return;
@@ -173,6 +178,7 @@ final class MessageInspector {
                 && Objects.equals(before.fields(), message.fields());
         shown = message;
         title.setText(t("messages.at", message.partition(), Figures.count(message.sequence())));
+        timing.setText(TimingMarks.describe(message));
         whole.setVisible(message.truncated());
         byte[] bytes = Base64.getDecoder().decode(message.payload());
         again.setVisible(canSend && !message.truncated() && Payload.isText(bytes));

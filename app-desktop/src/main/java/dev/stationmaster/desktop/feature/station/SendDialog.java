@@ -97,7 +97,8 @@ final class SendDialog {
     }
 
     private Sending sending() {
-        return new Sending(fields.draft(), template.isSelected(), (int) count(times), (int) count(perSecond));
+        return new Sending(
+                fields.draft(), template.isSelected(), (int) count(times), (int) count(perSecond), fields.timing());
     }
 
     /// A wrong number has to be set right first; text that is no JSON may be sent.

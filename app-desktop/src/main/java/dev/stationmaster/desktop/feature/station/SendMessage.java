@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.traffic.MessageDraft;
 import dev.stationmaster.desktop.traffic.Sending;
+import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import dev.stationmaster.gateway.contract.ProduceRequest.Produced;
 import java.nio.charset.StandardCharsets;
@@ -64,6 +65,8 @@ final class SendMessage {
         boolean hadId = headers.keySet()
                 .removeIf(
                         name -> name.equalsIgnoreCase("Nats-Msg-Id") || (!isStream && name.equalsIgnoreCase("msg-id")));
+        // Only the brokers may set the headers of a message that a schedule published.
+        headers.keySet().removeIf(name -> name.equals(TimingHeaders.SCHEDULER) || name.equals("Nats-Schedule-Next"));
         String text = new String(Base64.getDecoder().decode(message.payload()), StandardCharsets.UTF_8);
         if (text.contains(FieldMask.MARK) || headers.containsValue(FieldMask.MARK)) {
             desk.notices().warn(t("station.again.masked"));
@@ -118,6 +121,7 @@ final class SendMessage {
         if (sending.times() > 1) {
             arguments.add("--count=" + sending.times());
         }
+        arguments.addAll(TimingFields.options(sending.timing()));
         return Optional.of(arguments);
     }
 
