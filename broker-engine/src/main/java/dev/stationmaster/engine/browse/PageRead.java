@@ -11,8 +11,8 @@ import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One page on the way: each [#turn] reads a piece of it. Holes between messages cost nothing. Confined to the group
-/// loop.
+/// One page on the way: each [#turn] reads a piece of it. Holes between messages cost nothing. A station's pending
+/// schedules are left out, but count as looked at. Confined to the group loop.
 final class PageRead {
     private static final int TURN_MESSAGES = 50;
     private static final int TURN_BYTES = 256 * 1024;
@@ -21,6 +21,10 @@ final class PageRead {
     private final boolean up;
     private final List<BrowsePage.Message> messages = new ArrayList<>();
     private final List<Long> damaged = new ArrayList<>();
+    private final List<Integer> lookedAt = new ArrayList<>();
+    private final ScheduleFilter schedules = new ScheduleFilter();
+    private int looked;
+    private long lastNanos;
     private boolean begun;
     private long next;
     private boolean more;
@@ -42,7 +46,9 @@ final class PageRead {
             begun = true;
         }
         long turnEnd = bytes + TURN_BYTES;
-        for (int looked = 0; looked < TURN_MESSAGES && bytes < turnEnd; looked++) {
+        int loaded = 0;
+        int skipped = 0;
+        while (loaded < TURN_MESSAGES && skipped < ScheduleFilter.TURN_SKIPS_MAX && bytes < turnEnd) {
             long sequence = up ? stream.nextMessage(next) : stream.previousMessage(next);
             more = sequence != 0;
             if (!more) {
@@ -50,7 +56,15 @@ final class PageRead {
                 return true;
             }
             next = sequence;
-            if (messages.size() + damaged.size() >= request.messagesMax() || !take(stream, sequence, waitsForRepair)) {
+            if (messages.size() + damaged.size() >= request.messagesMax()) {
+                return true;
+            }
+            if (schedules.continuesRun(stream, sequence)) {
+                skipped++;
+                looked++;
+            } else if (take(stream, sequence, waitsForRepair)) {
+                loaded++;
+            } else {
                 return true;
             }
             next = up ? sequence + 1 : sequence - 1;
@@ -65,8 +79,7 @@ final class PageRead {
                 next,
                 more,
                 damaged,
-                BrowsePage.Looked.of(
-                        messages.stream().map(BrowsePage.Message::storedNanos).toList()),
+                new BrowsePage.Looked(lookedAt, looked, lastNanos),
                 last);
     }
 
@@ -97,13 +110,24 @@ final class PageRead {
         if (head == null) {
             return true;
         }
+        if (schedules.isSchedule(stream, head)) {
+            count(head);
+            return true;
+        }
         long size = (long) head.message().headers().length + head.message().payload().length;
         if (!messages.isEmpty() && bytes + size > request.bytesMax()) {
             return false;
         }
         bytes += size;
         messages.add(message(head, head.message().payload()));
+        count(head);
+        lookedAt.add(looked);
         return true;
+    }
+
+    private void count(MessageHead head) {
+        looked++;
+        lastNanos = head.message().timeNanos();
     }
 
     /// @param payload as much of it as was asked for

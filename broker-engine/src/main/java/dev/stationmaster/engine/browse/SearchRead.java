@@ -16,7 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /// One page of messages that match a filter, on the way: each [#turn] reads a piece on the group loop, then [#sift]
-/// looks through it on another thread. The page ends after [BrowseRequest#SEARCH] too. For one thread at a time.
+/// looks through it on another thread. The page ends after [BrowseRequest#SEARCH] too. A station's pending schedules
+/// are left out. For one thread at a time.
 final class SearchRead {
     private static final int TURN_MESSAGES = 400;
     private static final int TURN_BYTES = 256 * 1024;
@@ -64,6 +65,7 @@ final class SearchRead {
     private final List<BrowsePage.Message> found = new ArrayList<>();
     private final List<Integer> lookedAt = new ArrayList<>();
     private final List<Long> damaged = new ArrayList<>();
+    private final ScheduleFilter schedules = new ScheduleFilter();
     private boolean begun;
     private boolean more = true;
     private long next;
@@ -89,7 +91,8 @@ final class SearchRead {
         piece.clear();
         int payloadBytesMax = filter.readsPayload() ? Integer.MAX_VALUE : request.payloadBytesMax();
         long read = 0;
-        while (piece.size() < TURN_MESSAGES && read < TURN_BYTES) {
+        int skipped = 0;
+        while (piece.size() < TURN_MESSAGES && read < TURN_BYTES && skipped < ScheduleFilter.TURN_SKIPS_MAX) {
             long sequence = up ? stream.nextMessage(next) : stream.previousMessage(next);
             more = sequence != 0;
             if (!more) {
@@ -97,11 +100,17 @@ final class SearchRead {
                 return;
             }
             next = behind(sequence);
+            if (schedules.continuesRun(stream, sequence)) {
+                skipped++;
+                continue;
+            }
             try {
                 MessageHead head = stream.loadHead(sequence, payloadBytesMax);
                 if (head != null) {
-                    piece.add(head);
                     read += head.message().payload().length;
+                    if (!schedules.isSchedule(stream, head)) {
+                        piece.add(head);
+                    }
                 }
             } catch (DamagedRecordException damage) {
                 if (waitsForRepair && damage.isAwaitingRepair()) {
