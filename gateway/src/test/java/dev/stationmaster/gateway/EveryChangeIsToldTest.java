@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.api.CompatUserEndpoints;
 import dev.stationmaster.gateway.api.ConnectionEndpoints;
 import dev.stationmaster.gateway.api.IntegrationEndpoints;
 import dev.stationmaster.gateway.api.ScaleEndpoints;
+import dev.stationmaster.gateway.api.ScheduleEndpoints;
 import dev.stationmaster.gateway.api.SessionEndpoints;
 import dev.stationmaster.gateway.api.SettingsEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
@@ -99,6 +100,11 @@ class EveryChangeIsToldTest {
                 "/api/console/stations/told/messages/delete",
                 "{\"messages\":[{\"partition\":1,\"sequence\":1},{\"partition\":1,\"sequence\":2}]}",
                 "Deleted 2 messages from station told");
+        example(
+                ScheduleEndpoints.CANCEL.toString(),
+                "/api/console/stations/told/schedules/1/{schedule}",
+                "",
+                "Canceled schedule 1/{schedule} of station told");
         example(
                 "POST /api/console/deadletters/resend",
                 "/api/console/deadletters/resend",
@@ -414,7 +420,7 @@ class EveryChangeIsToldTest {
                 .orElse(0);
     }
 
-    /// Makes what the example changes: a station, a dead letter, a paused job and somebody to notify.
+    /// Makes what the example changes: a station, a dead letter, a schedule, a paused job and somebody to notify.
     private Example filled(Example example) {
         RunningGateway.post(
                 gateway.api() + "/api/console/notifications",
@@ -455,10 +461,11 @@ class EveryChangeIsToldTest {
                 .create(new JobStore.NewJob("none", "", "", 0, 1, "ann"))
                 .id();
         gateway.metadata.jobs().move(job, Set.of(Job.State.values()), Job.State.PAUSED);
+        String schedule = Long.toString(gateway.brokers.schedule(STATION + "$1", new byte[0]));
         return new Example(
-                with(example.path(), letter, job, undo),
+                with(example.path(), letter, job, undo).replace("{schedule}", schedule),
                 with(example.body(), letter, job, undo),
-                with(example.message(), letter, job, undo));
+                with(example.message(), letter, job, undo).replace("{schedule}", schedule));
     }
 
     private static String with(String text, long letter, long job, long undo) {

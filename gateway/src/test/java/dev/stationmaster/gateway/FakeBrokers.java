@@ -10,6 +10,8 @@ import dev.stationmaster.engine.contract.DeliveryEvents;
 import dev.stationmaster.engine.contract.MovesReply;
 import dev.stationmaster.engine.contract.RebalanceRequest;
 import dev.stationmaster.engine.contract.ReplicasRequest;
+import dev.stationmaster.engine.contract.ScheduleList;
+import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.contract.StationsReply;
@@ -26,6 +28,7 @@ import dev.stationmaster.gateway.broker.Pull;
 import dev.stationmaster.gateway.broker.Subscribed;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -64,6 +67,8 @@ public final class FakeBrokers implements Brokers {
 
     static final class Stream {
         final List<Stored> messages = new ArrayList<>();
+        /// Pending schedules by sequence. They never fire.
+        final TreeMap<Long, Stored> schedules = new TreeMap<>();
         final Map<String, Durable> durables = new TreeMap<>();
         long last;
     }
@@ -185,6 +190,19 @@ public final class FakeBrokers implements Brokers {
         streams.get(stream).messages.removeIf(message -> message.sequence <= last);
     }
 
+    /// Adds an hourly schedule and returns its sequence.
+    synchronized long schedule(String name, byte[] payload) {
+        Stream stream = streams.get(name);
+        stream.last++;
+        stream.schedules.put(
+                stream.last, new Stored(stream.last, 0, List.of(Map.entry("Nats-Schedule", "@hourly")), payload));
+        return stream.last;
+    }
+
+    synchronized List<Stored> schedules(String stream) {
+        return List.copyOf(streams.get(stream).schedules.values());
+    }
+
     synchronized List<Stored> messages(String stream) {
         return List.copyOf(streams.get(stream).messages);
     }
@@ -247,6 +265,11 @@ public final class FakeBrokers implements Brokers {
                         streams.get(subject.substring(BrowseRequest.SUBJECTS.length())),
                         Json.mapper().treeToValue(body, BrowseRequest.class));
             }
+            if (subject.startsWith(ScheduleListRequest.SUBJECTS)) {
+                return schedules(
+                        subject.substring(ScheduleListRequest.SUBJECTS.length()),
+                        Json.mapper().treeToValue(body, ScheduleListRequest.class));
+            }
             return switch (subject) {
                 case "$memphis_producer_creations" -> created(body, false);
                 case "$memphis_consumer_creations" -> created(body, true);
@@ -295,6 +318,57 @@ public final class FakeBrokers implements Brokers {
                 }
                 default -> throw new BrokerException(Kind.NO_RESPONDERS, "nats: no responders available for request");
             };
+        }
+
+        /// Orders the schedules by sequence; each is due as many seconds after 1970 as its payload has bytes.
+        private ScheduleList schedules(String name, ScheduleListRequest request) {
+            if (name.equals(silentStream)) {
+                throw new BrokerException(Kind.TIMEOUT, "nats: timeout");
+            }
+            Stream stream = streams.get(name);
+            if (stream == null) {
+                return ScheduleList.without(BrowsePage.Result.UNKNOWN_STREAM);
+            }
+            return new ScheduleList(
+                    stream.schedules.size(),
+                    stream.schedules.values().stream()
+                            .skip(request.offset())
+                            .limit(request.limit())
+                            .map(stored -> new ScheduleList.Entry(
+                                    stored.sequence,
+                                    name + ".scheduled",
+                                    name + ".final",
+                                    first(stored.headers, "Nats-Schedule"),
+                                    first(stored.headers, "Nats-Schedule-Time-Zone"),
+                                    stored.payload.length * 1_000_000_000L,
+                                    stored.millis * 1_000_000,
+                                    stored.payload.length))
+                            .toList());
+        }
+
+        private static Object getMessage(String name, Stream stream, long sequence) {
+            Stored found = stream.messages.stream()
+                    .filter(message -> message.sequence == sequence)
+                    .findFirst()
+                    .orElse(stream.schedules.get(sequence));
+            if (found == null) {
+                return Map.of("error", Map.of("code", 404, "err_code", 10037, "description", "no message found"));
+            }
+            StringBuilder headers = new StringBuilder("NATS/1.0\r\n");
+            found.headers.forEach(header -> headers.append(header.getKey() + ": " + header.getValue() + "\r\n"));
+            return Map.of(
+                    "message",
+                    Map.of(
+                            "subject",
+                            name + (stream.schedules.containsKey(sequence) ? ".scheduled" : ".final"),
+                            "seq",
+                            sequence,
+                            "time",
+                            Instant.ofEpochMilli(found.millis).toString(),
+                            "hdrs",
+                            (headers + "\r\n").getBytes(StandardCharsets.UTF_8),
+                            "data",
+                            found.payload));
         }
 
         private Object schemaCall(JsonNode body) {
@@ -433,9 +507,13 @@ public final class FakeBrokers implements Brokers {
                                 "bytes",
                                 bytes));
             }
+            if (subject.contains(".MSG.GET.")) {
+                return getMessage(name, stream, body.path("seq").asLong());
+            }
             if (subject.contains(".MSG.DELETE.")) {
                 long sequence = body.path("seq").asLong();
                 return stream.messages.removeIf(message -> message.sequence == sequence)
+                                || stream.schedules.remove(sequence) != null
                         ? Map.of("success", true)
                         : Map.of(
                                 "error", Map.of("code", 400, "err_code", 10043, "description", "sequence " + sequence));
@@ -481,8 +559,13 @@ public final class FakeBrokers implements Brokers {
                     }
                 }
                 stream.last++;
-                stream.messages.add(
-                        new Stored(stream.last, System.currentTimeMillis(), message.headers(), message.payload()));
+                Stored stored =
+                        new Stored(stream.last, System.currentTimeMillis(), message.headers(), message.payload());
+                if (first(message.headers(), "Nats-Schedule").isEmpty()) {
+                    stream.messages.add(stored);
+                } else {
+                    stream.schedules.put(stream.last, stored);
+                }
                 return new PubAck(name, stream.last, false);
             }
         }

@@ -80,9 +80,10 @@ class RestProduceTest {
                 url + "?cron=@daily&time_zone=Mars", bytes("c"), "Authorization", token, "Content-Type", "text/plain");
 
         List<FakeBrokers.Stored> stored = gateway.brokers.messages("timed$1");
-        assertThat(stored).hasSize(2);
-        assertThat(header(stored.getFirst(), "Nats-Schedule")).isEqualTo("@every 3600s");
-        assertThat(header(stored.getFirst(), "Nats-Schedule-TTL")).isEqualTo("60s");
+        FakeBrokers.Stored schedule = gateway.brokers.schedules("timed$1").getFirst();
+        assertThat(stored).hasSize(1);
+        assertThat(header(schedule, "Nats-Schedule")).isEqualTo("@every 3600s");
+        assertThat(header(schedule, "Nats-Schedule-TTL")).isEqualTo("60s");
         assertThat(header(stored.getLast(), "Nats-TTL")).isEqualTo("5s");
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(refused.body()).contains("time_zone: 'Mars' is not a time zone");

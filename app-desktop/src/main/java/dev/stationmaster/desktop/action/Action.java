@@ -50,6 +50,7 @@ public enum Action {
     MESSAGE_SEND(Glyph.UP_RIGHT, Guard.NONE, KeyCode.N, "produce {0} {1} {2*}"),
     MESSAGES_EXPORT(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "export {0} {1*}"),
     MESSAGES_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "delete {0} {2*} --yes"),
+    SCHEDULE_CANCEL(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "schedule cancel {0} {1} --yes"),
     BACKUP(Glyph.DOWN_RIGHT, Guard.NONE, null, "backup {0}"),
     RESTORE(Glyph.UP_RIGHT, Guard.NONE, null, "restore {0}"),
     OPEN(Glyph.UP_RIGHT, Guard.NONE, null, "open {0}"),

@@ -279,6 +279,7 @@ public final class ConsoleRooms {
             case Place.Stations() -> new StationsScreen(desk, life, stations, stationDeeds, this::nodes);
             case Place.Station station -> stationScreens.overview(station, life);
             case Place.Messages messages -> stationScreens.messages(messages, life);
+            case Place.Scheduled scheduled -> stationScreens.scheduled(scheduled, life);
             case Place.Groups() ->
                 new GroupsScreen(
                         desk,

@@ -56,6 +56,7 @@ import tools.jackson.databind.json.JsonMapper;
             AuditCommand.class,
             OpenCommand.class,
             ProduceCommand.class,
+            ScheduleCommand.class,
             ConsumeCommand.class,
             SearchCommand.class,
             TailCommand.class,

@@ -38,7 +38,8 @@ final class TimingOptions {
     @Option(
             names = "--time-zone",
             paramLabel = "ZONE",
-            description = "Time zone of --at (default: local) and --cron (default: UTC), such as Europe/Berlin.")
+            description =
+                    "Time zone of --at and --cron, such as Europe/Berlin. Without it, --at is local time and --cron is UTC.")
     private @Nullable String timeZone;
 
     @Option(

@@ -29,6 +29,7 @@ import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.Role;
+import dev.stationmaster.gateway.contract.SchedulesView;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.SchemaTrial;
@@ -124,6 +125,14 @@ public interface ConsoleLink {
 
     /// One message with its whole payload.
     MessagesView.Message message(String station, int partition, long sequence);
+
+    /// A page of the pending schedules, ordered by their next time.
+    SchedulesView schedules(String station, int offset, int limit);
+
+    /// The payload and headers of a pending schedule.
+    MessagesView.Message scheduledMessage(String station, MessagePlace place);
+
+    void cancelSchedule(String station, MessagePlace place);
 
     /// The next messages of an export.
     ExportView export(ExportSpan span);

@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.api.HistoryEndpoints;
 import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.api.MessageEndpoints;
 import dev.stationmaster.gateway.api.NotificationEndpoints;
+import dev.stationmaster.gateway.api.ScheduleEndpoints;
 import dev.stationmaster.gateway.api.SchemaEndpoints;
 import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.api.UserEndpoints;
@@ -39,6 +40,7 @@ import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.Role;
+import dev.stationmaster.gateway.contract.SchedulesView;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.contract.SchemaTrial;
@@ -180,6 +182,24 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public MessagesView.Message message(String station, int partition, long sequence) {
         return api.send(MessageEndpoints.GET.call(station, partition, sequence));
+    }
+
+    @Override
+    public SchedulesView schedules(String station, int offset, int limit) {
+        return api.send(ScheduleEndpoints.LIST
+                .call(station)
+                .query(ScheduleEndpoints.OFFSET, offset)
+                .query(ScheduleEndpoints.LIMIT, limit));
+    }
+
+    @Override
+    public MessagesView.Message scheduledMessage(String station, MessagePlace place) {
+        return api.send(ScheduleEndpoints.GET.call(station, place.partition(), place.sequence()));
+    }
+
+    @Override
+    public void cancelSchedule(String station, MessagePlace place) {
+        api.execute(ScheduleEndpoints.CANCEL.call(station, place.partition(), place.sequence()));
     }
 
     @Override

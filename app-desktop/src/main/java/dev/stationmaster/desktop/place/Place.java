@@ -48,6 +48,9 @@ public sealed interface Place {
     /// The same as a tab of the station; its first group when `group` is empty.
     record Ordering(String station, String group) implements Place {}
 
+    /// The pending schedules of a station.
+    record Scheduled(String station) implements Place {}
+
     /// What became of one message.
     record Journey(String station, int partition, long sequence) implements Place {}
 
@@ -134,6 +137,7 @@ public sealed interface Place {
             case Group(var _, var _) -> Entry.GROUPS;
             case Order(var _, var _) -> Entry.GROUPS;
             case Ordering(var _, var _) -> Entry.STATIONS;
+            case Scheduled(var _) -> Entry.STATIONS;
             case Journey(var _, var _, var _) -> Entry.STATIONS;
             case DeadLetters(var _) -> Entry.DEAD_LETTERS;
             case Schemas(var _) -> Entry.SCHEMAS;
@@ -156,6 +160,7 @@ public sealed interface Place {
             case Group(var _, var _) -> new Groups();
             case Order(var station, var group) -> new Group(station, group);
             case Ordering(var station, var _) -> new Station(station);
+            case Scheduled(var station) -> new Station(station);
             case Journey(var station, var _, var _) -> Messages.newest(station);
             case DeadLetters(var station) when !station.isEmpty() -> new Station(station);
             case Schemas(var _) -> new Schemas("");
@@ -185,6 +190,7 @@ public sealed interface Place {
                 Address tab = Address.of("stations", station, "ordering");
                 yield group.isEmpty() ? tab : tab.with("group", group);
             }
+            case Scheduled(var station) -> Address.of("stations", station, "scheduled");
             case Journey(var station, var partition, var sequence) ->
                 Address.of("stations", station, "messages", partition + ":" + sequence);
             case DeadLetters(var station) ->
@@ -251,6 +257,9 @@ public sealed interface Place {
                 if (path.getFirst().equals("stations") && path.get(2).equals("ordering")) {
                     yield Optional.of(
                             new Ordering(path.get(1), address.parameters().getOrDefault("group", "")));
+                }
+                if (path.getFirst().equals("stations") && path.get(2).equals("scheduled")) {
+                    yield Optional.of(new Scheduled(path.get(1)));
                 }
                 yield path.getFirst().equals("stations") && path.get(2).equals("messages")
                         ? messages(path.get(1), address)

@@ -47,6 +47,7 @@ class CommandsTest {
             Action.OBJECT_DELETE,
             Action.LETTERS_KEEP,
             Action.CONNECTION_CLOSE,
+            Action.SCHEDULE_CANCEL,
             Action.CLUSTER_REBALANCE,
             Action.NODE_STEP_DOWN,
             Action.BACKUP,

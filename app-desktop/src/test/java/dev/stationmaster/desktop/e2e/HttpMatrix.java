@@ -23,6 +23,8 @@ final class HttpMatrix {
             Map.of("yes", 200, "less", 200, "no", 403, "out", 401, "400", 400, "404", 404, "406", 406);
     /// What the `{names}` of routes are tried with; any other is 1.
     private static final List<Map.Entry<String, String>> PARTS = List.of(
+            Map.entry("stations/{name}/schedules", "stations/$scheduled/schedules"),
+            Map.entry("schedules/{partition}/{sequence}", "schedules/1/2"),
             Map.entry("stations/{name}", "stations/$station"),
             Map.entry("schemas/{name}", "schemas/$schema"),
             Map.entry("users/{name}", "users/$user"),

@@ -13,6 +13,7 @@ import dev.stationmaster.gateway.contract.BucketKind;
 import dev.stationmaster.gateway.contract.BucketRequest;
 import dev.stationmaster.gateway.contract.KeyUpdate;
 import dev.stationmaster.gateway.contract.LetterSelection;
+import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.NotificationRequest;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.SchemaRequest;
@@ -160,6 +161,12 @@ final class MatrixScene {
             case "station" -> {
                 post(StationEndpoints.CREATE.call(), StationRequest.named(name));
                 post(MessageEndpoints.PRODUCE.call(name), new ProduceRequest(null, TEXT, null, null));
+            }
+            case "scheduled" -> {
+                MessageTiming daily = new MessageTiming(null, null, "24h", null, null, null);
+                post(
+                        MessageEndpoints.PRODUCE.call(get("station")),
+                        new ProduceRequest(null, TEXT, null, null, null, null, null, null, daily));
             }
             case "copying" -> post(StationEndpoints.UPDATE.call(get("station")), StationChange.ofDlsStation("other"));
             case "checked" -> post(SchemaEndpoints.ATTACH.call(get("station")), new StationSchema(get("schema"), null));

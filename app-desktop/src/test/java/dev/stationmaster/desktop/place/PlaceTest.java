@@ -22,6 +22,7 @@ class PlaceTest {
                 new Place.Groups(),
                 new Place.Group("orders", "bill.ing"),
                 new Place.Order("orders", "bill.ing"),
+                new Place.Scheduled("orders"),
                 new Place.Ordering("orders", ""),
                 new Place.Ordering("orders", "bill.ing"),
                 new Place.Journey("orders", 2, 12_377),

@@ -45,6 +45,7 @@ import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.ResendPlacement;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.Role;
+import dev.stationmaster.gateway.contract.SchedulesView;
 import dev.stationmaster.gateway.contract.SchemaActivation;
 import dev.stationmaster.gateway.contract.SchemaChange;
 import dev.stationmaster.gateway.contract.SchemaRequest;
@@ -87,6 +88,8 @@ public class PreviewLink implements ConsoleLink {
     public final PreviewBackups backups = new PreviewBackups();
     public final PreviewBuckets buckets = new PreviewBuckets(this::answer);
     private final PreviewScaling scaling = new PreviewScaling();
+    public final PreviewSchedules schedules = new PreviewSchedules();
+
     private final PreviewConnections connections = new PreviewConnections();
 
     private final PreviewLetters letters = new PreviewLetters();
@@ -626,6 +629,24 @@ public class PreviewLink implements ConsoleLink {
     public MessagesView.Message message(String station, int partition, long sequence) {
         answer("message " + station + " " + partition + " " + sequence);
         return messages(station, MessageQuery.NEWEST).messages().getFirst();
+    }
+
+    @Override
+    public SchedulesView schedules(String station, int offset, int limit) {
+        answer("schedules " + station + " " + offset);
+        return schedules.page(offset, limit);
+    }
+
+    @Override
+    public MessagesView.Message scheduledMessage(String station, MessagePlace place) {
+        answer("scheduled message " + station + " " + place.written());
+        return schedules.message(place);
+    }
+
+    @Override
+    public void cancelSchedule(String station, MessagePlace place) {
+        answer("cancel schedule " + station + " " + place.written());
+        schedules.cancel(place);
     }
 
     @Override

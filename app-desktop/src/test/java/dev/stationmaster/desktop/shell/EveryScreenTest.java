@@ -59,6 +59,7 @@ class EveryScreenTest extends WindowTest {
             Place.Messages.newest("orders"),
             new Place.Groups(),
             new Place.Group("orders", "billing"),
+            new Place.Scheduled("orders"),
             new Place.Ordering("orders", ""),
             new Place.Journey("orders", 2, 12_377),
             new Place.DeadLetters(""),

@@ -68,6 +68,7 @@ import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
 import dev.stationmaster.gateway.management.ScaleRoutes;
+import dev.stationmaster.gateway.management.ScheduleRoutes;
 import dev.stationmaster.gateway.management.SchemaRoutes;
 import dev.stationmaster.gateway.management.SessionRoutes;
 import dev.stationmaster.gateway.management.SettingsRoutes;
@@ -79,6 +80,8 @@ import dev.stationmaster.gateway.message.GoodMessages;
 import dev.stationmaster.gateway.message.MessageBrowser;
 import dev.stationmaster.gateway.message.MessageRemoval;
 import dev.stationmaster.gateway.message.MessagesQuery;
+import dev.stationmaster.gateway.message.ScheduleAdmin;
+import dev.stationmaster.gateway.message.SchedulesQuery;
 import dev.stationmaster.gateway.permission.Authorizer;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
 import dev.stationmaster.gateway.schema.SchemaQuery;
@@ -204,6 +207,9 @@ final class Sites {
                 .with(new ScaleRoutes(supervisor(), new Moves(brokers.internal()))::addTo)
                 .with(stationRoutes(list, stations, deadLetters)::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
+                .with(new ScheduleRoutes(
+                        new SchedulesQuery(brokers.internal(), stations),
+                        new ScheduleAdmin(brokers.internal(), stations, shelf, removal))::addTo)
                 .with(
                         new DeadLetterRoutes(
                                         deadLetters,

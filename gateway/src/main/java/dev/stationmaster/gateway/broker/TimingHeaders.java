@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +36,18 @@ public record TimingHeaders(ZoneId defaultZone, UnaryOperator<String> label) {
 
     /// A time that has only just passed is the result of latency or clock skew, not a mistake.
     private static final Duration PAST_MAX = Duration.ofMinutes(1);
+
+    /// Where the stream of a station's partition keeps its pending schedules.
+    public static String scheduleSubject(String stream) {
+        return stream + ".scheduled";
+    }
+
+    /// Whether the header defines a schedule or describes an occurrence of one. A copy of the message must not have it:
+    /// the brokers would schedule the copy, or refuse it.
+    public static boolean isScheduling(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        return lower.startsWith("nats-schedule") || lower.equals("stationmaster-schedule-missed");
+    }
 
     /// Returns `headers` followed by those of the timing.
     ///

@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.broker.Outgoing;
 import dev.stationmaster.gateway.broker.PubAck;
+import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.mend.Mended;
 import dev.stationmaster.gateway.mend.Mending;
@@ -111,6 +112,7 @@ final class StationSender implements LetterSender {
             if (isId
                     || !(name.isEmpty()
                             || lower.startsWith("nats-")
+                            || TimingHeaders.isScheduling(name)
                             || Lives.isOwn(lower)
                             || RejectionHeaders.contains(name))) {
                 String kept = isId ? "original-" + MESSAGE_ID : HeaderText.singleLine(name);

@@ -56,7 +56,7 @@ public final class MessageBrowser {
     /// @param next cursor, empty when there is no more
     /// @param position cursor for what comes later; upwards only
     /// @param damaged messages that are missing, because their bytes are not those that were written
-    /// @param looked messages that were looked at, in a search more than were found
+    /// @param looked messages and pending schedules that were looked at, in a search more than were found
     /// @param reachedMillis up to which stored time all were looked at; empty when there is no more
     /// @param ends the sequence that each partition had reached when the page was begun
     /// @param missing partitions that were skipped; they are not in the cursors or in `ends`
@@ -255,6 +255,18 @@ public final class MessageBrowser {
         return ends;
     }
 
+    /// The sequence after the pending schedules that fill the gap between `from` and the next message, or the end of
+    /// the partition. Returns `from` if anything in that gap was removed.
+    long skipSchedules(StationsReply.Station station, int partition, long from) {
+        BrowsePage page = PartitionReader.of(link, station, partition)
+                .read(new BrowseRequest(Direction.UP, Start.SEQUENCE, from, 1, 1, 0));
+        long gapEnd = page.messages().isEmpty()
+                ? page.next()
+                : page.messages().getFirst().sequence();
+        long schedules = page.looked().all() - page.messages().size();
+        return schedules == gapEnd - from ? gapEnd : from;
+    }
+
     /// Of each partition the first message that was stored in a term, where one is still there.
     public List<MessagePlace> firstOf(StationsReply.Station station, SchemaTerm term) {
         BrowseRequest first = new BrowseRequest(Direction.UP, Start.TIME, term.fromNanos(), 1, 1, 0);
@@ -305,16 +317,10 @@ public final class MessageBrowser {
     }
 
     private List<PartitionReader> readers(StationsReply.Station station, int partition) {
-        List<PartitionReader> readers = station.partitions().stream()
-                .filter(one -> partition == 0 || one.partition() == partition)
-                .map(one -> new PartitionReader(link, station, one))
-                .toList();
-        if (readers.isEmpty()) {
-            throw new Refusal(
-                    Refusal.Kind.UNKNOWN,
-                    "SM-PARTITION-UNKNOWN",
-                    "Station " + station.name() + " has no partition " + partition);
-        }
-        return readers;
+        return partition == 0
+                ? station.partitions().stream()
+                        .map(one -> new PartitionReader(link, station, one))
+                        .toList()
+                : List.of(PartitionReader.of(link, station, partition));
     }
 }

@@ -39,7 +39,7 @@ public final class MessagesQuery {
     private static final int DEAD_MAX = 2000;
     private static final Duration REST = Duration.ofMillis(200);
 
-    private record At(int partition, long sequence) {}
+    record At(int partition, long sequence) {}
 
     private final StationAdmin stations;
     private final MessageBrowser browser;
@@ -178,7 +178,7 @@ public final class MessagesQuery {
         return dead;
     }
 
-    private static MessagesView.Message view(
+    static MessagesView.Message view(
             String station,
             StoredMessage message,
             FieldReader fields,

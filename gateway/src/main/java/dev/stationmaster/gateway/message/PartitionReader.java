@@ -2,20 +2,39 @@ package dev.stationmaster.gateway.message;
 
 import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
+import dev.stationmaster.engine.contract.ScheduleList;
+import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /// One partition of a station, read at its leader a page at a time: no cursor moves, nothing is consumed. Thread-safe.
 record PartitionReader(
         BrokerLink link, StationsReply.Station station, StationsReply.Partition partition, Duration timeout) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int MESSAGE_NOT_FOUND = 10_037;
+    private static final int STREAM_NOT_FOUND = 10_059;
 
     PartitionReader(BrokerLink link, StationsReply.Station station, StationsReply.Partition partition) {
         this(link, station, partition, TIMEOUT);
+    }
+
+    /// @throws Refusal `UNKNOWN` if the station has no such partition
+    static PartitionReader of(BrokerLink link, StationsReply.Station station, int partition) {
+        return station.partitions().stream()
+                .filter(one -> one.partition() == partition)
+                .map(one -> new PartitionReader(link, station, one))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(
+                        Refusal.Kind.UNKNOWN,
+                        "SM-PARTITION-UNKNOWN",
+                        "Station " + station.name() + " has no partition " + partition));
     }
 
     PartitionReader withTimeout(Duration other) {
@@ -28,20 +47,50 @@ record PartitionReader(
 
     /// @throws Refusal naming the partition when it cannot be read
     BrowsePage read(BrowseRequest request) {
-        BrowsePage page = Json.read(ask(Json.bytes(request)), BrowsePage.class);
-        return switch (page.result()) {
-            case READ -> page;
+        BrowsePage page = Json.read(ask(BrowseRequest.SUBJECTS, request), BrowsePage.class);
+        check(page.result(), request);
+        return page;
+    }
+
+    /// @throws Refusal naming the partition when it cannot be read
+    ScheduleList schedules(ScheduleListRequest request) {
+        ScheduleList list = Json.read(ask(ScheduleListRequest.SUBJECTS, request), ScheduleList.class);
+        check(list.result(), request);
+        return list;
+    }
+
+    /// The whole message with this sequence, even if it is a pending schedule, which [#read] leaves out.
+    ///
+    /// @throws Refusal naming the partition when it cannot be read
+    Optional<StoredMessage> get(long sequence) {
+        JsonNode response = Json.mapper().readTree(ask("$JS.API.STREAM.MSG.GET.", Map.of("seq", sequence)));
+        JsonNode error = response.path("error");
+        if (error.isMissingNode()) {
+            return Optional.of(StoredMessage.of(number(), response.path("message")));
+        }
+        return switch (error.path("err_code").asInt(0)) {
+            case MESSAGE_NOT_FOUND -> Optional.empty();
+            case STREAM_NOT_FOUND -> throw Refusal.unknownStation(station.name());
+            default ->
+                throw unavailable(
+                        "could not be read (" + error.path("description").asString("") + ")");
+        };
+    }
+
+    private void check(BrowsePage.Result result, Object request) {
+        switch (result) {
+            case READ -> {}
             case UNKNOWN_STREAM -> throw Refusal.unknownStation(station.name());
             case BUSY -> throw unavailable("has too many concurrent reads");
             case FAILED -> throw unavailable("could not be read (see the leader's log)");
             case NOT_ALLOWED, INVALID ->
-                throw new IllegalStateException("The broker returned " + page.result() + " for " + request);
-        };
+                throw new IllegalStateException("The broker returned " + result + " for " + request);
+        }
     }
 
-    private byte[] ask(byte[] request) {
+    private byte[] ask(String subjectPrefix, Object request) {
         try {
-            return link.request(BrowseRequest.SUBJECTS + partition.stream(), request, timeout);
+            return link.request(subjectPrefix + partition.stream(), Json.bytes(request), timeout);
         } catch (BrokerException e) {
             if (e.kind() == BrokerException.Kind.TIMEOUT) {
                 throw unavailable("has no reachable leader");

@@ -1,15 +1,44 @@
 package dev.stationmaster.gateway.message;
 
 import dev.stationmaster.engine.contract.BrowsePage;
+import dev.stationmaster.engine.input.Instants;
+import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.HeaderText;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /// A message read from a partition, without any consumer.
 public record StoredMessage(int partition, BrowsePage.Message stored) {
     private static final String OWN = "$memphis";
+
+    /// @param message of a response to `STREAM.MSG.GET`
+    static StoredMessage of(int partition, JsonNode message) {
+        byte[] headers = Base64.getDecoder().decode(message.path("hdrs").asString(""));
+        byte[] payload = Base64.getDecoder().decode(message.path("data").asString(""));
+        return new StoredMessage(
+                partition,
+                new BrowsePage.Message(
+                        message.path("seq").asLong(),
+                        Instants.toEpochNanosSaturated(
+                                Instant.parse(message.path("time").asString())),
+                        message.path("subject").asString(),
+                        HeaderBlock.exactHeaders(headers).stream()
+                                .map(header -> new BrowsePage.Header(
+                                        HeaderText.printable(header.name()),
+                                        HeaderText.printable(header.value()),
+                                        HeaderText.base64IfBinary(header.name()),
+                                        HeaderText.base64IfBinary(header.value())))
+                                .toList(),
+                        headers.length,
+                        payload,
+                        payload.length));
+    }
 
     public long sequence() {
         return stored.sequence();

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.message;
 
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,20 +66,23 @@ public final class Tail {
     /// What came since the last call; empty when there is nothing new.
     ///
     /// @throws Refusal `UNKNOWN` when the station is gone, `UNAVAILABLE` when a partition cannot be read now
-    /// @throws dev.stationmaster.gateway.broker.BrokerException when the follower may not read any longer, or
+    /// @throws BrokerException when the follower may not read any longer, or
     ///     no broker answers
     public List<Item> next() throws InterruptedException {
         BrowsePosition from = new BrowsePosition(BrowsePosition.Kind.UP, 0, new TreeMap<>(next));
         List<Item> items = new ArrayList<>();
-        List<StoredMessage> page = browser.page(station, 0, from, MESSAGES_MAX, AT_ONCE_BYTES, PAGE_BYTES, "")
-                .messages();
+        MessageBrowser.Page page = browser.page(station, 0, from, MESSAGES_MAX, AT_ONCE_BYTES, PAGE_BYTES, "");
         // After the reading, so that he gets nothing that was stored since he may not.
         if (!caller.isOpen() || System.nanoTime() - checkedNanos > CHECK_AFTER.toNanos()) {
             check.run();
             checkedNanos = System.nanoTime();
         }
-        for (StoredMessage message : page) {
+        boolean hasSchedules = page.looked() > page.messages().size();
+        for (StoredMessage message : page.messages()) {
             long expected = next.getOrDefault(message.partition(), message.sequence());
+            if (hasSchedules) {
+                expected = skipSchedules(message.partition(), expected, message.sequence());
+            }
             if (message.sequence() > expected) {
                 next.put(message.partition(), message.sequence());
                 items.add(new Item.Missed(message.partition(), expected, message.sequence() - 1, position()));
@@ -86,7 +90,23 @@ public final class Tail {
             next.put(message.partition(), message.sequence() + 1);
             items.add(new Item.Stored(message, position()));
         }
+        if (hasSchedules && page.next().isEmpty()) {
+            // Once a schedule has fired, its sequence cannot be told from that of a removed message.
+            page.ends()
+                    .forEach((partition, last) -> next.computeIfPresent(
+                            partition, (_, expected) -> skipSchedules(partition, expected, last + 1)));
+        }
         return items;
+    }
+
+    /// Pending schedules take up sequences, but are not missed messages. Returns `from` if it cannot tell.
+    private long skipSchedules(int partition, long from, long toExclusive) {
+        try {
+            return from < toExclusive ? browser.skipSchedules(station, partition, from) : from;
+        } catch (Refusal | BrokerException _) {
+            // Failing here would lose the messages of this page that the position has already passed.
+            return from;
+        }
     }
 
     /// The message with its whole payload; empty when it was removed meanwhile, or is damaged.

@@ -6,8 +6,10 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.contract.StationChange;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 
@@ -27,7 +29,8 @@ record Overdue(BrokerLink link, StationAdmin stations) {
         boolean isExact = true;
         for (StationsReply.Partition partition : station.partitionList()) {
             JsonNode state = stations.ofStream("INFO", station, partition).path("state");
-            long there = state.path("messages").asLong(0);
+            long schedules = schedules(partition);
+            long there = Math.max(0, state.path("messages").asLong(0) - schedules);
             long bytes = state.path("bytes").asLong(0);
             switch (type) {
                 case "messages" -> messages += Math.max(0, there - value);
@@ -40,11 +43,20 @@ record Overdue(BrokerLink link, StationAdmin stations) {
                     long older = firstSince(station, partition, before)
                             - state.path("first_seq").asLong(0);
                     messages += Math.clamp(older, 0, there);
-                    isExact &= older <= 0 || state.path("num_deleted").asLong(0) == 0;
+                    isExact &= older <= 0
+                            || (schedules == 0 && state.path("num_deleted").asLong(0) == 0);
                 }
             }
         }
         return new StationChange.Removal(messages, isExact, isByAge ? (Long) before : null);
+    }
+
+    /// The number of pending schedules, which retention does not remove.
+    private long schedules(StationsReply.Partition partition) {
+        String subject = TimingHeaders.scheduleSubject(partition.stream());
+        byte[] reply = link.request(
+                "$JS.API.STREAM.INFO." + partition.stream(), Json.bytes(Map.of("subjects_filter", subject)), TIMEOUT);
+        return Json.mapper().readTree(reply).at("/state/subjects").path(subject).asLong(0);
     }
 
     /// Sequence of the first message that is not older; behind the last one where all are.

@@ -269,7 +269,7 @@ final class MessageInspector {
         }
     }
 
-    private static Node pair(String key, String value) {
+    static Node pair(String key, String value) {
         Label name = Labels.text(key, "mono", "muted");
         name.setMinWidth(130);
         HBox row = Labels.row(10, name, Labels.text(value, "mono"));

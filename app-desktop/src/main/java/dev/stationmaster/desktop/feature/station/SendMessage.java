@@ -65,8 +65,7 @@ final class SendMessage {
         boolean hadId = headers.keySet()
                 .removeIf(
                         name -> name.equalsIgnoreCase("Nats-Msg-Id") || (!isStream && name.equalsIgnoreCase("msg-id")));
-        // Only the brokers may set the headers of a message that a schedule published.
-        headers.keySet().removeIf(name -> name.equals(TimingHeaders.SCHEDULER) || name.equals("Nats-Schedule-Next"));
+        headers.keySet().removeIf(TimingHeaders::isScheduling);
         String text = new String(Base64.getDecoder().decode(message.payload()), StandardCharsets.UTF_8);
         if (text.contains(FieldMask.MARK) || headers.containsValue(FieldMask.MARK)) {
             desk.notices().warn(t("station.again.masked"));
@@ -127,11 +126,11 @@ final class SendMessage {
 
     private void send(Sending sending, Consumer<Throwable> failed) {
         if (sending.times() == 1) {
-            model.send(sending, this::onSent, failed);
+            model.send(sending, stored -> onSent(sending, stored), failed);
             return;
         }
         desk.dialogs().close();
-        desk.navigator().go(Place.Messages.newest(model.name()));
+        desk.navigator().go(destination(sending));
         model.repeat(sending, last -> onAllSent(sending, last), desk.notices()::failed);
     }
 
@@ -139,19 +138,34 @@ final class SendMessage {
         if (last.duplicate()) {
             desk.notices().warn(describe("station.sent.stopped", last));
         } else {
-            desk.notices().done(t("station.sent.all", sending.times(), StationName.of(model.name())));
+            desk.notices()
+                    .done(t(
+                            schedules(sending) ? "station.scheduled.all" : "station.sent.all",
+                            sending.times(),
+                            StationName.of(model.name())));
         }
     }
 
-    private void onSent(Produced stored) {
+    private void onSent(Sending sending, Produced stored) {
         desk.dialogs().close();
         if (stored.duplicate()) {
             desk.notices().warn(describe("station.sent.duplicate", stored));
         } else {
-            desk.notices().done(describe("station.sent", stored));
+            desk.notices().done(describe(schedules(sending) ? "station.scheduled" : "station.sent", stored));
         }
-        messages.showNewest(stored.partition(), stored.sequence());
-        desk.navigator().go(Place.Messages.newest(model.name()));
+        if (!schedules(sending)) {
+            messages.showNewest(stored.partition(), stored.sequence());
+        }
+        desk.navigator().go(destination(sending));
+    }
+
+    /// The tab that shows what was sent.
+    private Place destination(Sending sending) {
+        return schedules(sending) ? new Place.Scheduled(model.name()) : Place.Messages.newest(model.name());
+    }
+
+    private static boolean schedules(Sending sending) {
+        return sending.timing().schedules() || sending.draft().headers().containsKey(TimingHeaders.SCHEDULE);
     }
 
     private String describe(String key, Produced stored) {

@@ -20,6 +20,7 @@ import dev.stationmaster.desktop.shell.TabScreen;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -35,17 +36,28 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// One station: its head and tabs, and below them the overview, its messages or their ordering.
+/// One station: its head and tabs, and below them the content of the selected tab.
 public final class StationScreen implements Screen {
     private static final int HEAD_BEATS = 5;
+
+    enum Tab {
+        OVERVIEW,
+        MESSAGES,
+        SCHEDULED,
+        ORDERING;
+
+        String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     private final Desk desk;
     private final Clock clock;
     private final StationModel model;
     private final MessagesModel messages;
     private final Deed edit;
-    private final boolean isReading;
-    private final @Nullable TabScreen ordering;
+    private final Tab selected;
+    private final @Nullable TabScreen embedded;
     private final boolean isStream;
     private final PageHead head;
     private final Drawing headDrawing = new Drawing();
@@ -58,24 +70,23 @@ public final class StationScreen implements Screen {
     private final VBox root;
     private int beats;
 
-    /// @param isReading whether the messages are seen, not the overview
-    /// @param ordering shown instead of the overview, if not null
+    /// @param embedded the content of the selected tab; null for the overview and the messages
     StationScreen(
             Desk desk,
             Lifetime life,
             StationModel model,
             MessagesModel messages,
             Deed edit,
-            boolean isReading,
-            @Nullable TabScreen ordering,
+            Tab selected,
+            @Nullable TabScreen embedded,
             Clock clock) {
         this.clock = clock;
         this.desk = desk;
         this.model = model;
         this.messages = messages;
         this.edit = edit;
-        this.isReading = isReading;
-        this.ordering = ordering;
+        this.selected = selected;
+        this.embedded = embedded;
         isStream = StationName.isStream(model.name());
         SendMessage sender = new SendMessage(desk, life, model, messages);
         head = new PageHead(
@@ -95,7 +106,7 @@ public final class StationScreen implements Screen {
         }
         tabs();
         Node content;
-        if (isReading) {
+        if (selected == Tab.MESSAGES) {
             boolean onlyReads = !desk.actions().isOpen(Action.MESSAGE_SEND, model.name());
             MessagesPane browser = new MessagesPane(
                     desk, life, model, messages, onlyReads ? Optional.empty() : Optional.of(sender::resend));
@@ -107,12 +118,12 @@ public final class StationScreen implements Screen {
             escape = browser::escape;
             find = browser::find;
             deeds = browser::deeds;
-        } else if (ordering != null) {
-            content = ordering.node();
-            tabs.getChildren().addAll(Labels.spring(), ordering.tools());
-            escape = ordering::escape;
-            find = ordering::find;
-            deeds = ordering::deeds;
+        } else if (embedded != null) {
+            content = embedded.node();
+            tabs.getChildren().addAll(Labels.spring(), embedded.tools());
+            escape = embedded::escape;
+            find = embedded::find;
+            deeds = embedded::deeds;
         } else {
             OverviewPane overview = new OverviewPane(life, model, desk, clock, this::openDeadLetters);
             content = new StatePane<>(life, overview.node(), model, Map.of());
@@ -122,7 +133,7 @@ public final class StationScreen implements Screen {
         }
         VBox.setVgrow(content, Priority.ALWAYS);
         root = new VBox(12, new VBox(8, head, tabs), content);
-        root.setId("screen-station-" + (isReading ? "messages" : ordering != null ? "ordering" : "overview"));
+        root.setId("screen-station-" + selected.id());
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
         life.follow(messages.stateProperty(), _ -> model.state().best().ifPresent(this::show));
     }
@@ -137,13 +148,13 @@ public final class StationScreen implements Screen {
     /// makes two requests a second.
     @Override
     public List<LiveModel<?>> live() {
-        if (ordering != null) {
+        if (embedded != null) {
             boolean isHeadDue = model.state().best().isEmpty() || ++beats % HEAD_BEATS == 0;
             return isHeadDue
-                    ? Stream.concat(Stream.of(model), ordering.live().stream()).toList()
-                    : ordering.live();
+                    ? Stream.concat(Stream.of(model), embedded.live().stream()).toList()
+                    : embedded.live();
         }
-        if (!isReading || !messages.isLive()) {
+        if (selected != Tab.MESSAGES || !messages.isLive()) {
             return List.of(model);
         }
         if (model.state().best().isEmpty() || messages.state().best().isEmpty()) {
@@ -171,9 +182,10 @@ public final class StationScreen implements Screen {
     private void tabs() {
         tabs.getStyleClass().add("side-tabs");
         deadLetters.setVisible(false);
-        tab("station.overview", "tab-overview", !isReading && ordering == null, new Place.Station(model.name()));
-        tab("station.messages", "tab-messages", isReading, Place.Messages.newest(model.name()));
-        tab("order.title", "tab-ordering", ordering != null, new Place.Ordering(model.name(), ""));
+        tab("station.overview", Tab.OVERVIEW, new Place.Station(model.name()));
+        tab("station.messages", Tab.MESSAGES, Place.Messages.newest(model.name()));
+        tab("schedules.title", Tab.SCHEDULED, new Place.Scheduled(model.name()));
+        tab("order.title", Tab.ORDERING, new Place.Ordering(model.name(), ""));
         ToggleButton dead = sideTab("tab-dead-letters", t("nav.dead-letters"));
         dead.setGraphic(deadLetters);
         dead.setContentDisplay(javafx.scene.control.ContentDisplay.RIGHT);
@@ -187,8 +199,9 @@ public final class StationScreen implements Screen {
         desk.navigator().go(new Place.DeadLetters(model.name()));
     }
 
-    private void tab(String key, String id, boolean isHere, Place place) {
-        ToggleButton button = sideTab(id, t(key));
+    private void tab(String key, Tab tab, Place place) {
+        boolean isHere = tab == selected;
+        ToggleButton button = sideTab("tab-" + tab.id(), t(key));
         button.setSelected(isHere);
         button.setOnAction(event -> {
             button.setSelected(isHere);

@@ -31,20 +31,59 @@ public final class StationScreens {
     public Screen overview(Place.Station place, Lifetime life) {
         Models models = models(place.name());
         return new StationScreen(
-                desk, life, models.station, models.messages, edit.apply(place.name()), false, null, clock);
+                desk,
+                life,
+                models.station,
+                models.messages,
+                edit.apply(place.name()),
+                StationScreen.Tab.OVERVIEW,
+                null,
+                clock);
     }
 
     public Screen messages(Place.Messages place, Lifetime life) {
         Models models = models(place.station());
         models.messages.read(place.partition(), place.from(), place.where());
         return new StationScreen(
-                desk, life, models.station, models.messages, edit.apply(place.station()), true, null, clock);
+                desk,
+                life,
+                models.station,
+                models.messages,
+                edit.apply(place.station()),
+                StationScreen.Tab.MESSAGES,
+                null,
+                clock);
+    }
+
+    public Screen scheduled(Place.Scheduled place, Lifetime life) {
+        Models models = models(place.station());
+        TabScreen content = new SchedulesScreen(
+                desk,
+                life,
+                new SchedulesModel(place.station(), desk.session()::link, desk.runner(), clock),
+                new SendMessage(desk, life, models.station, models.messages)::compose);
+        return new StationScreen(
+                desk,
+                life,
+                models.station,
+                models.messages,
+                edit.apply(place.station()),
+                StationScreen.Tab.SCHEDULED,
+                content,
+                clock);
     }
 
     public Screen ordering(String station, TabScreen content, Lifetime life) {
         Models models = models(station);
         return new StationScreen(
-                desk, life, models.station, models.messages, edit.apply(station), false, content, clock);
+                desk,
+                life,
+                models.station,
+                models.messages,
+                edit.apply(station),
+                StationScreen.Tab.ORDERING,
+                content,
+                clock);
     }
 
     /// Opens the messages of a station with a new one chosen.

@@ -1,0 +1,94 @@
+package dev.stationmaster.gateway.message;
+
+import dev.stationmaster.engine.contract.ScheduleList;
+import dev.stationmaster.engine.contract.ScheduleListRequest;
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.contract.SchedulesView;
+import dev.stationmaster.gateway.station.StationAdmin;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/// Lists the pending schedules of a station, merged over its partitions by their next time. Thread-safe.
+public final class SchedulesQuery {
+    /// How long the other partitions wait for one that does not respond.
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final BrokerLink link;
+    private final StationAdmin stations;
+
+    public SchedulesQuery(BrokerLink link, StationAdmin stations) {
+        this.link = link;
+        this.stations = stations;
+    }
+
+    /// Partitions that cannot be read are reported as missing; if none can be read, the call fails.
+    public SchedulesView page(String name, int offset, int limit) {
+        return page(stations.get(name), offset, limit);
+    }
+
+    SchedulesView page(StationsReply.Station station, int offset, int limit) {
+        int depth = Math.min(offset + limit, ScheduleListRequest.DEPTH_MAX);
+        List<ScheduleCursor> cursors = station.partitions().stream()
+                .map(partition -> new ScheduleCursor(new PartitionReader(link, station, partition, TIMEOUT), depth))
+                .toList();
+        readFirstPages(cursors);
+        if (cursors.stream().allMatch(cursor -> cursor.failure().isPresent())) {
+            throw cursors.getFirst().failure().orElseThrow();
+        }
+        return new SchedulesView(
+                merge(cursors, offset, depth, StationsReply.isStream(station.name())),
+                cursors.stream().mapToLong(ScheduleCursor::total).sum(),
+                cursors.stream()
+                        .filter(cursor -> cursor.failure().isPresent())
+                        .map(ScheduleCursor::partition)
+                        .sorted()
+                        .toList());
+    }
+
+    private static void readFirstPages(List<ScheduleCursor> cursors) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            CompletableFuture.allOf(cursors.stream()
+                            .map(cursor -> CompletableFuture.supplyAsync(cursor::hasNext, threads))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
+        }
+    }
+
+    private static List<SchedulesView.Schedule> merge(
+            List<ScheduleCursor> cursors, int fromInclusive, int toExclusive, boolean isStream) {
+        PriorityQueue<ScheduleCursor> queue = new PriorityQueue<>(ScheduleCursor.BY_NEXT_TIME);
+        cursors.stream().filter(ScheduleCursor::hasNext).forEach(queue::add);
+        List<SchedulesView.Schedule> page = new ArrayList<>();
+        for (int position = 0; position < toExclusive && !queue.isEmpty(); position++) {
+            ScheduleCursor cursor = queue.remove();
+            ScheduleList.Entry entry = cursor.next();
+            if (position >= fromInclusive) {
+                page.add(view(cursor.partition(), entry, isStream));
+            }
+            if (cursor.hasNext()) {
+                queue.add(cursor);
+            }
+        }
+        return page;
+    }
+
+    private static SchedulesView.Schedule view(int partition, ScheduleList.Entry entry, boolean isStream) {
+        return new SchedulesView.Schedule(
+                partition,
+                entry.sequence(),
+                entry.schedule(),
+                entry.timeZone(),
+                entry.nextNanos() == 0 ? null : (Long) TimeUnit.NANOSECONDS.toMillis(entry.nextNanos()),
+                TimeUnit.NANOSECONDS.toMillis(entry.createdNanos()),
+                entry.payloadBytes(),
+                isStream ? entry.subject() : "",
+                isStream ? entry.target() : "");
+    }
+}
