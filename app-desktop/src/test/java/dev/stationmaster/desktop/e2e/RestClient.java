@@ -43,6 +43,14 @@ final class RestClient {
                 .POST(BodyPublishers.ofByteArray(body)));
     }
 
+    /// @param query such as `delay=10m&ttl=1h`
+    HttpResponse<String> produce(String station, String query, String text) {
+        return send(request("/stations/" + station + "/produce/single?" + query)
+                .header("Authorization", "Bearer " + token)
+                .header("Content-Type", "text/plain")
+                .POST(BodyPublishers.ofString(text)));
+    }
+
     HttpResponse<String> produceBatch(String station, String json) {
         return send(request("/stations/" + station + "/produce/batch")
                 .header("Authorization", "Bearer " + token)

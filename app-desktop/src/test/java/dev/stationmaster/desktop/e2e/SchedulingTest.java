@@ -1,0 +1,179 @@
+package dev.stationmaster.desktop.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.stationmaster.desktop.action.Action;
+import dev.stationmaster.desktop.link.Credentials;
+import dev.stationmaster.desktop.link.HttpConsoleLink;
+import dev.stationmaster.desktop.link.MessageQuery;
+import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.SchedulesView.Schedule;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Schedules and TTLs of stations and buckets, through REST, the command line and an SDK.
+@NeedsPosix
+@UsesSharedClusters
+class SchedulingTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final RunningCluster cluster = SharedClusters.singleNode();
+    private final HttpConsoleLink link = new HttpConsoleLink(
+            new Credentials(URI.create(cluster.ready().get("api").asString()), "root", "memphis"));
+    private final RestClient rest = new RestClient(cluster.rest());
+
+    @AfterEach
+    void close() {
+        link.close();
+    }
+
+    @Test
+    void aDelayedMessageIsConsumedAndAnExpiredOneIsNot() {
+        produce("delays", "ttl=1s", "expired");
+        produce("delays", "delay=24h", "tomorrow");
+        produce("delays", "delay=2s&ttl=1h", "soon");
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(payloads("delays")).containsExactly("soon"));
+        assertThat(link.messages("delays", MessageQuery.NEWEST)
+                        .messages()
+                        .getFirst()
+                        .headers())
+                .extracting(MessagesView.Header::name)
+                .contains("Nats-Scheduler", "Nats-TTL");
+        assertThat(rest.consume("delays", "readers", 10, Duration.ofSeconds(1)).findValuesAsString("message"))
+                .containsExactly("soon");
+        assertThat(schedules("delays")).extracting(Schedule::sequence).containsExactly(2L);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(link.groups().groups())
+                        .filteredOn(group -> group.station().equals("delays"))
+                        .singleElement()
+                        .satisfies(group -> assertThat(group.lag()).isZero()));
+    }
+
+    @Test
+    void pendingSchedulesAreListedAndCanceledButAreNotMessages(@TempDir Path folder) throws IOException {
+        succeed("station create plans --partitions 2");
+        succeed("produce plans now --partition 1");
+        succeed("produce plans third --partition 1 --delay 72h");
+        succeed("produce plans first --partition 1 --every 24h");
+        succeed("produce plans second --partition 2 --delay 48h");
+
+        assertThat(succeed("schedule ls plans")).containsSubsequence("1/3", "@every 86400s", "2/1", "once", "1/2");
+        assertThat(succeed("schedule get plans 2/1")).isEqualTo("second");
+        assertThat(payloads("plans")).containsExactly("now");
+        assertThat(succeed("search plans sequence>0")).isEqualTo("now");
+        Path export = folder.resolve("plans.jsonl");
+        BackupScene.succeed(cluster, "export", "plans", "--to", export.toString());
+        assertThat(Files.readAllLines(export)).singleElement().asString().contains("\"now\"");
+
+        assertThat(run("schedule cancel plans 1/1 --yes").err()).contains("no pending schedule 1/1");
+        assertThat(run("schedule cancel plans 1/3").err()).contains("Add --yes");
+        succeed(Action.SCHEDULE_CANCEL
+                .command(List.of("plans", "1/3"), List.of())
+                .replace("stationmaster ", ""));
+        assertThat(schedules("plans")).extracting(one -> one.place().written()).containsExactly("2/1", "1/2");
+        assertThat(payloads("plans")).containsExactly("now");
+        assertThat(succeed("audit")).contains("Canceled schedule 1/3 of station plans");
+
+        succeed("station purge plans --yes");
+        assertThat(succeed("schedule ls plans")).isEqualTo("No pending schedules.");
+    }
+
+    @Test
+    void aTailReportsNoGapForAPendingSchedule() throws Exception {
+        produce("tailed", "ttl=1h", "before");
+        HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.rest() + "/stations/tailed/tail"))
+                .header("Authorization", "Bearer " + rest.token())
+                .build();
+        try (HttpClient http = HttpClient.newHttpClient();
+                Stream<String> lines =
+                        http.send(request, BodyHandlers.ofLines()).body()) {
+            produce("tailed", "delay=24h", "tomorrow");
+            produce("tailed", "ttl=1h", "after");
+            assertThat(lines.filter(line -> line.startsWith("data:"))
+                            .findFirst()
+                            .orElseThrow())
+                    .contains("\"after\"");
+            http.shutdownNow();
+        }
+    }
+
+    @Test
+    void aRestoredStationKeepsItsSchedules(@TempDir Path folder) {
+        String file = folder.resolve("kept.smbackup").toString();
+        succeed("produce kept later --delay 24h");
+        succeed("produce kept tick --every 1s");
+        Schedule later = schedules("kept").getLast();
+        BackupScene.succeed(cluster, "backup", file, "--station", "kept");
+        succeed("station rm kept --yes");
+        BackupScene.succeed(cluster, "restore", file);
+
+        assertThat(schedules("kept")).hasSize(2).contains(later);
+        int restored = payloads("kept").size();
+        await().atMost(TIMEOUT).until(() -> payloads("kept").size() > restored);
+        assertThat(payloads("kept")).containsOnly("tick");
+        succeed("station rm kept --yes");
+    }
+
+    @Test
+    void aKeyExpiresAndLeavesAMarker() {
+        succeed("kv create leases --marker-ttl 1h");
+        succeed("kv put leases long a --ttl 1h");
+        succeed("kv put leases short b --ttl 1s");
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(run("kv get leases short").err()).contains("Key short expired"));
+        assertThat(succeed("kv get leases long")).isEqualTo("a");
+        succeed("kv put leases short c --ttl 1h");
+        succeed("station rm stream:KV_leases --yes");
+    }
+
+    @Test
+    void theMemphisSdkSchedulesWithHeaders() {
+        NpmClient.passes("scheduling.cjs", Integer.toString(cluster.clientPort(1)));
+    }
+
+    private void produce(String station, String query, String text) {
+        HttpResponse<String> response = rest.produce(station, query, text);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    }
+
+    private List<Schedule> schedules(String station) {
+        return link.schedules(station, 0, 10).schedules();
+    }
+
+    private List<String> payloads(String station) {
+        return link.messages(station, MessageQuery.NEWEST).messages().stream()
+                .map(message -> new String(message.readable(), UTF_8))
+                .toList();
+    }
+
+    private String succeed(String command) {
+        Product.Result result = run(command);
+        assertThat(result.exit()).as("%s: %s", command, result.err()).isZero();
+        return result.out().strip();
+    }
+
+    private Product.Result run(String command) {
+        return Cli.run(Stream.concat(
+                        Stream.of(command.split(" ")),
+                        Stream.of("--data", cluster.data().toString()))
+                .toArray(String[]::new));
+    }
+}
