@@ -54,6 +54,7 @@ class EngineArchitectureTest {
             "replication",
             "tls",
             "stream",
+            "schedule",
             "consumer",
             "storage",
             "router",

@@ -12,10 +12,13 @@ import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.partition.StreamArchive;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
+import dev.stationmaster.engine.schedule.MessageTtl;
+import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.engine.stream.StreamFeatures;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -43,8 +46,8 @@ final class PartitionLoader {
     private final StreamRef stream;
     private final StreamConfig config;
     private final GroupClient groups;
-    private final FeatureLevel features;
     private final String source;
+    private final FeatureLevel features;
     private final Semaphore window = new Semaphore(IN_FLIGHT_KILOBYTES);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
 
@@ -104,11 +107,20 @@ final class PartitionLoader {
                         message.subject(),
                         HeaderBlock.orNone(message.headers()),
                         message.payload(),
-                        stream.station().isEmpty() ? HeaderRules.PLAIN : HeaderRules.STATION),
+                        rules(message)),
                 outcome -> {
                     failure.compareAndSet(null, problem(outcome));
                     window.release(kilobytes);
                 });
+    }
+
+    private HeaderRules rules(StoredMessage message) {
+        if (stream.station().isEmpty()) {
+            return HeaderRules.PLAIN;
+        }
+        boolean timed = HeaderBlock.value(message.headers(), MessageTtl.HEADER) != null
+                || HeaderBlock.value(message.headers(), ScheduleHeaders.PATTERN) != null;
+        return timed && features.allows(StreamFeatures.FEATURE_LEVEL) ? HeaderRules.TIMED_STATION : HeaderRules.STATION;
     }
 
     /// Every proposal has an outcome within seconds, so this needs no timeout.

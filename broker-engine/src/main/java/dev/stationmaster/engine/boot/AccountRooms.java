@@ -178,7 +178,8 @@ final class AccountRooms implements AutoCloseable {
                 usage,
                 publishers,
                 new SchemaCheck(directory, office, publishers),
-                parts.acks());
+                parts.acks(),
+                config.node());
         this.inquiries = new Inquiries(router, groups, config.node());
     }
 

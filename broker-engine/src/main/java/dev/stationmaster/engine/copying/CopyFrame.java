@@ -54,7 +54,9 @@ final class CopyFrame {
                 }
             }
         }
-        headers.add(new Header(ORIGIN, source.header(originSequence)));
+        // A counter stream tracks each subject of the origin, whatever the transforms make of it.
+        boolean isIncrement = HeaderBlock.value(message.headers(), "Nats-Incr") != null;
+        headers.add(new Header(ORIGIN, source.header(originSequence) + (isIncrement ? " " + message.subject() : "")));
         return HeaderBlock.of(headers);
     }
 }

@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.jsapi.ApiRefusal;
-import dev.stationmaster.engine.jsapi.GoDuration;
 import dev.stationmaster.engine.jsapi.RequestBody;
+import dev.stationmaster.engine.time.GoDuration;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

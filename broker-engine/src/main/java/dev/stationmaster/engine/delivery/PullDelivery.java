@@ -2,10 +2,10 @@ package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.PriorityGroups.Policy;
-import dev.stationmaster.engine.jsapi.GoDuration;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.StoredMessage;
+import dev.stationmaster.engine.time.GoDuration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -217,18 +217,35 @@ public final class JetStreamErrors {
             new JetStreamError(400, 10161, "Group name cannot be an empty string");
     public static final JetStreamError PRIORITY_GROUP_NAME_INVALID = new JetStreamError(
             400, 10162, "Valid priority group name must match A-Z, a-z, 0-9, -_/=)+ and may not exceed 16 characters");
+    public static final JetStreamError WRONG_LAST_SEQUENCE_IN_BATCH =
+            new JetStreamError(400, 10164, "wrong last sequence");
     public static final JetStreamError INVALID_PER_MESSAGE_TTL =
             new JetStreamError(400, 10165, "invalid per-message TTL");
     public static final JetStreamError PER_MESSAGE_TTL_IS_DISABLED =
             new JetStreamError(400, 10166, "per-message TTL is disabled");
     public static final JetStreamError MESSAGE_COUNTERS_IS_DISABLED =
             new JetStreamError(400, 10168, "message counters is disabled");
+    public static final JetStreamError COUNTER_INCREMENT_MISSING =
+            new JetStreamError(400, 10169, "message counter increment is missing");
+    public static final JetStreamError COUNTER_HAS_PAYLOAD =
+            new JetStreamError(400, 10170, "message counter has payload");
+    public static final JetStreamError COUNTER_INCREMENT_INVALID =
+            new JetStreamError(400, 10171, "message counter increment is invalid");
+    public static final JetStreamError COUNTER_BROKEN = new JetStreamError(400, 10172, "message counter is broken");
     public static final JetStreamError MIRROR_WITH_COUNTERS =
             new JetStreamError(400, 10173, "stream mirrors can not also calculate counters");
     public static final JetStreamError ATOMIC_PUBLISH_IS_DISABLED =
             new JetStreamError(400, 10174, "atomic publish is disabled");
     public static final JetStreamError PRIORITY_GROUPS_WITH_PUSH_CONSUMER =
             new JetStreamError(400, 10178, "priority groups can not be used with push consumers");
+    public static final JetStreamError ATOMIC_SEQUENCE_MISSING =
+            new JetStreamError(400, 10175, "atomic publish sequence is missing");
+    public static final JetStreamError ATOMIC_BATCH_INCOMPLETE =
+            new JetStreamError(400, 10176, "atomic publish batch is incomplete");
+    public static final JetStreamError ATOMIC_UNSUPPORTED_HEADER =
+            new JetStreamError(400, 10177, "atomic publish unsupported header used: {header}");
+    public static final JetStreamError ATOMIC_BATCH_ID_INVALID =
+            new JetStreamError(400, 10179, "atomic publish batch ID is invalid");
     public static final JetStreamError JETSTREAM_MINIMUM_API_LEVEL_REQUIRED =
             new JetStreamError(412, 10185, "JetStream minimum api level required");
     public static final JetStreamError MIRROR_WITH_SCHEDULES =
@@ -253,11 +270,19 @@ public final class JetStreamErrors {
             new JetStreamError(400, 10197, "PinnedTTL cannot be set when PriorityPolicy is none");
     public static final JetStreamError MIRROR_WITH_ATOMIC_PUBLISH =
             new JetStreamError(400, 10198, "stream mirrors can not also use atomic publishing");
+    public static final JetStreamError ATOMIC_BATCH_TOO_LARGE =
+            new JetStreamError(400, 10199, "atomic publish batch is too large: {size}");
+    public static final JetStreamError ATOMIC_COMMIT_INVALID =
+            new JetStreamError(400, 10200, "atomic publish batch commit is invalid");
+    public static final JetStreamError ATOMIC_DUPLICATE_MESSAGE =
+            new JetStreamError(400, 10201, "atomic publish batch contains duplicate message id");
     public static final JetStreamError SCHEDULE_SOURCE_INVALID =
             new JetStreamError(400, 10203, "message schedules source is invalid");
     public static final JetStreamError INVALID_RESET = new JetStreamError(400, 10204, "invalid reset: {err}");
     public static final JetStreamError BATCH_PUBLISH_IS_DISABLED =
             new JetStreamError(400, 10205, "batch publish is disabled");
+    public static final JetStreamError ATOMIC_TOO_MANY_IN_FLIGHT =
+            new JetStreamError(429, 10210, "atomic publish too many inflight");
     public static final JetStreamError SCHEDULER_INVALID =
             new JetStreamError(400, 10212, "message schedules invalid scheduler");
     public static final JetStreamError SCHEDULE_TIME_ZONE_INVALID =

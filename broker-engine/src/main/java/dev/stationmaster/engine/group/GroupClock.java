@@ -39,6 +39,10 @@ final class GroupClock {
         offReported = false;
     }
 
+    long wallClockNanos() {
+        return wallClock.getAsLong();
+    }
+
     /// The time now, at or above every one given before.
     synchronized long now() {
         long tick = ticker.getAsLong();

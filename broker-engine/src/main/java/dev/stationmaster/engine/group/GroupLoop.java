@@ -279,6 +279,11 @@ final class GroupLoop implements LogReplica, GroupScope {
     }
 
     @Override
+    public long wallClockNanos() {
+        return clock.wallClockNanos();
+    }
+
+    @Override
     public long leaderTimeNanos() {
         return leading ? clock.now() : applier.groupTimeNanos();
     }

@@ -26,6 +26,11 @@ public interface GroupScope {
     /// Group time as this leader would stamp it now.
     long leaderTimeNanos();
 
+    /// This node's wall clock, since 1970. Unlike group time it follows jumps, as after a suspend.
+    default long wallClockNanos() {
+        return leaderTimeNanos();
+    }
+
     /// Monotonic clock, for timers that only cause deliveries.
     long ticker();
 

@@ -7,13 +7,15 @@ import dev.stationmaster.engine.replication.CommandLimits;
 import dev.stationmaster.engine.replication.LargeMessage;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.PartitionCommand.Append;
+import dev.stationmaster.engine.replication.PartitionCommand.AppendBatch;
 import dev.stationmaster.engine.replication.PartitionCommand.AppendCopy;
 import dev.stationmaster.engine.replication.PartitionCommand.MoveConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The commands of a data group that travel in parts when they are large: messages and the state of a consumer. Any
+/// The commands of a data group that travel in parts when they are large: messages, atomic batches and the state of a
+/// consumer. Any
 /// other command above [CommandLimits#BYTES_MAX] is refused where it joins a batch.
 final class LargeCommands {
     /// The feature level that has [PartitionCommand.UploadCommitCommand].
@@ -30,7 +32,8 @@ final class LargeCommands {
         return switch (command) {
             case Append append -> LargeMessage.isLarge(append);
             case AppendCopy copy -> LargeMessage.isLarge(copy);
-            case RestoreConsumer _, MoveConsumer _ -> CommandCodec.header(command).length > CommandLimits.BYTES_MAX;
+            case AppendBatch _, RestoreConsumer _, MoveConsumer _ ->
+                CommandCodec.header(command).length > CommandLimits.BYTES_MAX;
             default -> false;
         };
     }
@@ -40,6 +43,7 @@ final class LargeCommands {
         return switch (command) {
             case Append append -> headersRefusal(append.headers());
             case AppendCopy copy -> headersRefusal(copy.headers());
+            case AppendBatch _ -> null; // limited while it is gathered
             default -> consumerRefusal(CommandCodec.header(command).length, features);
         };
     }

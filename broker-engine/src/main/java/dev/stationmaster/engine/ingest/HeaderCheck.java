@@ -47,18 +47,10 @@ final class HeaderCheck {
     }
 
     private static @Nullable JetStreamError problem(String name, List<Header> all) {
-        return switch (name) {
-            case "Nats-TTL" -> JetStreamErrors.PER_MESSAGE_TTL_IS_DISABLED;
-            case "Nats-Schedule", "Nats-Schedule-Next", "Nats-Scheduler" ->
-                JetStreamErrors.MESSAGE_SCHEDULES_IS_DISABLED;
-            case "Nats-Incr" -> JetStreamErrors.MESSAGE_COUNTERS_IS_DISABLED;
-            case "Nats-Batch-Id" -> JetStreamErrors.ATOMIC_PUBLISH_IS_DISABLED;
-            case "Nats-Expected-Last-Subject-Sequence-Subject" ->
-                all.stream().anyMatch(header -> header.name().equals("Nats-Expected-Last-Subject-Sequence"))
-                        ? null
-                        : JetStreamErrors.MISSING_SEQUENCE_FOR_EXPECTED_LAST_SEQUENCE_PER_SUBJECT;
-            default -> null;
-        };
+        return name.equals("Nats-Expected-Last-Subject-Sequence-Subject")
+                        && all.stream().noneMatch(header -> header.name().equals("Nats-Expected-Last-Subject-Sequence"))
+                ? JetStreamErrors.MISSING_SEQUENCE_FOR_EXPECTED_LAST_SEQUENCE_PER_SUBJECT
+                : null;
     }
 
     /// Whole headers as apply knows them: without a status, and the words of a roll-up, which clients write in any case

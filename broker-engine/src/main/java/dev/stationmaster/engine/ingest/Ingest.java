@@ -4,6 +4,7 @@ import dev.stationmaster.engine.account.AccountUsage;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.NodeGroups;
+import dev.stationmaster.engine.jsapi.Events;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
@@ -18,8 +19,11 @@ import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.stream.HeaderRules;
+import dev.stationmaster.engine.stream.StreamFeatures;
+import dev.stationmaster.engine.time.Ticker;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Where published messages enter a stream: finds the stream by subject, hands the message to the origin of its group,
@@ -37,6 +41,7 @@ public final class Ingest implements StreamSink {
     private final SchemaCheck schemas;
     private final PendingAcks acks;
     private final RejectionCounters rejections;
+    private final AtomicBatches batches;
 
     /// For a message without a reply subject.
     private final OutcomeHandler silent;
@@ -52,10 +57,25 @@ public final class Ingest implements StreamSink {
             AccountUsage usage,
             Publishers publishers,
             SchemaCheck schemas,
-            PendingAcks acks) {
+            PendingAcks acks,
+            int node) {
         this.directory = directory;
         this.groups = groups;
-        this.routes = new PublishRoutes(directory, PublishRoutes.Origins.of(groups));
+        PublishRoutes.Origins origins = PublishRoutes.Origins.of(groups);
+        this.routes = new PublishRoutes(directory, origins);
+        Events events =
+                new Events(router, node, () -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), domain);
+        this.batches = new AtomicBatches(
+                Ticker.system(),
+                origins::schedule,
+                (stream, batch, reason) -> origins.schedule(
+                        0,
+                        () -> events.publish(
+                                "ADVISORY.STREAM.BATCH_ABANDONED." + stream,
+                                events.event("advisory.v1.stream_batch_abandoned")
+                                        .put("stream", stream)
+                                        .put("batch", batch)
+                                        .put("reason", reason))));
         this.router = router;
         this.domain = domain;
         this.usage = usage;
@@ -103,22 +123,88 @@ public final class Ingest implements StreamSink {
             refuse(stream.name(), message, JetStreamErrors.INSUFFICIENT_RESOURCES);
             return true;
         }
-        PartitionCommand.Append append = new PartitionCommand.Append(
-                stream.id(),
-                subject,
-                HeaderCheck.known(message.headers(), said),
-                message.payload(),
-                stream.station().isEmpty() ? HeaderRules.ofPlainStream(said) : HeaderRules.STATION);
+        byte[] headers = HeaderCheck.known(message.headers(), said);
+        if (FeatureHeaders.isAnyIn(said)) {
+            offerWithFeatures(stream, message, new Message(subject, message.reply(), headers, message.payload()), from);
+        } else {
+            HeaderRules rules = stream.station().isEmpty() ? HeaderRules.ofPlainStream(said) : HeaderRules.STATION;
+            PartitionCommand append =
+                    new PartitionCommand.Append(stream.id(), subject, headers, message.payload(), rules);
+            propose(stream, append, message.size(), message, from, null);
+        }
+        return true;
+    }
+
+    /// @param known the message with its subject and headers as apply reads them
+    private void offerWithFeatures(StreamRef stream, Message message, Message known, ClientIdentity from) {
+        boolean isStation = !stream.station().isEmpty();
+        StreamFeatures features = isStation ? FeatureHeaders.OF_STATIONS : directory.featuresOf(stream);
+        FeatureHeaders headers = new FeatureHeaders(stream, features);
+        JetStreamError problem = isStation && !groups.features().allows(StreamFeatures.FEATURE_LEVEL)
+                ? groups.features().refusal("a TTL or schedule", StreamFeatures.FEATURE_LEVEL)
+                : headers.problem(known, from);
+        Message stored = headers.stored(known);
+        String batch = HeaderBlock.value(known.headers(), AtomicBatches.ID);
+        if (batch != null && !batch.isEmpty()) {
+            onBatchStep(
+                    stream,
+                    features.atomic()
+                            ? batches.add(stream, batch, stored, problem)
+                            : new AtomicBatches.Refused(JetStreamErrors.ATOMIC_PUBLISH_IS_DISABLED),
+                    message,
+                    from);
+        } else if (problem != null) {
+            refuse(stream.name(), message, problem);
+        } else {
+            HeaderRules rules = isStation ? HeaderRules.TIMED_STATION : HeaderRules.PLAIN;
+            PartitionCommand append = new PartitionCommand.Append(
+                    stream.id(), stored.subject(), stored.headers(), stored.payload(), rules);
+            propose(stream, append, stored.size(), message, from, null);
+        }
+    }
+
+    private void onBatchStep(StreamRef stream, AtomicBatches.Step step, Message message, ClientIdentity from) {
+        switch (step) {
+            case AtomicBatches.Staged _ -> {
+                if (message.hasReply()) {
+                    tell(message.reply(), new byte[0]);
+                }
+            }
+            case AtomicBatches.Refused(JetStreamError error) -> refuse(stream.name(), message, error);
+            case AtomicBatches.Complete batch -> {
+                JetStreamError problem = batch.problem();
+                if (problem != null) {
+                    refuse(stream.name(), message, problem);
+                } else {
+                    int size = batch.messages().stream().mapToInt(Message::size).sum();
+                    propose(
+                            stream,
+                            new PartitionCommand.AppendBatch(stream.id(), batch.messages()),
+                            size,
+                            message,
+                            from,
+                            batch);
+                }
+            }
+        }
+    }
+
+    private void propose(
+            StreamRef stream,
+            PartitionCommand append,
+            int size,
+            Message message,
+            ClientIdentity from,
+            AtomicBatches.@Nullable Complete batch) {
         boolean inMemory = directory.isInMemory(stream);
         boolean counting = usage.isCounting();
-        int size = message.size();
         if (counting && !usage.take(stream.id(), inMemory, size)) {
             refuse(stream.name(), message, JetStreamErrors.RESOURCE_LIMITS_EXCEEDED_FOR_ACCOUNT);
-            return true;
+            return;
         }
         OutcomeHandler handler = counted(
                 publishers.of(stream.id(), message, from),
-                message.hasReply() ? answer(stream.name(), message, from) : silent);
+                message.hasReply() ? answer(stream.name(), message, from, batch) : silent);
         if (counting) {
             routes.publish(stream, append, !inMemory, outcome -> {
                 usage.done(inMemory, size);
@@ -127,7 +213,6 @@ public final class Ingest implements StreamSink {
         } else {
             routes.publish(stream, append, !inMemory, handler);
         }
-        return true;
     }
 
     private static @Nullable JetStreamError problem(String subject, Message message, List<Header> said) {
@@ -162,7 +247,8 @@ public final class Ingest implements StreamSink {
     }
 
     /// A stream that was deleted on the way is answered as this node will answer once it has heard of that.
-    private OutcomeHandler answer(String stream, Message message, ClientIdentity from) {
+    private OutcomeHandler answer(
+            String stream, Message message, ClientIdentity from, AtomicBatches.@Nullable Complete batch) {
         String reply = message.reply();
         acks.onProposed();
         return outcome -> {
@@ -171,7 +257,16 @@ public final class Ingest implements StreamSink {
                 byte[] noResponders = HeaderBlock.status(503, "", List.of());
                 router.deliver(reply, new Message(reply, "", noResponders, new byte[0]));
             } else {
-                tell(reply, PubAck.of(stream, domain, outcome));
+                tell(
+                        reply,
+                        batch == null
+                                ? PubAck.of(stream, domain, outcome)
+                                : PubAck.ofBatch(
+                                        stream,
+                                        domain,
+                                        outcome,
+                                        batch.id(),
+                                        batch.messages().size()));
             }
             acks.onOutcome();
         };

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.ingest;
 
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.partition.CounterTotal;
 import dev.stationmaster.engine.replication.Outcome;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +21,31 @@ final class PubAck {
             case Outcome.Stored(long sequence) -> stored(stream, domain, sequence, false);
             case Outcome.Duplicate(long original) -> stored(stream, domain, original, true);
             case Outcome.Refused(JetStreamError error) -> refused(stream, error);
-            case Outcome.Done _ -> null;
+            case Outcome.Done(byte[] reply) ->
+                reply.length == 0 ? null : counted(stream, domain, CounterTotal.of(reply));
             case Outcome.Unknown(boolean maybeDone, String reason) ->
                 refused(stream, maybeDone ? maybeStored(reason) : notStored(reason));
         };
+    }
+
+    /// The response to the commit of an atomic batch.
+    static byte @Nullable [] ofBatch(String stream, String domain, Outcome outcome, String id, int count) {
+        byte[] ack = of(stream, domain, outcome);
+        if (ack == null || outcome instanceof Outcome.Refused || outcome instanceof Outcome.Unknown) {
+            return ack;
+        }
+        StringBuilder fields = new StringBuilder("\"batch\":\"");
+        escape(fields, id);
+        return withFields(ack, fields + "\",\"count\":" + count);
+    }
+
+    private static byte[] counted(String stream, String domain, CounterTotal total) {
+        return withFields(stored(stream, domain, total.sequence(), false), "\"val\":\"" + total.value() + "\"");
+    }
+
+    private static byte[] withFields(byte[] ack, String fields) {
+        String unclosed = new String(ack, 0, ack.length - 1, StandardCharsets.UTF_8);
+        return (unclosed + "," + fields + "}").getBytes(StandardCharsets.UTF_8);
     }
 
     /// Who publishes may send it again; `err_code` says so, as for everything that cannot be done just now.

@@ -87,7 +87,7 @@ public final class PublishRoutes {
     /// The handler is called once, on any thread.
     ///
     /// @param lasting whether the message must outlive a power cut
-    public void publish(StreamRef stream, PartitionCommand.Append append, boolean lasting, OutcomeHandler handler) {
+    public void publish(StreamRef stream, PartitionCommand append, boolean lasting, OutcomeHandler handler) {
         Lane lane = lanes.get(stream.id());
         if (lane == null) {
             maybeSweep();
@@ -108,14 +108,14 @@ public final class PublishRoutes {
     private static final class Publish implements OutcomeHandler {
         final Lane lane;
         final long number;
-        final PartitionCommand.Append append;
+        final PartitionCommand append;
         final boolean lasting;
         final OutcomeHandler handler;
 
         /// Set when it first has to wait; 0 before.
         long heldTicks;
 
-        Publish(Lane lane, long number, PartitionCommand.Append append, boolean lasting, OutcomeHandler handler) {
+        Publish(Lane lane, long number, PartitionCommand append, boolean lasting, OutcomeHandler handler) {
             this.lane = lane;
             this.number = number;
             this.append = append;
@@ -124,7 +124,15 @@ public final class PublishRoutes {
         }
 
         long bytes() {
-            return (long) PUBLISH_HEAP_BYTES + append.headers().length + append.payload().length;
+            return switch (append) {
+                case PartitionCommand.Append one ->
+                    (long) PUBLISH_HEAP_BYTES + one.headers().length + one.payload().length;
+                case PartitionCommand.AppendBatch batch ->
+                    batch.messages().stream()
+                            .mapToLong(message -> (long) PUBLISH_HEAP_BYTES + message.size())
+                            .sum();
+                default -> PUBLISH_HEAP_BYTES;
+            };
         }
 
         @Override
@@ -160,7 +168,7 @@ public final class PublishRoutes {
         }
 
         synchronized boolean tryPublish(
-                GroupId target, PartitionCommand.Append append, boolean lasting, OutcomeHandler handler) {
+                GroupId target, PartitionCommand append, boolean lasting, OutcomeHandler handler) {
             if (heldBytes > LANE_BYTES_MAX) {
                 return false;
             }

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.subject.SubjectPattern;
+import dev.stationmaster.engine.time.GoDuration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

@@ -133,6 +133,10 @@ public final class GroupLeader implements LeaderSide {
         return advisories;
     }
 
+    AccountUsage usage() {
+        return usage;
+    }
+
     AccountLimits limits() {
         return usage.limits();
     }
@@ -200,6 +204,7 @@ public final class GroupLeader implements LeaderSide {
             streams.put(name, scope);
             scope.deliveries().open();
         }
+        scope.schedules().onChanged();
         return scope.deliveries();
     }
 

@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.leader;
 
 import dev.stationmaster.engine.browse.BrowseCalls;
+import dev.stationmaster.engine.browse.ScheduleListing;
 import dev.stationmaster.engine.contract.BrowseRequest;
+import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.PushDelivery;
 import dev.stationmaster.engine.delivery.StatusFrame;
@@ -38,6 +40,7 @@ final class LeaderApi {
     /// Prefixes of the subjects whose last token is a stream.
     private static final List<String> OF_ONE_STREAM = List.of(
             BrowseRequest.SUBJECTS,
+            ScheduleListRequest.SUBJECTS,
             ConsumerAdmin.SUBJECTS,
             LeaderSubjects.CREATED,
             LeaderSubjects.UPDATED,
@@ -82,6 +85,8 @@ final class LeaderApi {
             answers.send(request.message().reply(), GroupStats.of(leader));
         } else if (subject.startsWith(BrowseRequest.SUBJECTS)) {
             pages.handle(request.message());
+        } else if (subject.startsWith(ScheduleListRequest.SUBJECTS)) {
+            new ScheduleListing(leader.partitions(), leader.router()).handle(request.message());
         } else if (subject.startsWith(ConsumerAdmin.SUBJECTS)) {
             admin.handle(request.message());
         } else if (subject.startsWith(LeaderSubjects.PREFIX)) {

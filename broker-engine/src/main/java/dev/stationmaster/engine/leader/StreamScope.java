@@ -27,6 +27,7 @@ final class StreamScope implements GroupScope, DeliveryHost {
     private final GroupScope group;
     private final PartitionView partition;
     private final StreamDelivery deliveries;
+    private final ScheduleRunner schedules;
     private boolean closed;
 
     StreamScope(GroupLeader leader, PartitionView partition) {
@@ -34,6 +35,11 @@ final class StreamScope implements GroupScope, DeliveryHost {
         this.group = leader.context();
         this.partition = partition;
         this.deliveries = new StreamDelivery(this, partition);
+        this.schedules = new ScheduleRunner(this, partition, leader.usage());
+    }
+
+    ScheduleRunner schedules() {
+        return schedules;
     }
 
     StreamDelivery deliveries() {
@@ -105,6 +111,11 @@ final class StreamScope implements GroupScope, DeliveryHost {
     @Override
     public long groupTimeNanos() {
         return group.groupTimeNanos();
+    }
+
+    @Override
+    public long wallClockNanos() {
+        return group.wallClockNanos();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.leaf;
 
 import dev.stationmaster.engine.auth.Permissions;
+import dev.stationmaster.engine.auth.SchedulePermissions;
 import dev.stationmaster.engine.auth.SubjectSpace;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
@@ -251,7 +252,9 @@ abstract class LeafSession extends ByteToMessageDecoder {
                 target,
                 new Message(shown, reply, message.headers(), message.payload()),
                 queues == null ? List.of() : queues,
-                with.self());
+                isAccepted()
+                        ? new SchedulePermissions(with.granted(), with.space()).check(message, with.self())
+                        : with.self());
     }
 
     /// Tells the other side, which has asked for it. Any thread.

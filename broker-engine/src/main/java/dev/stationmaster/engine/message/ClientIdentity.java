@@ -11,6 +11,7 @@ package dev.stationmaster.engine.message;
 /// @param noResponders whether the client wants `503` when nobody listens
 /// @param internal whether this is the product itself: a node or the gateway
 /// @param address of the client, without port; `""` on other nodes than its own
+/// @param denied what the schedule headers of one message ask for and the client may not do; `""` for nothing
 public record ClientIdentity(
         long clientId,
         int node,
@@ -19,11 +20,28 @@ public record ClientIdentity(
         String lang,
         boolean noResponders,
         boolean internal,
-        String address) {
+        String address,
+        String denied) {
+    public ClientIdentity(
+            long clientId,
+            int node,
+            String user,
+            String name,
+            String lang,
+            boolean noResponders,
+            boolean internal,
+            String address) {
+        this(clientId, node, user, name, lang, noResponders, internal, address, "");
+    }
+
     /// One whose address is not known.
     public ClientIdentity(
             long clientId, int node, String user, String name, String lang, boolean noResponders, boolean internal) {
         this(clientId, node, user, name, lang, noResponders, internal, "");
+    }
+
+    public ClientIdentity withDenied(String action) {
+        return new ClientIdentity(clientId, node, user, name, lang, noResponders, internal, address, action);
     }
 
     /// The node itself as sender.

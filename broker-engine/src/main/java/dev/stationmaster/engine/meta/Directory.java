@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.meta;
 
 import dev.stationmaster.engine.contract.SchemaTerm;
+import dev.stationmaster.engine.stream.StreamFeatures;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,11 @@ public interface Directory {
 
     /// Whether the stream was made with memory storage: what it holds need not outlive a power cut.
     boolean isInMemory(StreamRef stream);
+
+    /// What the stream's settings allow publishers to ask for.
+    default StreamFeatures featuresOf(StreamRef stream) {
+        return StreamFeatures.NONE;
+    }
 
     /// Streams with a subject that matches or overlaps the pattern, by name.
     Collection<StreamRef> streamsFor(String pattern);

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.SchemaTerm;
 import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.engine.stream.StreamFeatures;
 import dev.stationmaster.engine.stream.StreamSource;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import dev.stationmaster.engine.subject.SubjectTree;
@@ -209,6 +210,12 @@ public final class MetaDirectory implements Directory {
     @Override
     public @Nullable StreamRef stream(long id) {
         return streamsById.get(id);
+    }
+
+    @Override
+    public StreamFeatures featuresOf(StreamRef stream) {
+        MetaState.Owner owner = plain.get(stream.name());
+        return owner == null ? StreamFeatures.NONE : owner.template().features();
     }
 
     @Override

@@ -7,6 +7,8 @@ import dev.stationmaster.engine.contract.ConsumerPause;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DeliveryEvents;
+import dev.stationmaster.engine.contract.ScheduleList;
+import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.group.GroupClient;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.message.Message;
@@ -24,6 +26,7 @@ public record LeaderFront(Router router, Directory directory, GroupClient groups
     /// Registers the calls; before clients connect.
     public void start() {
         serve(BrowseRequest.SUBJECTS, why -> BrowsePage.without(BrowsePage.Result.valueOf(why.name())));
+        serve(ScheduleListRequest.SUBJECTS, why -> ScheduleList.without(BrowsePage.Result.valueOf(why.name())));
         serve(ConsumerDetails.SUBJECTS, ConsumerDetails.Reply::without);
         serve(ConsumerReset.SUBJECTS, ConsumerReset.Reply::without);
         serve(ConsumerPause.SUBJECTS, ConsumerPause.Reply::new);

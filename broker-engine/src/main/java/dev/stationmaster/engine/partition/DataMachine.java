@@ -6,9 +6,11 @@ import dev.stationmaster.engine.group.GroupMachine;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.Append;
+import dev.stationmaster.engine.replication.PartitionCommand.AppendBatch;
 import dev.stationmaster.engine.replication.PartitionCommand.AppendCopy;
 import dev.stationmaster.engine.replication.PartitionCommand.BeginImport;
 import dev.stationmaster.engine.replication.PartitionCommand.CreateStream;
@@ -16,6 +18,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.DeleteConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteMarkedConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteMessage;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteStream;
+import dev.stationmaster.engine.replication.PartitionCommand.FireSchedules;
 import dev.stationmaster.engine.replication.PartitionCommand.ImportPart;
 import dev.stationmaster.engine.replication.PartitionCommand.MoveConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.MoveStep;
@@ -109,10 +112,10 @@ public final class DataMachine implements GroupMachine, Partitions {
     private record Imaged(Held held, long token) {}
 
     /// One stream here.
-    private static final class Held {
+    private final class Held implements StreamAppender.Listener {
         final Partition partition;
         final Path directory;
-        final SubjectMaps maps = new SubjectMaps();
+        final StreamAppender appender;
         final PublishRate rate = new PublishRate();
 
         boolean deleted;
@@ -124,6 +127,7 @@ public final class DataMachine implements GroupMachine, Partitions {
         Held(Partition partition, Path directory) {
             this.directory = directory;
             this.partition = partition;
+            this.appender = new StreamAppender(partition, this);
             this.knownFirst = partition.stats().firstSequence();
         }
 
@@ -131,7 +135,18 @@ public final class DataMachine implements GroupMachine, Partitions {
             return partition.config().name();
         }
 
-        void onStored(long sequence, long index) {
+        @Override
+        public boolean isLeading() {
+            return leading;
+        }
+
+        @Override
+        public void onRepublished(Effect.MessageRepublished effect) {
+            tell(effect);
+        }
+
+        @Override
+        public void onStored(long sequence) {
             lastEntry = index;
             if (storedFirst == 0) {
                 storedFirst = sequence;
@@ -245,6 +260,12 @@ public final class DataMachine implements GroupMachine, Partitions {
                         copy.payload(),
                         copy.rules(),
                         groupTimeNanos);
+            case AppendBatch batch -> appendBatch(batch, groupTimeNanos);
+            case FireSchedules fire ->
+                inStream(fire.streamId(), held -> {
+                    tell(new Effect.StreamChanged(held.partition));
+                    return held.appender.fire(fire.firings(), moves.timeOf(fire.streamId(), groupTimeNanos));
+                });
             case CreateStream create -> create(create, groupTimeNanos);
             case UpdateStream update -> update(update, groupTimeNanos);
             case DeleteStream delete -> delete(delete.streamId());
@@ -323,23 +344,26 @@ public final class DataMachine implements GroupMachine, Partitions {
         long timeNanos = moves.timeOf(streamId, groupTimeNanos);
         return inStream(streamId, held -> {
             held.rate.add(headers.length + payload.length, groupTimeNanos);
-            held.maps.follow(held.partition.config());
-            String stored = held.maps.stored(subject);
-            boolean republishes = leading && held.maps.republishes();
-            long lastOfSubject = republishes ? held.partition.lastSequenceOf(stored) : 0;
-            Outcome outcome = held.partition.append(stored, headers, payload, rules, timeNanos);
-            if (outcome instanceof Outcome.Stored(long sequence)) {
-                held.onStored(sequence, index);
-                if (republishes) {
-                    republish(held, lastOfSubject, sequence, stored, headers, payload, timeNanos);
-                }
-            }
-            // Who publishes to such a stream is not answered.
-            return held.partition.config().noAck() ? Outcome.Done.EMPTY : outcome;
+            return acknowledgement(held, held.appender.append(subject, headers, payload, rules, timeNanos));
         });
     }
 
-    /// Copies keep the subject that their source gives them; only those of sources go through the stream's transform.
+    private Outcome appendBatch(AppendBatch batch, long groupTimeNanos) {
+        if (moves.tryRefusePublish(batch.streamId(), origin)) {
+            return GroupMoves.MOVING;
+        }
+        long timeNanos = moves.timeOf(batch.streamId(), groupTimeNanos);
+        return inStream(batch.streamId(), held -> {
+            batch.messages().forEach(message -> held.rate.add(message.size(), groupTimeNanos));
+            return acknowledgement(held, held.appender.appendBatch(batch.messages(), timeNanos));
+        });
+    }
+
+    /// A stream with `no_ack` does not respond to publishers.
+    private static Outcome acknowledgement(Held held, Outcome outcome) {
+        return held.partition.config().noAck() ? Outcome.Done.EMPTY : outcome;
+    }
+
     private Outcome appendCopy(
             long streamId,
             OriginCopy copy,
@@ -349,37 +373,10 @@ public final class DataMachine implements GroupMachine, Partitions {
             HeaderRules rules,
             long groupTimeNanos) {
         return inStream(streamId, held -> {
-            held.maps.follow(held.partition.config());
             held.rate.add(headers.length + payload.length, groupTimeNanos);
-            long timeNanos = moves.timeOf(streamId, groupTimeNanos);
-            String stored = copy.isMirror() ? subject : held.maps.stored(subject);
-            boolean republishes = leading && held.maps.republishes();
-            long lastOfSubject = republishes ? held.partition.lastSequenceOf(stored) : 0;
-            Outcome outcome = held.partition.appendCopy(copy, stored, headers, payload, rules, timeNanos);
-            if (outcome instanceof Outcome.Stored(long sequence)) {
-                held.onStored(sequence, index);
-                if (republishes) {
-                    long time = copy.isMirror() ? copy.timeNanos() : timeNanos;
-                    republish(held, lastOfSubject, sequence, stored, headers, payload, time);
-                }
-            }
-            return outcome;
+            return held.appender.appendCopy(
+                    copy, new Message(subject, "", headers, payload), rules, moves.timeOf(streamId, groupTimeNanos));
         });
-    }
-
-    private void republish(
-            Held held,
-            long lastOfSubject,
-            long sequence,
-            String subject,
-            byte[] headers,
-            byte[] payload,
-            long timeNanos) {
-        String destination = held.maps.republished(subject);
-        if (destination != null && held.partition.has(sequence)) {
-            StoredMessage message = new StoredMessage(sequence, timeNanos, subject, headers, payload);
-            tell(new Effect.MessageRepublished(held.partition, destination, lastOfSubject, message));
-        }
     }
 
     private Outcome create(CreateStream create, long groupTimeNanos) {
@@ -571,6 +568,7 @@ public final class DataMachine implements GroupMachine, Partitions {
     @Override
     public void endOfEntry() {
         for (Held held : touched) {
+            held.appender.reportMarkers();
             held.partition.flushWrites();
             dueNanos = Math.min(dueNanos, nextDueNanos(held));
             memory.onChanged(held.partition);
@@ -631,7 +629,11 @@ public final class DataMachine implements GroupMachine, Partitions {
         long due = uploads.nextDueNanos();
         for (Held held : streams.values()) {
             if (nextDueNanos(held) <= groupTimeNanos) {
-                held.partition.expire(groupTimeNanos);
+                held.partition.expire(moves.timeOf(held.partition.streamId(), groupTimeNanos));
+                held.appender.reportMarkers();
+                if (leading && held.storedFirst != 0) {
+                    changed.add(held);
+                }
                 memory.onChanged(held.partition);
                 held.partition.flushWrites();
                 tell(new Effect.StreamChanged(held.partition));

@@ -18,6 +18,7 @@ import dev.stationmaster.engine.storage.SegmentLog;
 import dev.stationmaster.engine.storage.StorageException;
 import dev.stationmaster.engine.stream.AppendResult;
 import dev.stationmaster.engine.stream.HeaderRules;
+import dev.stationmaster.engine.stream.MessageTimers;
 import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.RemovalTrail;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -286,7 +287,7 @@ public final class Partition implements PartitionView {
         return Long.toString(archived == 0 ? createdNanos : archived, Character.MAX_RADIX);
     }
 
-    private static Outcome outcome(AppendResult result) {
+    static Outcome outcome(AppendResult result) {
         return switch (result) {
             case AppendResult.Stored(long sequence) -> new Outcome.Stored(sequence);
             case AppendResult.Passed(long sequence) -> new Outcome.Stored(sequence);
@@ -493,7 +494,7 @@ public final class Partition implements PartitionView {
     }
 
     private void removeUnlessNeeded(long sequence) {
-        if (!stream.has(sequence)) {
+        if (!stream.has(sequence) || stream.timers().isRetained(sequence)) {
             return;
         }
         boolean needed = stream.config().retention() == Retention.INTEREST
@@ -508,7 +509,7 @@ public final class Partition implements PartitionView {
         if (stream.config().retention() != Retention.INTEREST || !consumers.hasConsumers()) {
             return;
         }
-        stream.removeThrough(consumers.lowestAckFloor());
+        stream.releaseThrough(consumers.lowestAckFloor());
         long bound = Math.min(consumers.highestSettledByAll(), stream.lastSequence());
         for (long at = stream.nextMessage(0); at != 0 && at <= bound; at = stream.nextMessage(at + 1)) {
             removeUnlessNeeded(at);
@@ -672,6 +673,11 @@ public final class Partition implements PartitionView {
     @Override
     public long count(long fromInclusive, List<String> filters) {
         return reads.count(fromInclusive, filters);
+    }
+
+    @Override
+    public MessageTimers timers() {
+        return stream.timers();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerStart;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
+import dev.stationmaster.engine.stream.MessageTimers;
 import dev.stationmaster.engine.stream.RemovalTrail;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.SubjectPage;
@@ -82,6 +83,11 @@ public interface PartitionView {
 
     /// How many messages at or after `fromInclusive` match.
     long count(long fromInclusive, List<String> filters);
+
+    /// The pending schedules and TTLs; only for reading.
+    default MessageTimers timers() {
+        return new MessageTimers();
+    }
 
     /// What went lately, for who keeps such a count.
     RemovalTrail removals();

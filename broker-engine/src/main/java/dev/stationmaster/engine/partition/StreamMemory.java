@@ -54,8 +54,12 @@ final class StreamMemory {
             return false;
         }
         PartitionCommand command = CommandCodec.read(encoded, ByteBuffer.allocate(0));
-        String subject = subjectOf(command);
         Share share = shares.get(command.streamId());
+        if (share != null && command instanceof PartitionCommand.AppendBatch batch) {
+            return batch.messages().stream()
+                    .anyMatch(message -> share.partition.wouldGrowBeyond(MANY_SUBJECTS, message.subject()));
+        }
+        String subject = subjectOf(command);
         return subject != null && share != null && share.partition.wouldGrowBeyond(MANY_SUBJECTS, subject);
     }
 

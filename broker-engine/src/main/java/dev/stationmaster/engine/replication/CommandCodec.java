@@ -5,6 +5,7 @@ import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgressCodec;
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.replication.PartitionCommand.Append;
+import dev.stationmaster.engine.replication.PartitionCommand.AppendBatch;
 import dev.stationmaster.engine.replication.PartitionCommand.AppendCopy;
 import dev.stationmaster.engine.replication.PartitionCommand.BeginImport;
 import dev.stationmaster.engine.replication.PartitionCommand.CreateStream;
@@ -12,6 +13,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.DeleteConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteMarkedConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteMessage;
 import dev.stationmaster.engine.replication.PartitionCommand.DeleteStream;
+import dev.stationmaster.engine.replication.PartitionCommand.FireSchedules;
 import dev.stationmaster.engine.replication.PartitionCommand.ImportPart;
 import dev.stationmaster.engine.replication.PartitionCommand.MoveConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.MoveStep;
@@ -63,6 +65,9 @@ public final class CommandCodec {
     /// What the versions of copies have above these two, but for early ones ([OriginCopy#early]).
     private static final int LATER = 2;
 
+    /// For [HeaderRules#TIMED_STATION], with or without a copy.
+    private static final int TIMED_VERSION = 5;
+
     private static final int APPEND_FIXED = 2 + 8 + 2 + 4;
 
     private static final int APPEND = 1;
@@ -90,6 +95,8 @@ public final class CommandCodec {
     private static final int BEGIN_IMPORT = 23;
     private static final int IMPORT_PART = 24;
     private static final int RESUME_PUBLISHING = 25;
+    private static final int APPEND_BATCH = 26;
+    private static final int FIRE_SCHEDULES = 27;
     private static final int RESET_CONSUMER = 30;
 
     private CommandCodec() {}
@@ -97,8 +104,8 @@ public final class CommandCodec {
     /// Whether [#read] knows this kind and version.
     public static boolean understands(int kind, int version) {
         return switch (version) {
-            case VERSION -> (kind >= APPEND && kind <= RESUME_PUBLISHING) || kind == RESET_CONSUMER;
-            case PLAIN_VERSION ->
+            case VERSION -> (kind >= APPEND && kind <= FIRE_SCHEDULES) || kind == RESET_CONSUMER;
+            case PLAIN_VERSION, TIMED_VERSION ->
                 kind == APPEND || kind == APPEND_COPY || kind == UPLOAD_COMMIT || kind == UPLOAD_COMMIT_COPY;
             case VERSION + LATER, PLAIN_VERSION + LATER -> kind == APPEND_COPY || kind == UPLOAD_COMMIT_COPY;
             default -> false;
@@ -115,6 +122,7 @@ public final class CommandCodec {
     public static boolean storesMessage(int kind) {
         return switch (kind) {
             case APPEND, APPEND_COPY, UPLOAD_BEGIN, UPLOAD_PART, UPLOAD_COMMIT, UPLOAD_COMMIT_COPY, IMPORT_PART -> true;
+            case APPEND_BATCH, FIRE_SCHEDULES -> true;
             default -> false;
         };
     }
@@ -223,6 +231,8 @@ public final class CommandCodec {
             case CreateStream create -> StreamConfigCodec.write(out, create.config());
             case UpdateStream update -> StreamConfigCodec.write(out, update.config());
             case DeleteStream _ -> {}
+            case AppendBatch batch -> CommandLists.writeMessages(out, batch.messages());
+            case FireSchedules fire -> CommandLists.writeFirings(out, fire.firings());
             case PurgeStream purge -> {
                 Fields.writeText(out, purge.filter());
                 out.writeLong(purge.beforeSequence());
@@ -317,6 +327,8 @@ public final class CommandCodec {
         return switch (kind) {
             case CREATE_STREAM -> new CreateStream(streamId, StreamConfigCodec.read(in));
             case UPDATE_STREAM -> new UpdateStream(streamId, StreamConfigCodec.read(in));
+            case APPEND_BATCH -> new AppendBatch(streamId, CommandLists.readMessages(in));
+            case FIRE_SCHEDULES -> new FireSchedules(streamId, CommandLists.readFirings(in));
             case DELETE_STREAM -> new DeleteStream(streamId);
             case PURGE_STREAM -> new PurgeStream(streamId, Fields.readText(in), in.readLong(), in.readLong());
             case DELETE_MESSAGE -> new DeleteMessage(streamId, in.readLong(), in.readBoolean());
@@ -393,6 +405,9 @@ public final class CommandCodec {
             case UploadCommitCopy commit -> commit.rules();
             default -> HeaderRules.STATION;
         };
+        if (rules == HeaderRules.TIMED_STATION) {
+            return TIMED_VERSION;
+        }
         int version = rules == HeaderRules.PLAIN ? PLAIN_VERSION : VERSION;
         return isLaterCopy(command) ? version + LATER : version;
     }
@@ -406,12 +421,17 @@ public final class CommandCodec {
     }
 
     private static HeaderRules rules(int version) {
+        if (version == TIMED_VERSION) {
+            return HeaderRules.TIMED_STATION;
+        }
         return version == PLAIN_VERSION || version == PLAIN_VERSION + LATER ? HeaderRules.PLAIN : HeaderRules.STATION;
     }
 
     private static int kind(PartitionCommand command) {
         return switch (command) {
             case Append _ -> APPEND;
+            case AppendBatch _ -> APPEND_BATCH;
+            case FireSchedules _ -> FIRE_SCHEDULES;
             case CreateStream _ -> CREATE_STREAM;
             case UpdateStream _ -> UPDATE_STREAM;
             case DeleteStream _ -> DELETE_STREAM;

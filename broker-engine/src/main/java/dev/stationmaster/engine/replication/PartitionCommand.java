@@ -3,9 +3,11 @@ package dev.stationmaster.engine.replication;
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
+import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamConfig;
+import java.util.List;
 import java.util.Map;
 
 /// One change of a data group's state. Each has a kind and a version on disk ([CommandCodec]); what apply does for a
@@ -21,6 +23,21 @@ public sealed interface PartitionCommand {
             this(streamId, subject, headers, payload, HeaderRules.STATION);
         }
     }
+
+    /// Stores all of the messages or none. The outcome is that of the last one. From feature level 4.
+    record AppendBatch(long streamId, List<Message> messages) implements PartitionCommand {}
+
+    /// Publishes an occurrence of each of these schedules. From feature level 4.
+    record FireSchedules(long streamId, List<Firing> firings) implements PartitionCommand {}
+
+    /// One step of a schedule. It is skipped unless the schedule is still due at `dueNanos`, so a repeated command
+    /// publishes nothing twice.
+    ///
+    /// @param sequence of the message that holds the schedule
+    /// @param dueNanos 0 to set the first time of a repeating schedule without publishing
+    /// @param nextNanos 0 to remove the schedule
+    /// @param missed occurrences that are skipped
+    record Firing(long sequence, long dueNanos, long nextNanos, long missed) {}
 
     /// Creates the stream; the same id again with an equal configuration is done already.
     record CreateStream(long streamId, StreamConfig config) implements PartitionCommand {}

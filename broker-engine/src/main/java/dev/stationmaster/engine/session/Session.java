@@ -4,6 +4,7 @@ import dev.stationmaster.engine.auth.Credentials;
 import dev.stationmaster.engine.auth.Credentials.Proof;
 import dev.stationmaster.engine.auth.Inboxes;
 import dev.stationmaster.engine.auth.Permissions;
+import dev.stationmaster.engine.auth.SchedulePermissions;
 import dev.stationmaster.engine.auth.SubjectSpace;
 import dev.stationmaster.engine.auth.Verdict;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -362,7 +363,10 @@ public final class Session {
 
     private void route(Message message) {
         if (!TraceRequests.isTraceOnly(message.headers())) {
-            services.router().publish(access.routed(message), identity);
+            services.router()
+                    .publish(
+                            access.routed(message),
+                            new SchedulePermissions(access.permissions(), access.space()).check(message, identity));
         }
         // Internal clients forward the headers of other users, who must not gain their permissions.
         @Nullable Message refusal = identity.internal() ? null : TraceRequests.refusal(message.headers());

@@ -95,6 +95,10 @@ final class DedupeWindow {
         return size >= idsMax;
     }
 
+    boolean hasRoomFor(int ids) {
+        return ids <= idsMax - size;
+    }
+
     /// Sequence of the message that was stored with this id less than `windowNanos` before `timeNanos`, 0 for none.
     long find(long hashHigh, long hashLow, long timeNanos, long windowNanos) {
         for (Iterator<Table> newestFirst = tables.descendingIterator(); newestFirst.hasNext(); ) {

@@ -10,7 +10,10 @@ public enum HeaderRules {
     STATION,
 
     /// For all others: JetStream's own headers alone. Applications may give `msg-id` a meaning of theirs.
-    PLAIN;
+    PLAIN,
+
+    /// As [#STATION], and the station honors TTLs and schedules from this message on. From feature level 4.
+    TIMED_STATION;
 
     private static final String OWN_ID = "msg-id";
 

@@ -3,6 +3,8 @@ package dev.stationmaster.engine.stream;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.OldestMessages;
 import dev.stationmaster.engine.stream.StreamConfig.Discard;
@@ -29,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 /// Every decision depends on this state, the arguments and the given group time alone, so all replicas decide alike.
 /// The order of checks is that of JetStream (`processJetStreamMsg` in nats-server). Confined to the group loop.
 public final class StreamState {
-    /// Version 1 has no marks of origins.
-    private static final int VERSION = 2;
+    /// Version 1 has no marks of origins. Version 3 adds the timers, and is written only if the stream uses them.
+    private static final int VERSION = 3;
+
+    private static final int VERSION_WITHOUT_TIMERS = 2;
 
     private static final int HEADERS_MAX = 65_535;
 
@@ -48,9 +52,11 @@ public final class StreamState {
     private final SequenceSet deleted;
     private final OriginMarks marks = new OriginMarks();
     private final RemovalTrail removals = new RemovalTrail();
+    private final MessageExpiry expiry;
     private final long hashKey0;
     private final long hashKey1;
     private StreamConfig config;
+    private MessageTimers timers = new MessageTimers();
     private long first;
     private long last;
     private long lastTime;
@@ -80,6 +86,7 @@ public final class StreamState {
         this.hashKey0 = hashKey0;
         this.hashKey1 = hashKey1;
         this.deleted = deleted;
+        this.expiry = new MessageExpiry(this, store);
     }
 
     /// A new stream.
@@ -99,6 +106,20 @@ public final class StreamState {
 
     public StreamConfig config() {
         return config;
+    }
+
+    public MessageTimers timers() {
+        return timers;
+    }
+
+    public MessageExpiry expiry() {
+        return expiry;
+    }
+
+    private boolean usesTimers() {
+        return timers.isStation()
+                || config.features().messageTtl()
+                || config.features().schedules();
     }
 
     public long firstSequence() {
@@ -193,9 +214,15 @@ public final class StreamState {
         return subjects.wouldGrowBeyond(subjectCount, subject);
     }
 
-    /// Heap of the subjects, message ids and deleted sequences.
+    /// Heap of the subjects, message ids, deleted sequences and timers.
     public long heapBytes() {
-        return subjects.heapBytes() + dedupe.heapBytes() + deleted.heapBytes();
+        return subjects.heapBytes() + dedupe.heapBytes() + deleted.heapBytes() + timers.heapBytes();
+    }
+
+    /// Messages with exactly this subject.
+    long countOf(String subject) {
+        Entry entry = subjects.find(subject);
+        return entry == null ? 0 : entry.count();
     }
 
     /// Last sequence with exactly this subject, 0 for none.
@@ -243,22 +270,43 @@ public final class StreamState {
     private AppendResult append(
             String subject, byte[] headers, byte[] payload, HeaderRules rules, long timeNanos, boolean checksRollup) {
         expire(timeNanos);
+        PublishHeaders asked = headers.length == 0 ? PublishHeaders.NONE : PublishHeaders.parse(headers, rules);
+        AppendResult refusal = refusal(subject, headers, payload, asked, timeNanos, checksRollup);
+        if (refusal != null) {
+            return refusal;
+        }
+        JetStreamError full = roomProblem(subject, headers, payload);
+        if (full != null) {
+            return new AppendResult.Refused(full);
+        }
+        if (rules == HeaderRules.TIMED_STATION) {
+            timers.enableForStation();
+        }
+        return commit(subject, headers, payload, asked, timeNanos);
+    }
+
+    /// Why a message is not stored, apart from the stream's limits; null if it is.
+    @Nullable
+    AppendResult refusal(
+            String subject,
+            byte[] headers,
+            byte[] payload,
+            PublishHeaders asked,
+            long timeNanos,
+            boolean checksRollup) {
         if (config.sealed()) {
             return new AppendResult.Refused(JetStreamErrors.INVALID_OPERATION_ON_SEALED_STREAM);
         }
         if (last >= SEQUENCE_MAX) {
             return sequencesUsedUp();
         }
-        PublishHeaders asked = headers.length == 0 ? PublishHeaders.NONE : PublishHeaders.parse(headers, rules);
-        Entry entry = subjects.find(subject);
         if (headers.length > 0 && !asked.equals(PublishHeaders.NONE)) {
-            AppendResult decided = checkHeaders(asked, entry, timeNanos, checksRollup);
+            AppendResult decided = checkHeaders(asked, subjects.find(subject), timeNanos, checksRollup);
             if (decided != null) {
                 return decided;
             }
         }
-        int subjectBytes = StoredSize.utf8Length(subject);
-        if (subjectBytes > SUBJECT_MAX) {
+        if (StoredSize.utf8Length(subject) > SUBJECT_MAX) {
             return new AppendResult.Refused(JetStreamErrors.BAD_REQUEST);
         }
         JetStreamError tooLarge = checkSize(headers, payload);
@@ -268,23 +316,94 @@ public final class StreamState {
         if (asked.messageId() != null && config.duplicateWindowNanos() > 0 && dedupe.isFull()) {
             return new AppendResult.Refused(JetStreamErrors.INSUFFICIENT_RESOURCES);
         }
-        if (config.retention() == Retention.INTEREST && !isWanted(subject)) {
+        long canceled = config.features().schedules() ? scheduleCanceledBy(headers) : 0;
+        return canceled != 0 && timers.scheduleNanos(canceled) < 0
+                ? new AppendResult.Refused(JetStreamErrors.SCHEDULER_INVALID.about("that subject holds no schedule"))
+                : null;
+    }
+
+    /// Why a stream that discards new messages has no room for this one; null if it has.
+    @Nullable
+    JetStreamError roomProblem(String subject, byte[] headers, byte[] payload) {
+        return config.discard() == Discard.NEW && isKept(subject, headers)
+                ? checkRoom(subjects.find(subject), sizeOf(subject, expiry.withMinimumTtl(headers), payload))
+                : null;
+    }
+
+    /// The last message on the subject that `Nats-Scheduler` names, 0 for none.
+    private long scheduleCanceledBy(byte[] headers) {
+        return ScheduleHeaders.PURGE.equals(ScheduleHeaders.value(headers, ScheduleHeaders.NEXT))
+                ? lastOf(ScheduleHeaders.value(headers, ScheduleHeaders.SCHEDULER))
+                : 0;
+    }
+
+    /// Stores a message that [#refusal] has just accepted, or one without a message ID that the stream itself makes.
+    AppendResult commit(String subject, byte[] headers, byte[] payload, PublishHeaders asked, long timeNanos) {
+        if (!isKept(subject, headers)) {
             pass(timeNanos);
             remember(asked, timeNanos);
             return new AppendResult.Passed(last);
         }
-        long size = StoredSize.of(config.storage(), subjectBytes, headers.length, payload.length);
-        JetStreamError full = config.discard() == Discard.NEW ? checkRoom(entry, size) : null;
-        if (full != null) {
-            return new AppendResult.Refused(full);
+        if (usesTimers()) {
+            storeTimed(subject, expiry.withMinimumTtl(headers), payload, timeNanos);
+        } else {
+            store(subject, headers, payload, timeNanos, sizeOf(subject, headers, payload));
         }
-        store(subject, headers, payload, timeNanos, size);
         long sequence = last;
         remember(asked, timeNanos);
         rollUp(asked, subject, sequence);
         enforceSubjectLimit(subject);
         enforceLimits();
         return new AppendResult.Stored(sequence);
+    }
+
+    private void storeTimed(String subject, byte[] headers, byte[] payload, long timeNanos) {
+        if (config.features().schedules() && !timers.isSuspended()) {
+            long canceled = scheduleCanceledBy(headers);
+            if (canceled != 0) {
+                remove(canceled);
+            } else if (ScheduleHeaders.value(headers, ScheduleHeaders.SCHEDULER).isEmpty()) {
+                // Only the last message of a subject holds a schedule.
+                timers.stopSchedule(lastOf(subject));
+            }
+        }
+        long size = sizeOf(subject, headers, payload);
+        store(subject, headers, payload, timeNanos, size);
+        timers.onStored(config.features(), last, timeNanos, subject, headers, size);
+    }
+
+    /// Stores an occurrence of a schedule. Only the limits that remove older messages apply.
+    public AppendResult appendOccurrence(String subject, byte[] headers, byte[] payload, long timeNanos) {
+        return last >= SEQUENCE_MAX
+                ? sequencesUsedUp()
+                : commit(subject, headers, payload, PublishHeaders.parse(headers, HeaderRules.PLAIN), timeNanos);
+    }
+
+    /// Why an atomic batch is refused, empty if [#appendOfBatch] can store each of its messages.
+    public Optional<JetStreamError> batchProblem(List<Message> batch, long timeNanos) {
+        return Optional.ofNullable(new AtomicBatchCheck(this, timeNanos).problem(batch));
+    }
+
+    /// Stores the next message of a batch that has no [#batchProblem].
+    public AppendResult appendOfBatch(Message message, long timeNanos) {
+        PublishHeaders asked = PublishHeaders.parse(message.headers(), HeaderRules.PLAIN);
+        if (asked.messageId() != null) {
+            hash.hash(hashKey0, hashKey1, asked.messageId().getBytes(StandardCharsets.UTF_8));
+        }
+        return commit(message.subject(), message.headers(), message.payload(), asked, timeNanos);
+    }
+
+    /// Whether the sequences and the duplicate window have room for so many more messages and IDs.
+    boolean hasRoomFor(int messageCount, int idCount) {
+        return messageCount <= SEQUENCE_MAX - last && dedupe.hasRoomFor(idCount);
+    }
+
+    long sizeOf(String subject, byte[] headers, byte[] payload) {
+        return StoredSize.of(config.storage(), StoredSize.utf8Length(subject), headers.length, payload.length);
+    }
+
+    private boolean isKept(String subject, byte[] headers) {
+        return config.retention() != Retention.INTEREST || isWanted(subject) || timers.retains(subject, headers);
     }
 
     /// Appends a message copied from another stream, as the next link of its source's chain. A mirror gives it the
@@ -300,6 +419,10 @@ public final class StreamState {
 
     private AppendResult appendMirrored(
             OriginCopy copy, String subject, byte[] headers, byte[] payload, HeaderRules rules, long timeNanos) {
+        if (rules == HeaderRules.TIMED_STATION) {
+            timers.enableForStation();
+        }
+        timers.setSuspended(copy.isRestored() && usesTimers());
         expire(timeNanos);
         if (config.sealed() && !copy.isRestored()) {
             return new AppendResult.Refused(JetStreamErrors.INVALID_OPERATION_ON_SEALED_STREAM);
@@ -322,11 +445,15 @@ public final class StreamState {
             return new AppendResult.Refused(full);
         }
         skipTo(copy.sequence() - 1);
-        if (config.retention() == Retention.INTEREST && !isWanted(subject)) {
+        if (!isKept(subject, headers)) {
             pass(copy.timeNanos());
             return new AppendResult.Passed(last);
         }
-        store(subject, headers, payload, copy.timeNanos(), size);
+        if (usesTimers()) {
+            storeTimed(subject, headers, payload, copy.timeNanos());
+        } else {
+            store(subject, headers, payload, copy.timeNanos(), size);
+        }
         if (copy.source().equals(OriginCopy.ARCHIVE_WITH_IDS)) {
             rememberRestored(headers, rules, Math.min(copy.timeNanos(), timeNanos), timeNanos);
         }
@@ -361,6 +488,7 @@ public final class StreamState {
         }
         lastTime = Math.max(lastTime, time);
         config = settings;
+        timers.setSuspended(false);
         marks.replace(originMarks);
     }
 
@@ -370,8 +498,7 @@ public final class StreamState {
             last = sequence - 1;
         }
         skipTo(sequence - 1);
-        long size = StoredSize.of(config.storage(), StoredSize.utf8Length(subject), headers.length, payload.length);
-        store(subject, headers, payload, timeNanos, size);
+        store(subject, headers, payload, timeNanos, sizeOf(subject, headers, payload));
     }
 
     /// Remembers a message ID of a stream that is moving here.
@@ -395,6 +522,7 @@ public final class StreamState {
             first = source.messages == 0 ? source.first : last + 1;
         }
         lastTime = source.lastTime;
+        timers = source.timers;
         lastMessageId = source.lastMessageId;
         consumersGoneSince = source.consumersGoneSince;
         marks.replace(source.marks.toMap());
@@ -564,6 +692,10 @@ public final class StreamState {
     }
 
     private void enforceLimits() {
+        if (!timers.retained().sequences().isEmpty()) {
+            enforceLimitsAroundRetained();
+            return;
+        }
         if (config.maxMessages() > 0) {
             trimTo(config.maxMessages());
         }
@@ -573,6 +705,14 @@ public final class StreamState {
             } else {
                 removeFromFirstSegment(last, bytes - config.maxBytes());
             }
+        }
+    }
+
+    private void enforceLimitsAroundRetained() {
+        long retained = timers.retained().sequences().count();
+        while ((config.maxMessages() > 0 && messages - retained > config.maxMessages())
+                || (config.maxBytes() > 0 && bytes - timers.retainedBytes() > config.maxBytes())) {
+            remove(timers.retained().oldestOther(this::nextMessage));
         }
     }
 
@@ -604,23 +744,36 @@ public final class StreamState {
     public void expire(long timeNanos) {
         long age = config.maxAgeNanos();
         if (age > 0) {
-            removeNotAfter(timeNanos - age);
+            removeOlder(age, timeNanos);
         }
         long hold = holdNanos();
         if (hold > 0 && consumersGoneSince + hold <= timeNanos) {
-            removeNotAfter(timeNanos - hold);
+            removeOlder(hold, timeNanos);
         }
+        expiry.removeExpired(timeNanos);
         dedupe.expire(timeNanos, config.duplicateWindowNanos());
+    }
+
+    private void removeOlder(long ageNanos, long timeNanos) {
+        if (expiry.isSelective()) {
+            expiry.removeNotAfter(timeNanos - ageNanos, timeNanos);
+        } else {
+            removeNotAfter(timeNanos - ageNanos);
+        }
     }
 
     /// Group time at which something is due, [Long#MAX_VALUE] for never.
     public long nextDueNanos() {
-        long due = dedupe.nextDueNanos(config.duplicateWindowNanos());
-        if (messages > 0 && config.maxAgeNanos() > 0) {
-            due = Math.min(due, firstTimeNanos() + Math.min(config.maxAgeNanos(), Long.MAX_VALUE / 2));
+        long due = Math.min(dedupe.nextDueNanos(config.duplicateWindowNanos()), expiry.nextTtlNanos());
+        if (messages == 0 || (config.maxAgeNanos() <= 0 && holdNanos() <= 0)) {
+            return due;
         }
-        if (messages > 0 && holdNanos() > 0) {
-            due = Math.min(due, Math.max(firstTimeNanos(), consumersGoneSince) + holdNanos());
+        long oldest = expiry.isSelective() ? expiry.oldestTimeNanos() : firstTimeNanos();
+        if (oldest != Long.MAX_VALUE && config.maxAgeNanos() > 0) {
+            due = Math.min(due, oldest + Math.min(config.maxAgeNanos(), Long.MAX_VALUE / 2));
+        }
+        if (oldest != Long.MAX_VALUE && holdNanos() > 0) {
+            due = Math.min(due, Math.max(oldest, consumersGoneSince) + holdNanos());
         }
         return due;
     }
@@ -679,12 +832,29 @@ public final class StreamState {
 
     /// Removes every message up to the sequence. Unlike a purge it moves no consumer past them.
     public void removeThrough(long sequence) {
+        SequenceSet retained = timers.retained().sequences();
+        while (!retained.isEmpty() && retained.first() <= sequence) {
+            remove(retained.first());
+        }
         while (messages > 0 && first <= sequence) {
             if (Math.min(messages, sequence - first + 1) <= SINGLE_REMOVALS_MAX) {
                 remove(first);
             } else {
                 removeFromFirstSegment(sequence, Long.MAX_VALUE);
             }
+        }
+    }
+
+    /// As [#removeThrough], but keeps a station's pending schedules.
+    public void releaseThrough(long sequence) {
+        if (timers.retained().sequences().isEmpty()) {
+            removeThrough(sequence);
+            return;
+        }
+        for (long at = timers.retained().oldestOther(this::nextMessage);
+                at != 0 && at <= sequence;
+                at = timers.retained().oldestOther(this::nextMessage)) {
+            remove(at);
         }
     }
 
@@ -714,6 +884,7 @@ public final class StreamState {
         firstTime = -1;
         first = messages == 0 ? last + 1 : deleted.nextAbsent(removed.lastSequence() + 1);
         deleted.removeBelow(first);
+        timers.onRemovedBelow(first);
         store.onRemovedBelow(first);
     }
 
@@ -763,6 +934,7 @@ public final class StreamState {
         deleted.clear();
         subjects.clear();
         removals.addMany(last);
+        timers.onRemovedBelow(first);
         store.onAllRemoved(first);
     }
 
@@ -802,6 +974,7 @@ public final class StreamState {
         } else {
             deleted.add(sequence);
         }
+        timers.onRemoved(sequence, size);
         store.onRemoved(sequence, size);
     }
 
@@ -850,7 +1023,7 @@ public final class StreamState {
     }
 
     public void write(DataOutput out) throws IOException {
-        out.writeByte(VERSION);
+        out.writeByte(usesTimers() ? VERSION : VERSION_WITHOUT_TIMERS);
         StreamConfigCodec.write(out, config);
         out.writeLong(hashKey0);
         out.writeLong(hashKey1);
@@ -863,6 +1036,9 @@ public final class StreamState {
         out.writeLong(consumersGoneSince);
         deleted.write(out);
         marks.write(out);
+        if (usesTimers()) {
+            timers.write(out);
+        }
     }
 
     /// The state as an image holds it; subjects and ids are then taken up with [#restoreSubject] and [#restoreId].
@@ -889,6 +1065,9 @@ public final class StreamState {
         state.consumersGoneSince = consumersGoneSince;
         if (version > 1) {
             state.marks.read(in);
+        }
+        if (version > VERSION_WITHOUT_TIMERS) {
+            state.timers = MessageTimers.read(in);
         }
         return state;
     }

@@ -9,26 +9,10 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.stream.HeaderRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The numbers are what nats-server 2.15.3 answers where a stream does not allow it.
 class HeaderCheckTest {
-    @ParameterizedTest
-    @CsvSource({
-        "Nats-TTL, 5s, 10166",
-        "Nats-Schedule, @at 2040-01-01T00:00:00Z, 10188",
-        "Nats-Schedule-Next, purge, 10188",
-        "Nats-Scheduler, a.b, 10188",
-        "Nats-Incr, 1, 10168",
-        "Nats-Batch-Id, u1, 10174"
-    })
-    void whatNoStreamCanDoIsRefused(String name, String value, int errorCode) {
-        JetStreamError problem = problem(message("", HeaderBlock.of(name, value)));
-        assertThat(problem).extracting(JetStreamError::errorCode).isEqualTo(errorCode);
-        assertThat(problem(message("", HeaderBlock.of(name, "")))).isNull();
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"Nats-Msg-Id", "Nats-Schedule-Target", "nats-ttl", "X-Nats-TTL", "Nats-TTL-Of-Mine"})
     void otherHeadersAreLetThrough(String name) {

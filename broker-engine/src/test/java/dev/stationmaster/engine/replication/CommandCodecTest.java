@@ -101,7 +101,7 @@ class CommandCodecTest {
         assertThat(CommandCodec.understands(1, 3)).isFalse();
         assertThat(CommandCodec.understands(2, 2)).isFalse();
         assertThat(CommandCodec.understands(15, 1)).isTrue();
-        assertThat(CommandCodec.understands(15, 5)).isFalse();
+        assertThat(CommandCodec.understands(15, 6)).isFalse();
     }
 
     @Test

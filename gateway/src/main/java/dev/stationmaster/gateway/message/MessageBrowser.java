@@ -263,7 +263,7 @@ public final class MessageBrowser {
         long gapEnd = page.messages().isEmpty()
                 ? page.next()
                 : page.messages().getFirst().sequence();
-        long schedules = page.looked().all() - page.messages().size();
+        long schedules = (long) page.looked().all() - page.messages().size();
         return schedules == gapEnd - from ? gapEnd : from;
     }
 

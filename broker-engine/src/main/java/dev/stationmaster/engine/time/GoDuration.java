@@ -1,4 +1,4 @@
-package dev.stationmaster.engine.jsapi;
+package dev.stationmaster.engine.time;
 
 import java.math.BigDecimal;
 
@@ -13,7 +13,7 @@ public final class GoDuration {
     /// @return nanoseconds
     /// @throws NumberFormatException when it is no duration
     public static long parse(String text) {
-        long total = 0;
+        BigDecimal total = BigDecimal.ZERO;
         int position = 0;
         while (position < text.length()) {
             int end = position;
@@ -25,11 +25,13 @@ public final class GoDuration {
                 unitEnd++;
             }
             BigDecimal value = new BigDecimal(text.substring(position, end));
-            total += value.multiply(BigDecimal.valueOf(unit(text.substring(end, unitEnd))))
-                    .longValue();
+            total = total.add(value.multiply(BigDecimal.valueOf(unit(text.substring(end, unitEnd)))));
             position = unitEnd;
         }
-        return total;
+        if (total.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+            throw new NumberFormatException("the duration exceeds 292 years");
+        }
+        return total.longValue();
     }
 
     private static long unit(String name) {

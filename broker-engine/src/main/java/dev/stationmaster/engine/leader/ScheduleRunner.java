@@ -1,0 +1,137 @@
+package dev.stationmaster.engine.leader;
+
+import dev.stationmaster.engine.account.AccountUsage;
+import dev.stationmaster.engine.group.GroupScope;
+import dev.stationmaster.engine.partition.MessageHead;
+import dev.stationmaster.engine.partition.PartitionView;
+import dev.stationmaster.engine.replication.Outcome;
+import dev.stationmaster.engine.replication.PartitionCommand.FireSchedules;
+import dev.stationmaster.engine.replication.PartitionCommand.Firing;
+import dev.stationmaster.engine.schedule.Schedule;
+import dev.stationmaster.engine.schedule.ScheduleHeaders;
+import dev.stationmaster.engine.storage.DamagedRecordException;
+import dev.stationmaster.engine.stream.DueQueue.Due;
+import dev.stationmaster.engine.stream.MessageTimers;
+import dev.stationmaster.engine.stream.StreamConfig.Storage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Proposes the occurrences of one stream's schedules when the leader's wall clock reaches them. Apply accepts each
+/// occurrence once, so this class keeps nothing that the next leader needs. Confined to the group loop.
+final class ScheduleRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduleRunner.class);
+
+    /// One command is in flight at a time; these limits keep its apply short.
+    private static final int FIRINGS_MAX = 1000;
+
+    private static final int BYTES_MAX = 1024 * 1024;
+    private static final long PLANNING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /// The longest sleep, so that a jump of the wall clock is noticed; also the pause after a refusal.
+    private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final GroupScope group;
+    private final PartitionView stream;
+    private final AccountUsage usage;
+    private GroupScope.@Nullable Timer timer;
+
+    /// The due time that [#timer] was set for.
+    private long awaitedNanos = Long.MAX_VALUE;
+
+    private boolean busy;
+
+    ScheduleRunner(GroupScope group, PartitionView stream, AccountUsage usage) {
+        this.group = group;
+        this.stream = stream;
+        this.usage = usage;
+    }
+
+    /// The stream's schedules may have changed.
+    void onChanged() {
+        long next = stream.timers().nextScheduleNanos();
+        if (next < awaitedNanos && !busy && !stream.config().sealed()) {
+            if (timer != null) {
+                timer.cancel();
+            }
+            awaitedNanos = next;
+            timer = group.schedule(Math.clamp(next - group.wallClockNanos(), 0, RECHECK_NANOS), this::run);
+        }
+    }
+
+    private void run() {
+        timer = null;
+        awaitedNanos = Long.MAX_VALUE;
+        long now = group.wallClockNanos();
+        if (stream.timers().nextScheduleNanos() > now || stream.config().sealed()) {
+            onChanged();
+            return;
+        }
+        busy = true;
+        List<Firing> firings = new ArrayList<>();
+        int bytes = plan(now, firings);
+        boolean inMemory = stream.config().storage() == Storage.MEMORY;
+        boolean counted = usage.isCounting();
+        if (firings.isEmpty() || (counted && !usage.take(stream.streamId(), inMemory, bytes))) {
+            group.schedule(RECHECK_NANOS, this::resume);
+            return;
+        }
+        group.propose(new FireSchedules(stream.streamId(), firings), outcome -> {
+            if (counted) {
+                usage.done(inMemory, bytes);
+            }
+            group.schedule(outcome instanceof Outcome.Done ? 0 : RECHECK_NANOS, this::resume);
+        });
+    }
+
+    private void resume() {
+        busy = false;
+        run();
+    }
+
+    /// Adds what is due to `firings`, and returns the bytes of those messages.
+    private int plan(long now, List<Firing> firings) {
+        long deadline = group.ticker() + PLANNING_NANOS_MAX;
+        int bytes = 0;
+        for (Due due : stream.timers().schedulesDue(FIRINGS_MAX, now)) {
+            try {
+                MessageHead head = stream.loadHead(due.sequence(), 0);
+                if (head != null) {
+                    bytes += head.message().headers().length + head.payloadBytes();
+                    firings.add(firing(
+                            due, ScheduleHeaders.of(head.message().headers()).schedule(), now));
+                }
+            } catch (DamagedRecordException e) {
+                if (!e.isAwaitingRepair()) {
+                    firings.add(removal(due, e));
+                }
+            } catch (IllegalArgumentException e) {
+                firings.add(removal(due, e));
+            }
+            if (bytes >= BYTES_MAX || group.ticker() - deadline >= 0) {
+                break;
+            }
+        }
+        return bytes;
+    }
+
+    private static Firing firing(Due due, Schedule schedule, long now) {
+        if (due.timeNanos() == MessageTimers.UNRESOLVED) {
+            return new Firing(due.sequence(), due.timeNanos(), schedule.first(now), 0);
+        }
+        Schedule.Following following = schedule.following(due.timeNanos(), now);
+        return new Firing(due.sequence(), due.timeNanos(), following.nextNanos(), following.missed());
+    }
+
+    private Firing removal(Due due, RuntimeException cause) {
+        LOG.warn(
+                "[stream {}] Removing the schedule at sequence {}, which cannot be read: {}",
+                stream.config().name(),
+                due.sequence(),
+                cause.getMessage());
+        return new Firing(due.sequence(), due.timeNanos(), Schedule.NONE, 0);
+    }
+}
