@@ -3,13 +3,10 @@ package dev.stationmaster.engine.deadletter;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
-import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.router.Subscriber;
 import dev.stationmaster.engine.router.Subscription;
-import dev.stationmaster.engine.schedule.MessageTtl;
-import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,13 +51,7 @@ final class StoredCopies implements Subscriber {
         String reply = inbox + Long.toString(nextId.incrementAndGet(), 36);
         CompletableFuture<Boolean> settled = new CompletableFuture<>();
         open.put(reply, settled);
-        router.publish(
-                new Message(
-                        copy.subject(),
-                        reply,
-                        HeaderBlock.without(ScheduleHeaders.removeAll(copy.headers()), MessageTtl.HEADER),
-                        copy.payload()),
-                self);
+        router.publish(new Message(copy.subject(), reply, copy.headers(), copy.payload()), self);
         return settled.completeOnTimeout(false, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete((ignored, failure) -> open.remove(reply));
     }

@@ -1,0 +1,89 @@
+package dev.stationmaster.engine.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.replication.CommandCodec;
+import dev.stationmaster.engine.replication.PartitionCommand;
+import dev.stationmaster.engine.replication.PartitionCommand.Firing;
+import dev.stationmaster.engine.stream.HeaderRules;
+import dev.stationmaster.engine.stream.MessageTimers;
+import dev.stationmaster.engine.stream.StreamConfig;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TimedPartitionTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void timersSurviveACheckpointAndARepeatedFiringPublishesOnce() throws IOException {
+        Partition before = Partition.create(1, StreamConfig.of("s$1", List.of("s$1.>")), SECOND, directory);
+        append(before, "s$1.scheduled", "Nats-Schedule", "@every 10s");
+        append(before, "s$1.final", "Nats-TTL", "5s");
+        appender(before).fire(List.of(new Firing(1, MessageTimers.UNRESOLVED, 11 * SECOND, 0)), SECOND);
+        ByteArrayOutputStream image = new ByteArrayOutputStream();
+        before.writeImage(new DataOutputStream(image));
+        before.close();
+
+        Partition after =
+                Partition.restore(new DataInputStream(new ByteArrayInputStream(image.toByteArray())), directory);
+        assertThat(after.nextDueNanos()).isEqualTo(6 * SECOND);
+        Firing firing = new Firing(1, 11 * SECOND, 41 * SECOND, 2);
+        appender(after).fire(List.of(firing, firing), 32 * SECOND);
+
+        assertThat(after.lastSequence()).isEqualTo(3);
+        assertThat(after.has(2)).isFalse();
+        assertThat(after.load(3).subject()).isEqualTo("s$1.final");
+        assertThat(HeaderBlock.value(after.load(3).headers(), "Stationmaster-Schedule-Missed"))
+                .isEqualTo("2");
+        assertThat(after.timers().nextScheduleNanos()).isEqualTo(41 * SECOND);
+        after.close();
+    }
+
+    @Test
+    void theCommandsOfLevel4KeepTheirBytes() {
+        assertThat(hex(new PartitionCommand.FireSchedules(7, List.of(new Firing(1, 2, 3, 4)))))
+                .isEqualTo("1b01" + "0000000000000007" + "01" + "01020304");
+        assertThat(hex(new PartitionCommand.AppendBatch(7, List.of(Message.of("a", new byte[] {9})))))
+                .isEqualTo("1a01" + "0000000000000007" + "01" + "0161" + "00" + "0109");
+        assertThat(hex(new PartitionCommand.Append(
+                        7, "a", HeaderBlock.NONE, HeaderBlock.NONE, HeaderRules.TIMED_STATION)))
+                .isEqualTo("0105" + "0000000000000007" + "0001" + "00000000" + "61");
+    }
+
+    private static String hex(PartitionCommand command) {
+        return HexFormat.of().formatHex(CommandCodec.header(command));
+    }
+
+    private static void append(Partition partition, String subject, String header, String value) {
+        appender(partition)
+                .append(subject, HeaderBlock.of(header, value), new byte[1], HeaderRules.TIMED_STATION, SECOND);
+    }
+
+    private static StreamAppender appender(Partition partition) {
+        return new StreamAppender(partition, new StreamAppender.Listener() {
+            @Override
+            public void onStored(long sequence) {}
+
+            @Override
+            public boolean isLeading() {
+                return false;
+            }
+
+            @Override
+            public void onRepublished(Effect.MessageRepublished effect) {}
+        });
+    }
+}
