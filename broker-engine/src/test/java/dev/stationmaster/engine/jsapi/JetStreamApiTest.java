@@ -11,6 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 class JetStreamApiTest {
+    private static final String METADATA =
+            "\"metadata\":{\"_nats.level\":\"4\",\"_nats.req.level\":\"0\",\"_nats.ver\":\"2.14.0\"}";
+
     private final StationWorld world = new StationWorld();
 
     @AfterEach
@@ -41,7 +44,8 @@ class JetStreamApiTest {
                         + "\"max_msg_size\":-1,\"discard\":\"old\",\"storage\":\"file\",\"num_replicas\":1,"
                         + "\"duplicate_window\":120000000000,\"compression\":\"none\",\"allow_direct\":false,"
                         + "\"mirror_direct\":false,\"sealed\":false,\"deny_delete\":false,\"deny_purge\":false,"
-                        + "\"allow_rollup_hdrs\":false,\"consumer_limits\":{},\"allow_msg_ttl\":false}");
+                        + "\"allow_rollup_hdrs\":false,\"consumer_limits\":{},\"allow_msg_ttl\":false," + METADATA
+                        + "}");
         assertThat(answer.get("state").toString())
                 .isEqualTo("{\"messages\":0,\"bytes\":0,\"first_seq\":0,\"first_ts\":\"0001-01-01T00:00:00Z\","
                         + "\"last_seq\":0,\"last_ts\":\"0001-01-01T00:00:00Z\",\"consumer_count\":0}");
@@ -249,7 +253,7 @@ class JetStreamApiTest {
         assertThat(durable.get("config").toString())
                 .isEqualTo("{\"durable_name\":\"d1\",\"deliver_policy\":\"all\",\"ack_policy\":\"explicit\","
                         + "\"ack_wait\":30000000000,\"max_deliver\":-1,\"replay_policy\":\"instant\","
-                        + "\"max_waiting\":512,\"max_ack_pending\":1000,\"num_replicas\":0}");
+                        + "\"max_waiting\":512,\"max_ack_pending\":1000,\"num_replicas\":0," + METADATA + "}");
         JsonNode ephemeral = api("CONSUMER.CREATE.S", "{\"stream_name\":\"S\",\"config\":{}}");
         assertThat(ephemeral.get("name").asString()).hasSize(8);
         assertThat(ephemeral.get("config").get("inactive_threshold").asLong()).isEqualTo(5_000_000_000L);
