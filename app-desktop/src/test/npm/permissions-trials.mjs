@@ -31,7 +31,9 @@ const pending = (c) => c.group().then(() => c.pull(c.partition));
 const pinOf = async (c) => (await c.consumer()).priority_groups[0].pinned_client_id;
 const pinned = async (c) => {
   await c.durable({ priority_groups: ["a"], priority_policy: "pinned_client", priority_timeout: 3_600e9 });
-  await c.root.request(`$JS.API.CONSUMER.MSG.NEXT.${c.name}.g`, JSON.stringify({ group: "a" }), { timeout: 60_000 });
+  // A delivery has the stream's subject, so `request` would not recognize it as the response.
+  await c.watch(rootsInbox(c));
+  c.root.publish(`$JS.API.CONSUMER.MSG.NEXT.${c.name}.g`, JSON.stringify({ group: "a" }), { reply: rootsInbox(c) });
   await until("a pinned client", () => pinOf(c));
 };
 const givenUp = () => ({ partition: 1, cg_name: "g", seq: 1, error: "no" });

@@ -133,7 +133,8 @@ class ClientRequestsTest {
                 .isEqualTo("{\"durable_name\":\"my#group\",\"name\":\"my#group\",\"deliver_policy\":\"all\","
                         + "\"ack_policy\":\"explicit\",\"ack_wait\":1000000000,\"max_deliver\":2,"
                         + "\"filter_subject\":\"orders#x$2.final\",\"replay_policy\":\"instant\",\"max_waiting\":512,"
-                        + "\"max_ack_pending\":-1,\"num_replicas\":0}");
+                        + "\"max_ack_pending\":-1,\"num_replicas\":0,\"metadata\":{\"_nats.level\":\"4\","
+                        + "\"_nats.req.level\":\"0\",\"_nats.ver\":\"2.14.0\"}}");
     }
 
     @Test
