@@ -116,7 +116,7 @@ class UsersTest {
         CompletableFuture<List<HttpLogin>> adding =
                 CompletableFuture.supplyAsync(() -> addAll(UserKind.APPLICATION), threads);
         MatrixScene scene = new MatrixScene(tools);
-        List.of("letter", "checked", "tag", "notified", "user", "job", "served", "bucket", "store")
+        List.of("letter", "scheduled", "checked", "tag", "notified", "user", "job", "served", "bucket", "store")
                 .forEach(scene::get);
         List<HttpLogin> people = new ArrayList<>(addAll(UserKind.MANAGEMENT));
         List<HttpLogin> programs = new ArrayList<>(adding.join());
