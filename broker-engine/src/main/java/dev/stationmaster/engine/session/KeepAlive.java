@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a silent client whether it is still there. Confined to the session's event loop.
+/// Detects stale connections. Confined to the session's event loop.
 ///
-/// The first question comes about two seconds after CONNECT, to measure the round trip, but never before the client's
-/// own first PING was answered: SDKs accept nothing but PONG there. Later ones come every interval in which the client
-/// said nothing; with too many of them open, it is gone.
+/// The first PING is sent two seconds after CONNECT was accepted and measures the round-trip time. The delay lets the
+/// client's own first PING be answered before it: SDKs accept only PONG there. Later PINGs are sent after each interval
+/// without inbound data; too many unanswered ones close the connection.
 final class KeepAlive {
     private static final Duration FIRST = Duration.ofSeconds(2);
 
@@ -20,8 +20,6 @@ final class KeepAlive {
     private final Runnable ping;
     private final Runnable onStale;
     private @Nullable Future<?> timer;
-    private boolean pongSent;
-    private boolean first = true;
     private int open;
     private long askedNanos;
     private volatile long roundTripNanos;
@@ -34,15 +32,15 @@ final class KeepAlive {
         this.onStale = onStale;
     }
 
+    /// Times out a connection that never sends CONNECT.
     void start(Session session) {
-        if (timer == null) {
-            timer = loop.schedule(
-                    () -> onTimer(session), Math.min(FIRST.toNanos(), intervalNanos), TimeUnit.NANOSECONDS);
-        }
+        timer = loop.schedule(() -> onTimer(session, false), intervalNanos, TimeUnit.NANOSECONDS);
     }
 
-    void onPongSent() {
-        pongSent = true;
+    void onConnected(Session session) {
+        stop();
+        timer = loop.schedule(
+                () -> onTimer(session, true), Math.min(FIRST.toNanos(), intervalNanos), TimeUnit.NANOSECONDS);
     }
 
     void onPong(long nowNanos) {
@@ -63,11 +61,10 @@ final class KeepAlive {
         }
     }
 
-    private void onTimer(Session session) {
+    private void onTimer(Session session, boolean first) {
         long now = session.nowNanos();
         boolean heard = now - session.lastInboundNanos() < intervalNanos;
-        boolean measure = first && pongSent;
-        if (measure || (!heard && !first)) {
+        if (first || !heard) {
             if (open >= openMax) {
                 onStale.run();
                 return;
@@ -75,10 +72,9 @@ final class KeepAlive {
             askedNanos = now;
             open++;
             ping.run();
-        } else if (heard) {
+        } else {
             open = 0;
         }
-        first &= !measure && now - session.startNanos() < intervalNanos;
-        timer = loop.schedule(() -> onTimer(session), intervalNanos, TimeUnit.NANOSECONDS);
+        timer = loop.schedule(() -> onTimer(session, false), intervalNanos, TimeUnit.NANOSECONDS);
     }
 }

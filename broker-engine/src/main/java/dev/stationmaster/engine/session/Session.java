@@ -265,10 +265,6 @@ public final class Session {
         return services.ticker().nanos();
     }
 
-    long startNanos() {
-        return startNanos;
-    }
-
     long lastInboundNanos() {
         return lastInboundNanos;
     }
@@ -379,7 +375,6 @@ public final class Session {
         outbox.put(ServerOpEncoder.PONG);
         if (!pongSent && stage == Stage.OPEN) {
             pongSent = true;
-            keepAlive.onPongSent();
             if (infoOutdated && options.protocol() >= 1) {
                 sendInfo();
             }
@@ -482,7 +477,7 @@ public final class Session {
                 okIfVerbose();
                 announced = true;
                 services.listener().onConnected(identity);
-                keepAlive.start(this);
+                keepAlive.onConnected(this);
                 granted = (Verdict.Granted) verdict;
                 // The users may have changed while the password was checked.
                 if (isRevoked()) {

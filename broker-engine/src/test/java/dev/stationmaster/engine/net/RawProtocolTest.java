@@ -267,6 +267,15 @@ class RawProtocolTest {
     }
 
     @Test
+    void aClientThatSendsOnlyConnectGetsTheFirstPing() {
+        try (TestServer server = new TestServer();
+                RawClient client = server.raw().send("CONNECT {\"verbose\":false}\r\n")) {
+            assertThat(client.line()).startsWith("INFO ");
+            assertThat(client.lineOrPing()).isEqualTo("PING");
+        }
+    }
+
+    @Test
     void aSilentClientIsPingedAndThenClosedAsStale() {
         SessionLimits limits = new SessionLimits(
                 1024, 4096, 10, 0, 1 << 20, Duration.ofMillis(50), 2, Duration.ofSeconds(10), Duration.ofSeconds(2));
