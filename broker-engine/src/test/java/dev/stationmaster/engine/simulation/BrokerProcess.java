@@ -80,7 +80,7 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
             return;
         }
         timeline.note(node(), "starts at index " + checkpoint);
-        observer = new ReplicaObserver(simulation.checker, timeline, broker, streams);
+        observer = new ReplicaObserver(simulation, broker, streams);
         if (checkpoint >= 0) {
             timeline.count(FaultKind.RESTART_FROM_CHECKPOINT);
             observer.onRestored(checkpoint);
@@ -124,7 +124,7 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
         ClientGateway gateway =
                 new ClientGateway(subject -> simulation.consumerOf(subject) != null, this::sendToClient);
         return new GroupLeader(
-                scope,
+                simulation.seams.leaderScope(scope),
                 partitions,
                 simulation.seams.router(gateway, this::request),
                 gateway,

@@ -22,6 +22,15 @@ enum Invariant {
     /// The ack floor passes only messages that the client has received and acknowledged.
     ACK_FLOOR_SKIPS_NOTHING,
 
+    /// Each occurrence of a schedule is published once and not early, or a later one reports it as missed.
+    OCCURRENCE_ONCE_OR_MISSED,
+
+    /// A message is removed when its TTL ends in group time, and leaves one delete marker.
+    TTL_ENDS_ON_TIME,
+
+    /// The messages of an atomic batch are stored by one entry, in order, or none is.
+    BATCH_WHOLE_OR_NONE,
+
     /// A replica with an intact disk always restarts and never stops, and no task throws.
     NO_INTERNAL_ERROR,
 

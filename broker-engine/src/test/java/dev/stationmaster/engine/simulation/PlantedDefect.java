@@ -8,11 +8,15 @@ import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.origin.Batch;
+import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
+import dev.stationmaster.engine.replication.PartitionCommand.Firing;
 import dev.stationmaster.engine.router.Router;
+import dev.stationmaster.engine.schedule.MessageTtl;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -22,6 +26,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Defects that prove the checker. Each wraps a part of the product and must be reported as a violation of its
 /// [#invariant].
@@ -133,6 +138,61 @@ enum PlantedDefect implements Seams {
         }
     },
 
+    /// A leader skips the occurrences of a downtime without reporting them.
+    MISSED_OCCURRENCES_NOT_REPORTED(Invariant.OCCURRENCE_ONCE_OR_MISSED) {
+        @Override
+        public GroupScope leaderScope(GroupScope scope) {
+            return withFirings(
+                    scope, firing -> new Firing(firing.sequence(), firing.dueNanos(), firing.nextNanos(), 0));
+        }
+    },
+
+    /// An occurrence that follows a downtime stays due, and is published again.
+    OCCURRENCE_REPEATED(Invariant.OCCURRENCE_ONCE_OR_MISSED) {
+        @Override
+        public GroupScope leaderScope(GroupScope scope) {
+            return withFirings(
+                    scope,
+                    firing -> firing.missed() == 0
+                            ? firing
+                            : new Firing(firing.sequence(), firing.dueNanos(), firing.dueNanos(), 0));
+        }
+    },
+
+    /// A TTL of four seconds ends after three.
+    TTL_SHORTENED(Invariant.TTL_ENDS_ON_TIME) {
+        @Override
+        public BiConsumer<PartitionCommand, OutcomeHandler> ingest(
+                BiConsumer<PartitionCommand, OutcomeHandler> origin) {
+            return (command, handler) -> origin.accept(
+                    command instanceof PartitionCommand.Append append
+                                    && "4".equals(HeaderBlock.value(append.headers(), MessageTtl.HEADER))
+                            ? new PartitionCommand.Append(
+                                    append.streamId(),
+                                    append.subject(),
+                                    HeaderBlock.of(MessageTtl.HEADER, "3"),
+                                    append.payload())
+                            : command,
+                    handler);
+        }
+    },
+
+    /// The messages of an atomic batch are proposed one by one.
+    BATCH_SPLIT(Invariant.BATCH_WHOLE_OR_NONE) {
+        @Override
+        public BiConsumer<PartitionCommand, OutcomeHandler> ingest(
+                BiConsumer<PartitionCommand, OutcomeHandler> origin) {
+            return (command, handler) -> {
+                if (command instanceof PartitionCommand.AppendBatch(long stream, List<Message> messages)) {
+                    messages.forEach(one -> origin.accept(
+                            new PartitionCommand.Append(stream, one.subject(), one.headers(), one.payload()), _ -> {}));
+                } else {
+                    origin.accept(command, handler);
+                }
+            };
+        }
+    },
+
     /// Only the first leader of a group serves pulls.
     NO_DELIVERY_AFTER_FAILOVER(Invariant.PROGRESS) {
         @Override
@@ -160,6 +220,20 @@ enum PlantedDefect implements Seams {
 
     private static GroupRequest ack(Message delivery) {
         return new GroupRequest(Message.of(delivery.reply(), "+ACK".getBytes(UTF_8)), ClientIdentity.ofNode(1));
+    }
+
+    private static GroupScope withFirings(GroupScope scope, UnaryOperator<Firing> change) {
+        return replace(GroupScope.class, scope, "propose", values -> {
+            PartitionCommand command =
+                    CommandCodec.read(ByteBuffer.wrap((byte[]) values[0]), ByteBuffer.wrap((byte[]) values[1]));
+            if (command instanceof PartitionCommand.FireSchedules(long stream, List<Firing> firings)) {
+                command = new PartitionCommand.FireSchedules(
+                        stream, firings.stream().map(change).toList());
+            }
+            scope.propose(
+                    CommandCodec.header(command), (byte[]) values[1], (boolean) values[2], (OutcomeHandler) values[3]);
+            return null;
+        });
     }
 
     /// A decorator that forwards every method of a public interface but one.

@@ -12,14 +12,16 @@ import java.util.Map;
 /// Reads one process's replica through the product's read interface and reports it to the [InvariantChecker].
 final class ReplicaObserver {
     private final InvariantChecker checker;
+    private final TimedChecker timedChecker;
     private final Timeline timeline;
     private final SimulatedBroker broker;
     private final Partitions streams;
     private final Map<SimulatedStream, Long> lastSequences = new EnumMap<>(SimulatedStream.class);
 
-    ReplicaObserver(InvariantChecker checker, Timeline timeline, SimulatedBroker broker, Partitions streams) {
-        this.checker = checker;
-        this.timeline = timeline;
+    ReplicaObserver(Simulation simulation, SimulatedBroker broker, Partitions streams) {
+        this.checker = simulation.checker;
+        this.timedChecker = simulation.timedChecker;
+        this.timeline = simulation.timeline;
         this.broker = broker;
         this.streams = streams;
     }
@@ -38,6 +40,9 @@ final class ReplicaObserver {
             for (PartitionView view : streams.all()) {
                 Long seen = lastSequences.put(streamOf(view), view.lastSequence());
                 readFrom(view, seen == null ? 1 : seen + 1);
+                if (streamOf(view) == SimulatedStream.TIMED) {
+                    timedChecker.onState(index, view);
+                }
                 states.add(ReplicaState.of(streamOf(view), view));
             }
             checker.onState(broker.node, index, states, broker.health().status().damagedRecords() > 0);
@@ -68,7 +73,11 @@ final class ReplicaObserver {
                         "node " + broker.node + " has no record of " + streamOf(view) + " sequence " + sequence);
                 return;
             }
-            checker.onStored(broker.node, streamOf(view), message);
+            if (streamOf(view) == SimulatedStream.TIMED) {
+                timedChecker.onStored(broker.node, message);
+            } else {
+                checker.onStored(broker.node, streamOf(view), message);
+            }
         }
     }
 

@@ -1,12 +1,18 @@
 package dev.stationmaster.engine.simulation;
 
 import dev.stationmaster.engine.partition.PartitionView;
+import dev.stationmaster.engine.stream.DueQueue.Due;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /// What must be equal on all replicas of a stream at one log index, apart from the content of its messages.
-record ReplicaState(SimulatedStream stream, PartitionView.Stats stats, List<Long> deleted, List<Cursor> consumers) {
+record ReplicaState(
+        SimulatedStream stream,
+        PartitionView.Stats stats,
+        List<Long> deleted,
+        List<Cursor> consumers,
+        List<Due> schedules) {
     record Cursor(
             String name,
             long delivered,
@@ -34,7 +40,8 @@ record ReplicaState(SimulatedStream stream, PartitionView.Stats stats, List<Long
     static ReplicaState of(SimulatedStream stream, PartitionView view) {
         List<Cursor> consumers = new ArrayList<>();
         view.consumers().forEach(consumer -> consumers.add(Cursor.of(consumer)));
-        return new ReplicaState(stream, view.stats(), view.deleted(), consumers);
+        return new ReplicaState(
+                stream, view.stats(), view.deleted(), consumers, view.timers().schedulesDue(1000, Long.MAX_VALUE));
     }
 
     /// Without the figures that a replica reads from its records, which are off while one of them awaits its repair.
@@ -48,7 +55,7 @@ record ReplicaState(SimulatedStream stream, PartitionView.Stats stats, List<Long
                 stats.lastTimeNanos(),
                 stats.deletedCount(),
                 0);
-        return new ReplicaState(stream, rest, deleted, consumers);
+        return new ReplicaState(stream, rest, deleted, consumers, schedules);
     }
 
     boolean has(long sequence) {

@@ -18,6 +18,11 @@ interface Seams {
         return machine;
     }
 
+    /// The group as the leader's services see it.
+    default GroupScope leaderScope(GroupScope scope) {
+        return scope;
+    }
+
     /// @param broker takes a request as if a client had sent it
     default Router router(Router router, Consumer<GroupRequest> broker) {
         return router;

@@ -23,6 +23,7 @@ final class SimulatedBroker {
     private ReplicaHealth health = new ReplicaHealth();
     private long tickerOffset;
     private long wallClockOffset;
+    private long wallClockBeforeJumps;
     private boolean damaged;
     private boolean needsSnapshot;
     private int crashes;
@@ -66,7 +67,13 @@ final class SimulatedBroker {
         return 1_767_225_600L * Timeline.SECOND + wallClockOffset + timeline.now();
     }
 
+    /// The highest time that the wall clock has shown.
+    long latestWallClockNanos() {
+        return Math.max(wallClockBeforeJumps, wallClockNanos());
+    }
+
     void shiftClocks(long tickerNanos, long wallClockNanos) {
+        wallClockBeforeJumps = latestWallClockNanos();
         tickerOffset += tickerNanos;
         wallClockOffset += wallClockNanos;
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.simulation;
 
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
+import dev.stationmaster.engine.stream.StreamFeatures;
 import java.util.List;
 import java.util.Map;
 
@@ -17,9 +18,14 @@ enum SimulatedStream {
     STATE(Retention.LIMITS, 1, 0),
 
     /// Loses messages by age and by purges.
-    EVENTS(Retention.LIMITS, -1, 2 * Timeline.SECOND);
+    EVENTS(Retention.LIMITS, -1, 2 * Timeline.SECOND),
 
-    static final List<SimulatedStream> ALL = List.of(values());
+    /// Has schedules, TTLs and atomic batches. Only [TimedWorkload] publishes to it.
+    TIMED(Retention.LIMITS, -1, 0);
+
+    /// The streams of [Publication]s.
+    static final List<SimulatedStream> ALL = List.of(ORDERS, JOBS, STATE, EVENTS);
+
     static final int SUBJECTS = 3;
 
     /// Never reached; it makes the segments as small as they can be, 1 MiB.
@@ -36,7 +42,7 @@ enum SimulatedStream {
     }
 
     long id() {
-        return ALL.indexOf(this) + 1L;
+        return List.of(values()).indexOf(this) + 1L;
     }
 
     /// Whether a message stays at least until its consumers have acknowledged it.
@@ -45,6 +51,11 @@ enum SimulatedStream {
     }
 
     StreamConfig config() {
+        StreamFeatures all = new StreamFeatures(true, Timeline.SECOND, true, true, false);
+        return baseConfig().withFeatures(this == TIMED ? all : StreamFeatures.NONE);
+    }
+
+    private StreamConfig baseConfig() {
         return new StreamConfig(
                 name(),
                 "",
@@ -67,7 +78,7 @@ enum SimulatedStream {
                 false,
                 false,
                 false,
-                false,
+                this == TIMED,
                 false,
                 null,
                 null,

@@ -24,6 +24,7 @@ final class Simulation {
     final Seams seams;
     final SimulatedNetwork network;
     final InvariantChecker checker;
+    final TimedChecker timedChecker;
     final List<SimulatedBroker> brokers = new ArrayList<>();
 
     private final List<SimulatedConsumer> consumers;
@@ -47,6 +48,12 @@ final class Simulation {
                 new SimulatedConsumer(this, "filtered", SimulatedStream.ORDERS, "ORDERS.0"),
                 new SimulatedConsumer(this, "worker", SimulatedStream.JOBS, ""));
         this.checker = new InvariantChecker(timeline, consumers);
+        this.timedChecker = new TimedChecker(
+                timeline,
+                () -> brokers.stream()
+                        .mapToLong(SimulatedBroker::latestWallClockNanos)
+                        .max()
+                        .orElseThrow());
         this.publishers = new SimulatedPublishers(this);
         this.injector = new FaultInjector(this);
     }
@@ -64,8 +71,9 @@ final class Simulation {
     private void runPhases() {
         brokers.forEach(SimulatedBroker::start);
         List<PartitionCommand> setUp = new ArrayList<>();
-        SimulatedStream.ALL.forEach(
-                stream -> setUp.add(new PartitionCommand.CreateStream(stream.id(), stream.config())));
+        for (SimulatedStream stream : SimulatedStream.values()) {
+            setUp.add(new PartitionCommand.CreateStream(stream.id(), stream.config()));
+        }
         consumers.forEach(consumer -> setUp.add(consumer.createCommand()));
         create(setUp);
         await(() -> created == setUp.size() ? null : "streams and consumers are not created");
@@ -75,6 +83,7 @@ final class Simulation {
 
         faults = true;
         publishers.start();
+        new TimedWorkload(this).start();
         consumers.forEach(SimulatedConsumer::start);
         injector.start();
         runFor(FAULT_NANOS);
@@ -82,7 +91,9 @@ final class Simulation {
         faults = false;
         injector.heal();
         timeline.note(0, "faults end");
+        long faultsEndNanos = lastElected.wallClockNanos();
         await(this::firstUnfinished);
+        await(() -> timedChecker.firstUnfinished(faultsEndNanos));
         if (timeline.violation() == null) {
             checker.checkLastValues();
         }

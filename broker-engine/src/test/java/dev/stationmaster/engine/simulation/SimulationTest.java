@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ class SimulationTest {
 
     private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
     private final Set<Integer> clusterSizes = new TreeSet<>();
+    private final Map<String, Long> timedCases = new TreeMap<>();
     private long steps;
     private long confirmed;
 
@@ -47,6 +49,7 @@ class SimulationTest {
     private void simulate(long seed) {
         Simulation run = Simulation.run(seed, Seams.UNCHANGED);
         run.timeline.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+        run.timedChecker.counts.forEach((name, count) -> timedCases.merge(name, count, Long::sum));
         clusterSizes.add(run.brokers.size());
         steps += run.timeline.steps();
         confirmed += run.checker.confirmed();
@@ -67,9 +70,19 @@ class SimulationTest {
                 "Simulated %d seeds from %d: %d steps, %d confirmed publishes%n",
                 seeds, TestRun.seed(), steps, confirmed);
         faults.forEach((kind, count) -> System.out.printf("%10d %s%n", count, kind));
+        timedCases.forEach((name, count) -> System.out.printf("%10d %s%n", count, name));
         System.out.println("Replay seed N: ./verify --seed N SimulationTest");
 
         assertThat(faults.keySet()).containsExactly(FaultKind.values());
+        assertThat(timedCases)
+                .containsOnlyKeys(
+                        "single occurrences",
+                        "repeated occurrences",
+                        "reports of missed occurrences",
+                        "schedules canceled",
+                        "expired messages",
+                        "batches stored",
+                        "batches refused");
         assertThat(clusterSizes).containsExactly(3, 5);
         assertThat(confirmed).isGreaterThan(50L * seeds);
     }
