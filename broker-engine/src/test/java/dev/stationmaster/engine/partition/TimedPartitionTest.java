@@ -7,6 +7,7 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.PartitionCommand.Firing;
+import dev.stationmaster.engine.schedule.Schedule;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.MessageTimers;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -15,11 +16,16 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TimedPartitionTest {
     private static final long SECOND = 1_000_000_000L;
@@ -50,6 +56,55 @@ class TimedPartitionTest {
                 .isEqualTo("2");
         assertThat(after.timers().nextScheduleNanos()).isEqualTo(41 * SECOND);
         after.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"messages", "bytes", "age", "acks"})
+    void retentionKeepsAStationsPendingSchedule(String limit) {
+        Settings settings = new Settings();
+        switch (limit) {
+            case "messages" -> settings.maxMessages = 1;
+            case "bytes" -> settings.maxBytes = 100;
+            case "age" -> settings.maxAge = SECOND;
+            default -> settings.retention = StreamConfig.Retention.INTEREST;
+        }
+        Partition partition = Partition.create(1, settings.stream(), SECOND, directory);
+        append(partition, "s.scheduled", "Nats-Schedule", "@at 1970-01-01T00:01:00Z");
+        for (int i = 0; i < 3; i++) {
+            append(partition, "s.final", "Color", "red");
+        }
+        partition.expire(30 * SECOND);
+
+        assertThat(partition.has(2)).isFalse();
+        assertThat(partition.timers().scheduleNanos(1)).isEqualTo(60 * SECOND);
+
+        appender(partition).fire(List.of(new Firing(1, 60 * SECOND, Schedule.NONE, 0)), 60 * SECOND);
+
+        assertThat(partition.has(1)).isFalse();
+        assertThat(partition.lastSequence()).isEqualTo(5);
+        partition.close();
+    }
+
+    /// The fixture has a repeating schedule, a single one, a message with a TTL of 5 s, and one that never expires.
+    @Test
+    void aStoredStreamOfLevel4KeepsItsTimers() throws IOException {
+        Path fixture = Path.of("src/test/resources/stream-level-4");
+        try (Stream<Path> files = Files.list(fixture.resolve("stream"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve(file.getFileName()));
+            }
+        }
+        byte[] image = Files.readAllBytes(fixture.resolve("image.bin"));
+
+        Partition partition = Partition.restore(new DataInputStream(new ByteArrayInputStream(image)), directory);
+
+        assertThat(partition.timers().scheduleNanos(1)).isEqualTo(11 * SECOND);
+        assertThat(partition.timers().scheduleNanos(2)).isEqualTo(60 * SECOND);
+        assertThat(partition.timers().isRetained(2)).isTrue();
+        assertThat(partition.nextDueNanos()).isEqualTo(6 * SECOND);
+        partition.expire(1000 * SECOND);
+        assertThat(LongStream.rangeClosed(1, 5).filter(partition::has)).containsExactly(1L, 2L, 4L);
+        partition.close();
     }
 
     @Test
