@@ -59,10 +59,14 @@ public final class Compare {
 
     private Report.Rounds rounds(Work work) throws Exception {
         Report.Rounds rounds = new Report.Rounds();
+        boolean withFsync = work.comparesFsync()
+                && !ServerKind.isStationmaster(lab.options().against());
+        List<ServerKind> kinds =
+                withFsync ? List.of(ServerKind.values()) : List.of(ServerKind.REFERENCE, ServerKind.OURS);
         int first = work.warmsUp() ? 0 : 1;
         for (int i = first; i <= lab.options().rounds(); i++) {
             lab.onRound(i);
-            for (ServerKind kind : ServerKind.values()) {
+            for (ServerKind kind : kinds) {
                 // What one server left unwritten is not the other's business.
                 Disk.writeBack(lab.folder());
                 Map<String, Double> figures = work.round(lab, kind);

@@ -31,9 +31,14 @@ final class FanOutWork implements Work {
     }
 
     @Override
+    public boolean comparesFsync() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> round(Lab lab, ServerKind kind) throws Exception {
         Server server = lab.shared(kind);
-        int messages = lab.messages(60_000);
+        int messages = lab.messages(60_000, kind);
         Map<String, Double> figures = new LinkedHashMap<>();
         try (Streams stream = Streams.create(server)) {
             List<String> consumers = new ArrayList<>();

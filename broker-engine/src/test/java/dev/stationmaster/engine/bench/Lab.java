@@ -49,6 +49,15 @@ final class Lab implements AutoCloseable {
         return options.messages() > 0 ? options.messages() : Math.max(20, (int) (own * options.scale()));
     }
 
+    /// For a workload that publishes at full speed. A server that fsyncs each message gets a twentieth of the messages.
+    int messages(int own, ServerKind kind) {
+        return messages(kind == ServerKind.REFERENCE_FSYNC ? own / 20 : own);
+    }
+
+    boolean isWarmUpRound() {
+        return round == 0;
+    }
+
     /// Waits as long, less where the caller only tries.
     void settle(double seconds) throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep((long) (seconds * 1000 * Math.min(1, options.scale())));
@@ -60,11 +69,19 @@ final class Lab implements AutoCloseable {
         return bare ? new RawDriver() : new JavaDriver();
     }
 
-    /// The server that most works share.
+    /// The server that most workloads share.
     Server shared(ServerKind kind) throws Exception {
+        return shared(kind, 1);
+    }
+
+    /// The shared server or cluster. Those of another size are stopped first.
+    Server shared(ServerKind kind, int nodes) throws Exception {
+        if (running.values().stream().anyMatch(server -> server.nodeCount() != nodes)) {
+            stopShared();
+        }
         Server server = running.get(kind);
         if (server == null) {
-            server = launch(kind, folder.resolve(kind.title()));
+            server = launch(kind, newStore(kind), nodes);
             running.put(kind, server);
             Ready.await(server, "ready");
         }
@@ -78,11 +95,11 @@ final class Lab implements AutoCloseable {
 
     Server start(ServerKind kind, Path store) throws Exception {
         stopShared();
-        return launch(kind, store);
+        return launch(kind, store, 1);
     }
 
-    private Server launch(ServerKind kind, Path store) throws IOException {
-        Server server = Server.start(kind, options.program(kind), store);
+    private Server launch(ServerKind kind, Path store, int nodes) throws IOException {
+        Server server = Server.start(kind, options.program(kind), store, nodes);
         started.add(server);
         return server;
     }

@@ -48,6 +48,11 @@ final class LatencyWork implements Work {
     }
 
     @Override
+    public boolean comparesFsync() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> round(Lab lab, ServerKind kind) throws Exception {
         Server server = lab.shared(kind);
         int messages = lab.messages(5 * RATE);

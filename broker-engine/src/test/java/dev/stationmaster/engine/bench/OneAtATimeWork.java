@@ -34,6 +34,11 @@ final class OneAtATimeWork implements Work {
     }
 
     @Override
+    public boolean comparesFsync() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> round(Lab lab, ServerKind kind) throws Exception {
         Server server = lab.shared(kind);
         byte[] payload = Streams.payload(SIZE);
@@ -74,7 +79,7 @@ final class OneAtATimeWork implements Work {
         });
     }
 
-    private static double medianMicros(int times, Callable<?> what) throws Exception {
+    static double medianMicros(int times, Callable<?> what) throws Exception {
         double[] micros = new double[times];
         for (int i = 0; i < times; i++) {
             long start = System.nanoTime();

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// One publisher with a window of messages that are without an acknowledgement.
-record PublishWork(String name, int size, int ownMessages, boolean inMegabytes, List<Bar> bars) implements Work {
+record PublishWork(String name, int size, int ownMessages, int replicas, boolean inMegabytes, List<Bar> bars)
+        implements Work {
     private static final int WINDOW = 4_000;
     private static final String CPU = "server CPU s/million";
 
@@ -15,23 +16,33 @@ record PublishWork(String name, int size, int ownMessages, boolean inMegabytes, 
                 name,
                 size,
                 messages,
+                1,
                 false,
                 List.of(Bar.ratioAtLeast("messages/s", 0.9, 1.2), Bar.ratioAtMost(CPU, 1.2, 0.9)));
     }
 
     static PublishWork large(String name, int size, int messages) {
-        return new PublishWork(name, size, messages, true, List.of(Bar.ratioAtLeast("MB/s", 0.8, 1.2)));
+        return new PublishWork(name, size, messages, 1, true, List.of(Bar.ratioAtLeast("MB/s", 0.8, 1.2)));
+    }
+
+    static PublishWork replicated(String name, int size, int messages) {
+        return new PublishWork(name, size, messages, 3, false, List.of(Bar.ratioAtLeast("messages/s", Bar.NONE, 1)));
     }
 
     @Override
     public String what() {
-        return String.format("publishes of %,d B, %,d in flight, one connection, one replica", size, WINDOW);
+        return String.format("publishes of %,d B, %,d in flight, one connection, replicas: %d", size, WINDOW, replicas);
+    }
+
+    @Override
+    public boolean comparesFsync() {
+        return true;
     }
 
     @Override
     public Map<String, Double> round(Lab lab, ServerKind kind) throws Exception {
-        Server server = lab.shared(kind);
-        int messages = lab.messages(ownMessages);
+        Server server = lab.shared(kind, replicas);
+        int messages = lab.messages(ownMessages, kind);
         Map<String, Double> figures = new LinkedHashMap<>();
         try (Streams stream = Streams.create(server)) {
             Watch watch = Watch.start(server);

@@ -27,9 +27,14 @@ final class PullAckWork implements Work {
     }
 
     @Override
+    public boolean comparesFsync() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> round(Lab lab, ServerKind kind) throws Exception {
         Server server = lab.shared(kind);
-        int messages = lab.messages(200_000);
+        int messages = lab.messages(200_000, kind);
         Map<String, Double> figures = new LinkedHashMap<>();
         try (Streams stream = Streams.create(server)) {
             new RawDriver().publish(server, Streams.SUBJECT, Streams.payload(SIZE), messages, WINDOW, new AtomicLong());

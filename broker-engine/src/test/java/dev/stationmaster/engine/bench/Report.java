@@ -9,7 +9,7 @@ import java.util.Map;
 
 /// What the rounds gave, as a table for people.
 final class Report {
-    private static final String ROW = "  %-30s %10s %23s %10s %23s %7s  %7s %7s  %s%n";
+    private static final String ROW = "  %-30s %10s %23s %10s %23s %10s %23s %7s  %7s %7s  %s%n";
 
     private final PrintStream out;
     private final List<String> missed = new ArrayList<>();
@@ -34,7 +34,19 @@ final class Report {
     }
 
     void print(Work work, Rounds rounds) {
-        out.printf(ROW, "", "reference", "(range)", "ours", "(range)", "ratio", "floor", "goal", "");
+        out.printf(
+                ROW,
+                "",
+                "reference",
+                "(range)",
+                "with fsync",
+                "(range)",
+                "ours",
+                "(range)",
+                "ratio",
+                "floor",
+                "goal",
+                "");
         for (String figure : rounds.values.get(ServerKind.OURS).keySet()) {
             List<Bar> bars = work.bars().stream()
                     .filter(bar -> bar.figure().equals(figure))
@@ -42,12 +54,12 @@ final class Report {
             List<Double> theirs = rounds.of(ServerKind.REFERENCE, figure);
             List<Double> ours = rounds.of(ServerKind.OURS, figure);
             if (bars.isEmpty()) {
-                row(figure, theirs, ours, "", "", "");
+                row(figure, rounds, "", "", "");
             }
             for (Bar bar : bars) {
                 double measured = bar.measured(Figures.median(theirs), Figures.median(ours));
                 String verdict = bar.verdict(measured);
-                row(figure, theirs, ours, bar.text(bar.floor()), bar.text(bar.goal()), verdict);
+                row(figure, rounds, bar.text(bar.floor()), bar.text(bar.goal()), verdict);
                 if (!bar.floorHolds(measured)) {
                     missed.add(work.name() + ", " + figure + ": " + Figures.text(measured) + ", floor "
                             + bar.text(bar.floor()));
@@ -56,13 +68,18 @@ final class Report {
         }
     }
 
-    private void row(String figure, List<Double> theirs, List<Double> ours, String floor, String goal, String verdict) {
+    private void row(String figure, Rounds rounds, String floor, String goal, String verdict) {
+        List<Double> theirs = rounds.of(ServerKind.REFERENCE, figure);
+        List<Double> withFsync = rounds.of(ServerKind.REFERENCE_FSYNC, figure);
+        List<Double> ours = rounds.of(ServerKind.OURS, figure);
         double ratio = Figures.median(ours) / Figures.median(theirs);
         out.printf(
                 ROW,
                 figure,
                 Figures.text(Figures.median(theirs)),
                 range(theirs),
+                Figures.text(Figures.median(withFsync)),
+                range(withFsync),
                 Figures.text(Figures.median(ours)),
                 range(ours),
                 Figures.text(ratio),

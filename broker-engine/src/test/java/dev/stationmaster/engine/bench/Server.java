@@ -1,116 +1,125 @@
 package dev.stationmaster.engine.bench;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import tools.jackson.databind.json.JsonMapper;
 
-/// A running server's process, seen from outside.
+/// A running server, or a cluster of them. Clients connect to one of its nodes.
 final class Server implements AutoCloseable {
-    private static final double TICKS = 100; // Linux's USER_HZ
-
     private final ServerKind kind;
-    private final Process process;
-    private final int port;
-    private final int monitorPort;
-    private final long startNanos;
-    private final Path log;
+    private final List<ServerNode> nodes = new ArrayList<>();
+    private long startNanos;
+    private int connected;
 
-    private Server(ServerKind kind, Process process, int port, int monitorPort, long startNanos, Path log) {
+    private Server(ServerKind kind) {
         this.kind = kind;
-        this.process = process;
-        this.port = port;
-        this.monitorPort = monitorPort;
-        this.startNanos = startNanos;
-        this.log = log;
     }
 
-    /// Starts one and does not wait.
-    static Server start(ServerKind kind, Path program, Path store) throws IOException {
-        int port = freePort();
-        int monitorPort = freePort();
-        Path log = store.resolveSibling(store.getFileName() + ".log");
-        var command = ServerKind.command(program, port, monitorPort, store);
-        long start = System.nanoTime();
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
-        return new Server(kind, process, port, monitorPort, start, log);
+    /// Starts the processes and does not wait.
+    static Server start(ServerKind kind, Path program, Path store, int nodeCount) throws IOException {
+        List<ServerNode.Ports> ports = freePorts(nodeCount);
+        Server server = new Server(kind);
+        server.startNanos = System.nanoTime();
+        for (int index = 0; index < nodeCount; index++) {
+            server.nodes.add(ServerNode.start(kind, program, store, ports, index));
+        }
+        return server;
     }
 
     ServerKind kind() {
         return kind;
     }
 
+    int nodeCount() {
+        return nodes.size();
+    }
+
+    /// Later clients connect to the node of this name.
+    void connectTo(String name) {
+        connected = nodes.stream().map(ServerNode::name).toList().indexOf(name);
+        if (connected < 0) {
+            throw new IllegalStateException(kind.title() + " has no node named " + name);
+        }
+    }
+
     int port() {
-        return port;
+        return nodes.get(connected).ports().client();
     }
 
     String url() {
-        return "nats://127.0.0.1:" + port;
+        return "nats://127.0.0.1:" + port();
     }
 
     double secondsSinceStart() {
         return (System.nanoTime() - startNanos) / 1e9;
     }
 
-    /// @throws IOException with the log's text when the process has ended
+    /// @throws IOException with the log's text when a process has ended
     void requireAlive() throws IOException {
-        if (!process.isAlive()) {
-            throw new IOException(kind.title() + " ended: " + Files.readString(log));
+        for (ServerNode node : nodes) {
+            if (!node.process().isAlive()) {
+                throw new IOException(kind.title() + " ended: " + Files.readString(node.log()));
+            }
         }
     }
 
-    /// CPU time of the whole process so far.
+    /// CPU time of all processes so far.
     double cpuSeconds() throws IOException {
-        String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS;
+        double seconds = 0;
+        for (ServerNode node : nodes) {
+            seconds += node.cpuSeconds();
+        }
+        return seconds;
     }
 
     double residentKilobytes() throws IOException {
-        for (String line : Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"))) {
-            if (line.startsWith("VmRSS:")) {
-                return Double.parseDouble(line.replaceAll("\\D", ""));
-            }
-        }
-        throw new IOException("no VmRSS of " + process.pid());
+        return nodes.get(connected).residentKilobytes();
     }
 
-    /// How often it has flushed its log, as its monitoring page counts; NaN for a server that does not count.
+    /// NaN for a cluster: only the log of a single replica counts its fsyncs.
     double flushes() throws IOException {
-        try (InputStream page =
-                URI.create("http://127.0.0.1:" + monitorPort + "/varz").toURL().openStream()) {
-            return JsonMapper.shared()
-                    .readTree(page)
-                    .path("jetstream")
-                    .path("stats")
-                    .path("log_flushes")
-                    .asDouble(Double.NaN);
-        }
+        return nodes.size() == 1 ? nodes.getFirst().flushes() : Double.NaN;
     }
 
     /// SIGKILL.
     void kill() throws InterruptedException {
-        process.destroyForcibly().waitFor();
+        for (ServerNode node : nodes) {
+            node.process().destroyForcibly().waitFor();
+        }
     }
 
     @Override
     public void close() throws InterruptedException {
-        process.destroy();
-        if (!process.waitFor(15, TimeUnit.SECONDS)) {
-            kill();
+        nodes.forEach(node -> node.process().destroy());
+        for (ServerNode node : nodes) {
+            if (!node.process().waitFor(15, TimeUnit.SECONDS)) {
+                kill();
+            }
         }
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
+    /// The sockets stay open until all ports are chosen, so that none is chosen twice.
+    private static List<ServerNode.Ports> freePorts(int nodeCount) throws IOException {
+        List<ServerSocket> sockets = new ArrayList<>();
+        try {
+            List<ServerNode.Ports> ports = new ArrayList<>();
+            for (int node = 0; node < nodeCount; node++) {
+                ports.add(new ServerNode.Ports(reserve(sockets), reserve(sockets), reserve(sockets)));
+            }
+            return ports;
+        } finally {
+            for (ServerSocket socket : sockets) {
+                socket.close();
+            }
         }
+    }
+
+    private static int reserve(List<ServerSocket> sockets) throws IOException {
+        sockets.add(new ServerSocket(0));
+        return sockets.getLast().getLocalPort();
     }
 }

@@ -6,6 +6,7 @@ import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
+import io.nats.client.api.StreamInfo;
 
 /// The stream that a round works on, through a connection of its own: made empty, deleted at the end.
 final class Streams implements AutoCloseable {
@@ -25,11 +26,15 @@ final class Streams implements AutoCloseable {
         if (made.management.getStreamNames().contains(NAME)) {
             made.management.deleteStream(NAME);
         }
-        made.management.addStream(StreamConfiguration.builder()
+        StreamInfo info = made.management.addStream(StreamConfiguration.builder()
                 .name(NAME)
                 .subjects("bench.>")
                 .storageType(StorageType.File)
+                .replicas(server.nodeCount())
                 .build());
+        if (server.nodeCount() > 1) {
+            server.connectTo(info.getClusterInfo().getLeader());
+        }
         return made;
     }
 

@@ -17,6 +17,11 @@ interface Work {
     /// One round with one server: figures by name, in the order of the report.
     Map<String, Double> round(Lab lab, ServerKind kind) throws Exception;
 
+    /// Whether nats-server is also measured with `sync_interval: always`.
+    default boolean comparesFsync() {
+        return false;
+    }
+
     /// Whether a round before the first is thrown away: classes are loaded, code is compiled, files are there.
     default boolean warmsUp() {
         return true;
