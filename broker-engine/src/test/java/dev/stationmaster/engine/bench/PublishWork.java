@@ -42,7 +42,8 @@ record PublishWork(String name, int size, int ownMessages, int replicas, boolean
     @Override
     public Map<String, Double> round(Lab lab, ServerKind kind) throws Exception {
         Server server = lab.shared(kind, replicas);
-        int messages = lab.messages(ownMessages, kind);
+        // With replicas, nats-server shares one fsync among many messages.
+        int messages = replicas == 1 ? lab.messages(ownMessages, kind) : lab.messages(ownMessages);
         Map<String, Double> figures = new LinkedHashMap<>();
         try (Streams stream = Streams.create(server)) {
             Watch watch = Watch.start(server);
