@@ -58,6 +58,7 @@ final class LatencyWork implements Work {
         int messages = lab.messages(5 * RATE);
         Map<String, Double> figures = new LinkedHashMap<>();
         Watch watch = Watch.start(server);
+        double stolen = Watch.stolenSeconds();
         try (Streams stream = Streams.create(server);
                 Connection consuming = JavaDriver.connect(server)) {
             String consumer = stream.consumer("puller", true);
@@ -88,6 +89,7 @@ final class LatencyWork implements Work {
             publish(server, messages);
             delays.addTo(figures, "push");
         }
+        figures.put("CPU steal ms/s", (Watch.stolenSeconds() - stolen) * 1000 / watch.seconds());
         watch.addCpu(figures, 2L * messages);
         return figures;
     }

@@ -3,6 +3,8 @@ package dev.stationmaster.engine.bench;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 /// Time and CPU from its start on: of the server's process and of this one.
@@ -23,6 +25,12 @@ final class Watch {
 
     static Watch start(Server server) throws IOException {
         return new Watch(server);
+    }
+
+    /// How long a hypervisor has kept this machine's runnable CPUs waiting, in total.
+    static double stolenSeconds() throws IOException {
+        String total = Files.readAllLines(Path.of("/proc/stat")).getFirst();
+        return Long.parseLong(total.split(" +", -1)[8]) / 100.0;
     }
 
     double seconds() {
