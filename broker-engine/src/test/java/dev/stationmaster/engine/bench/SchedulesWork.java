@@ -15,7 +15,7 @@ import java.util.Map;
 
 /// How late schedules publish while many others are pending.
 final class SchedulesWork implements Work {
-    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int WINDOW = 2_000;
     private static final String STREAM = """
             {"name":"timers","subjects":["timers.>"],"allow_msg_schedules":true,
