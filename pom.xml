@@ -24,6 +24,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Versions that work together; every one is set here and nowhere else. -->
     <aircompressor.version>2.0.3</aircompressor.version>
+    <amqp-client.version>5.38.0</amqp-client.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <atlantafx.version>2.1.0</atlantafx.version>
@@ -121,6 +122,7 @@
           <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>${amqp-client.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>com.microsoft</groupId><artifactId>credential-secure-storage</artifactId><version>${credential-secure-storage.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>

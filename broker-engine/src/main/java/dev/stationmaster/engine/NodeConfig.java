@@ -21,6 +21,7 @@ import java.util.Optional;
 /// @param tls of a cluster; a bare broker has its own in its file
 /// @param timeouts of Raft elections and client logins
 /// @param network how nodes reach each other
+/// @param protocols beside NATS
 public record NodeConfig(
         int node,
         String serverName,
@@ -38,7 +39,15 @@ public record NodeConfig(
         List<String> allowedOrigins,
         Optional<Tls> tls,
         Timeouts timeouts,
-        Network network) {
+        Network network,
+        Protocols protocols) {
+
+    /// The ports of MQTT, AMQP and gRPC; 0 for any free one, -1 where it is not served. A bare broker serves none.
+    ///
+    /// @param mqttAnonymous the user whose rights an MQTT client without credentials has; `""` refuses those
+    public record Protocols(int mqtt, int amqp, int grpc, String mqttAnonymous) {
+        public static final Protocols NONE = new Protocols(-1, -1, -1, "");
+    }
 
     /// Addresses and TLS that differ between clients and nodes.
     ///
@@ -163,6 +172,46 @@ public record NodeConfig(
         }
     }
 
+    /// Without MQTT, AMQP and gRPC.
+    public NodeConfig(
+            int node,
+            String serverName,
+            String clusterName,
+            String secret,
+            Path directory,
+            String host,
+            Ports ports,
+            List<Member> members,
+            Sync sync,
+            Duration syncInterval,
+            int maxPayload,
+            Access access,
+            Optional<Metadata> metadata,
+            List<String> allowedOrigins,
+            Optional<Tls> tls,
+            Timeouts timeouts,
+            Network network) {
+        this(
+                node,
+                serverName,
+                clusterName,
+                secret,
+                directory,
+                host,
+                ports,
+                members,
+                sync,
+                syncInterval,
+                maxPayload,
+                access,
+                metadata,
+                allowedOrigins,
+                tls,
+                timeouts,
+                network,
+                Protocols.NONE);
+    }
+
     /// With the default network.
     public NodeConfig(
             int node,
@@ -272,20 +321,25 @@ public record NodeConfig(
 
     /// The same with its data in another folder.
     public NodeConfig in(Path folder) {
-        return copy(folder, timeouts, network);
+        return copy(folder, timeouts, network, protocols);
     }
 
     /// Returns a copy with other timeouts.
     public NodeConfig withTimeouts(Timeouts replacement) {
-        return copy(directory, replacement, network);
+        return copy(directory, replacement, network, protocols);
     }
 
     /// Returns a copy with another network.
     public NodeConfig withNetwork(Network replacement) {
-        return copy(directory, timeouts, replacement);
+        return copy(directory, timeouts, replacement, protocols);
     }
 
-    private NodeConfig copy(Path newDirectory, Timeouts newTimeouts, Network newNetwork) {
+    /// Returns a copy that serves other protocols.
+    public NodeConfig withProtocols(Protocols replacement) {
+        return copy(directory, timeouts, network, replacement);
+    }
+
+    private NodeConfig copy(Path newDirectory, Timeouts newTimeouts, Network newNetwork, Protocols newProtocols) {
         return new NodeConfig(
                 node,
                 serverName,
@@ -303,7 +357,8 @@ public record NodeConfig(
                 allowedOrigins,
                 tls,
                 newTimeouts,
-                newNetwork);
+                newNetwork,
+                newProtocols);
     }
 
     /// Address that the Raft and link ports bind to.

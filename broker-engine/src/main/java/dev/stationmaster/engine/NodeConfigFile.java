@@ -96,6 +96,9 @@ public final class NodeConfigFile {
             @Nullable TlsFiles peerTls,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            ProtocolsForm protocols,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Boolean replacement) {
 
         static Form of(NodeConfig config) {
@@ -121,6 +124,7 @@ public final class NodeConfigFile {
                     config.network().peerHost(),
                     config.network().advertisedHost(),
                     config.network().peerTls().orElse(null),
+                    ProtocolsForm.of(config.protocols()),
                     null);
         }
 
@@ -149,7 +153,8 @@ public final class NodeConfigFile {
                     new NodeConfig.Network(
                             Objects.requireNonNullElse(peerHost, ""),
                             Objects.requireNonNullElse(advertisedHost, ""),
-                            Optional.ofNullable(peerTls).map(files -> files.resolvedIn(base))));
+                            Optional.ofNullable(peerTls).map(files -> files.resolvedIn(base))),
+                    protocols == null ? NodeConfig.Protocols.NONE : protocols.toProtocols());
         }
 
         private NodeConfig.Timeouts timeouts() {
@@ -162,6 +167,29 @@ public final class NodeConfigFile {
 
         private static Duration millisOr(@Nullable Long millis, Duration fallback) {
             return millis == null ? fallback : Duration.ofMillis(millis);
+        }
+    }
+
+    /// A protocol without a port is not served.
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record ProtocolsForm(
+            @Nullable Integer mqtt,
+            @Nullable Integer amqp,
+            @Nullable Integer grpc,
+            @Nullable String mqttAnonymous) {
+        static @Nullable ProtocolsForm of(NodeConfig.Protocols protocols) {
+            return protocols.equals(NodeConfig.Protocols.NONE)
+                    ? null
+                    : new ProtocolsForm(
+                            protocols.mqtt(), protocols.amqp(), protocols.grpc(), protocols.mqttAnonymous());
+        }
+
+        NodeConfig.Protocols toProtocols() {
+            return new NodeConfig.Protocols(
+                    Objects.requireNonNullElse(mqtt, -1),
+                    Objects.requireNonNullElse(amqp, -1),
+                    Objects.requireNonNullElse(grpc, -1),
+                    Objects.requireNonNullElse(mqttAnonymous, ""));
         }
     }
 

@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The arrows between the rooms of the engine, and which room a foreign library lives in.
 class EngineArchitectureTest {
@@ -27,6 +29,11 @@ class EngineArchitectureTest {
     private static final List<String> ROOMS = List.of(
             "boot",
             "config",
+            "mqtt",
+            "amqp",
+            "grpc",
+            "protocolserver",
+            "stationclient",
             "nodeapi",
             "scaling",
             "monitor",
@@ -135,13 +142,45 @@ class EngineArchitectureTest {
     @Test
     void nettyLivesWhereSocketsAre() {
         noClasses()
-                .that(not(resideInAnyPackage(rooms("net", "protocol", "session", "monitor", "link", "leaf"))))
+                .that(not(resideInAnyPackage(rooms(
+                        "net",
+                        "protocol",
+                        "session",
+                        "monitor",
+                        "link",
+                        "leaf",
+                        "protocolserver",
+                        "mqtt",
+                        "amqp",
+                        "grpc"))))
                 .and()
                 .doNotHaveSimpleName("NatsArchiveWriter") // uses only the Snappy codec
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.netty..")
                 .because("nothing below the router knows that sockets exist")
+                .check(engine);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mqtt", "amqp", "grpc"})
+    void aProtocolReachesStationsOnlyThroughTheStationClient(String protocol) {
+        String[] allowed = rooms(
+                protocol,
+                "protocolserver",
+                "stationclient",
+                "net",
+                "session",
+                "message",
+                "subject",
+                "contract",
+                "time",
+                "input");
+        noClasses()
+                .that(resideInAPackage(ROOT + "." + protocol + ".."))
+                .should()
+                .dependOnClassesThat(resideInAPackage(ROOT + "..").and(not(resideInAnyPackage(allowed))))
+                .because("a station is the same thing for every protocol")
                 .check(engine);
     }
 

@@ -21,6 +21,11 @@ public interface Authenticator {
     /// Decides, and calls `done` once: on the caller's thread when the answer is known at once, else on another.
     void authenticate(Credentials credentials, Consumer<Verdict> done);
 
+    /// Admits a user that the node's own configuration names, without credentials.
+    default Verdict impersonate(String user) {
+        return new Verdict.Denied("user '" + user + "' needs a password");
+    }
+
     /// Whether a connection that was let in so may go on: its user may have been removed or restricted since.
     default boolean stillGrants(Verdict.Granted granted) {
         return true;

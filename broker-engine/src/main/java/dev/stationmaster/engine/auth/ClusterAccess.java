@@ -63,6 +63,14 @@ public final class ClusterAccess implements Authenticator {
     }
 
     @Override
+    public Verdict impersonate(String name) {
+        UserRef user = find(name);
+        return user != null && mayConnect(user)
+                ? granted(user)
+                : new Verdict.Denied("user '" + name + "' does not exist or is not allowed to connect to the broker");
+    }
+
+    @Override
     public boolean stillGrants(Verdict.Granted granted) {
         if (granted.internal()) {
             return true;

@@ -61,7 +61,7 @@ public final class RolePermissions implements Permissions {
 
     /// @param name of a station, a stream or a schema, in any spelling that the broker takes
     public boolean has(Right right, String name) {
-        return allows(right, RoleNames.ofStream(name));
+        return !name.startsWith(StationsReply.INTERNAL_STREAM) && allows(right, RoleNames.ofStream(name));
     }
 
     /// Whether the right holds for every subject of the pattern, so that single messages need not be looked at.

@@ -50,7 +50,6 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.router.Router;
-import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.worker.Worker;
 import dev.stationmaster.metadata.DeadLetterStore;
@@ -335,7 +334,7 @@ final class AccountRooms implements AutoCloseable {
         return office;
     }
 
-    StreamSink streams() {
+    Ingest streams() {
         return ingest;
     }
 

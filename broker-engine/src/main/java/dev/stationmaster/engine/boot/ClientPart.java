@@ -13,7 +13,7 @@ import dev.stationmaster.engine.monitor.SystemRequests;
 import dev.stationmaster.engine.net.ClientServer;
 import dev.stationmaster.engine.net.EventLoops;
 import dev.stationmaster.engine.router.StreamSink;
-import dev.stationmaster.engine.session.Session;
+import dev.stationmaster.engine.session.Connection;
 import dev.stationmaster.engine.session.SessionRegistry;
 import dev.stationmaster.engine.session.SessionServices;
 import dev.stationmaster.engine.session.StallWatch;
@@ -44,6 +44,7 @@ final class ClientPart {
     private final Authenticator authenticator;
     private final String serverId;
     private final NodeParts parts;
+    private final ProtocolPart protocols;
     private final ClientTerms terms;
     private final Steps started;
     private final NodeCounters counters = new NodeCounters();
@@ -57,7 +58,14 @@ final class ClientPart {
     /// What there is when ports are claimed.
     private record Claimed(ClientServer server, EventLoops loops, StreamSink streams, SystemRequests systemRequests) {}
 
-    ClientPart(NodeConfig config, Authenticator authenticator, String serverId, NodeParts parts, Steps started) {
+    ClientPart(
+            NodeConfig config,
+            Authenticator authenticator,
+            String serverId,
+            NodeParts parts,
+            ProtocolPart protocols,
+            Steps started) {
+        this.protocols = protocols;
         this.config = config;
         this.authenticator = authenticator;
         this.serverId = serverId;
@@ -72,12 +80,16 @@ final class ClientPart {
         // These loops and the monitoring port are added again, so that they close before the streams they use.
         started.add("event loops", loops);
         ClientServer server = new ClientServer(settings(clusterName), services(streams, roster), loops);
+        protocols.mqttOverWebSocket().ifPresent(server::serveMqtt);
         server.bind();
         JsonPages pages = new JsonPages(monitorSources(server, report));
         SystemRequests systemRequests = new SystemRequests(pages);
         systemRequests.serveAccounts();
         claimed = new Claimed(server, loops, streams, systemRequests);
+        started.add("protocol services", protocols);
         started.add("clients", server);
+        started.add("protocol ports", protocols::stopAccepting);
+        protocols.bind(server.services(), loops);
         MonitorServer http = monitor;
         if (http != null) {
             http.serve(pages);
@@ -210,6 +222,7 @@ final class ClientPart {
         parts.leafs().start(config, serverId, parts.board(), authenticator, open.streams(), open.loops(), started);
         Optional.ofNullable(webSocketDiscovery).ifPresent(WebSocketDiscovery::refresh);
         open.server().start();
+        protocols.serve();
         serving = true;
     }
 
@@ -224,11 +237,12 @@ final class ClientPart {
                 "Entering lame duck mode; closing client connections within {} s",
                 terms.lameDuckDuration().toSeconds());
         Optional.ofNullable(webSocketDiscovery).ifPresent(WebSocketDiscovery::withdraw);
+        protocols.stopAccepting();
         open.server().lameDuck(terms.lameDuckGrace(), terms.lameDuckDuration());
         parts.timer()
                 .scheduleWithFixedDelay(
                         () -> {
-                            if (sessions.sessions().isEmpty()) {
+                            if (sessions.connections().isEmpty()) {
                                 done.run();
                             }
                         },
@@ -242,21 +256,23 @@ final class ClientPart {
         Optional.ofNullable(webSocketDiscovery).ifPresent(WebSocketDiscovery::withdraw);
         parts.acks().hold();
         parts.timer().scheduleWithFixedDelay(parts.acks()::flush, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        protocols.stopAccepting();
         bound().server().lameDuck(EVICTION_GRACE, EVICTION_GRACE.multipliedBy(2));
     }
 
     int connections() {
-        return sessions.sessions().size();
+        return sessions.connections().size();
     }
 
     /// Stops accepting clients and ends their connections. Returns at once.
     void disconnectAll() {
+        protocols.stopAccepting();
         bound().server().lameDuck(Duration.ZERO, Duration.ZERO);
     }
 
     /// Users have changed: ends the connections of those who are no longer let in.
     void recheckUsers() {
-        sessions.sessions().forEach(Session::recheck);
+        sessions.connections().forEach(Connection::recheck);
     }
 
     /// -1 before [#start].

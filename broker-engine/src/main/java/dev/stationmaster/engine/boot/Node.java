@@ -14,10 +14,13 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.NoStreams;
 import dev.stationmaster.engine.router.SwitchBoard;
 import dev.stationmaster.engine.storage.Ballast;
+import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.PasswordCheck;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +39,7 @@ final class Node implements AutoCloseable {
     private final NodeParts parts;
     private final Optional<RouteSettings> routes;
     private final Steps started = new Steps();
+    private final ProtocolPart protocols;
     private final ClientPart clients;
     private @Nullable RouteCluster cluster;
 
@@ -44,7 +48,8 @@ final class Node implements AutoCloseable {
             MetaDirectory directory,
             Authenticator authenticator,
             ClientTerms terms,
-            Optional<RouteSettings> routes) {
+            Optional<RouteSettings> routes,
+            Function<MetadataConfig, MetadataStores> metadata) {
         this.config = config;
         this.directory = directory;
         this.serverId = config.isBare() ? ServerId.next() : config.serverName();
@@ -57,18 +62,24 @@ final class Node implements AutoCloseable {
                         new ThreadPoolExecutor.DiscardPolicy()),
                 new LeafPart(terms),
                 MetricsSetup.open(config, System.getenv(), started),
-                new PendingAcks());
+                new PendingAcks(),
+                metadata);
+        this.protocols = new ProtocolPart(config, parts);
         this.routes = routes;
-        this.clients = new ClientPart(config, authenticator, serverId, parts, started);
+        this.clients = new ClientPart(config, authenticator, serverId, parts, protocols, started);
     }
 
     /// A node of a cluster: users come from the metadata.
     static Node ofCluster(NodeConfig config) {
+        return ofCluster(config, MetadataStores::open);
+    }
+
+    static Node ofCluster(NodeConfig config, Function<MetadataConfig, MetadataStores> metadata) {
         MetaDirectory directory = new MetaDirectory();
         PasswordCheck passwords = new PasswordCheck();
         Authenticator access =
                 new ClusterAccess(config.access(), directory::user, passwords, new Access(directory)::permissions);
-        Node node = new Node(config, directory, access, ClientTerms.of(config), Optional.empty());
+        Node node = new Node(config, directory, access, ClientTerms.of(config), Optional.empty(), metadata);
         node.started.add("password check", passwords);
         directory.onUsersChanged(node.clients::recheckUsers);
         return node;
@@ -76,14 +87,14 @@ final class Node implements AutoCloseable {
 
     /// A broker by itself.
     static Node bare(NodeConfig config, Authenticator authenticator, ClientTerms terms) {
-        return new Node(config, new MetaDirectory(), authenticator, terms, Optional.empty());
+        return new Node(config, new MetaDirectory(), authenticator, terms, Optional.empty(), MetadataStores::open);
     }
 
     /// A broker that forms a cluster with those that its routes lead to.
     ///
     /// @param config of this broker alone
     static Node routed(NodeConfig config, Authenticator authenticator, ClientTerms terms, RouteSettings routes) {
-        return new Node(config, new MetaDirectory(), authenticator, terms, Optional.of(routes));
+        return new Node(config, new MetaDirectory(), authenticator, terms, Optional.of(routes), MetadataStores::open);
     }
 
     void start() throws Exception {
@@ -144,12 +155,20 @@ final class Node implements AutoCloseable {
 
     private StreamPart openStreams(NodeConfig config, Optional<RouteCluster> routes, Steps started)
             throws InterruptedException {
-        return StreamPart.open(config, directory, parts, clients::figures, routes, started);
+        return StreamPart.open(config, directory, parts, protocols, clients::figures, routes, started);
     }
 
     /// Sends clients elsewhere, begins after the terms' grace and runs `done` when all are gone. Returns at once.
     void lameDuck(Runnable done) {
         clients.lameDuck(done);
+    }
+
+    MetaDirectory directory() {
+        return directory;
+    }
+
+    ProtocolPart protocols() {
+        return protocols;
     }
 
     int clientPort() {

@@ -45,6 +45,7 @@ public final class NodeMain {
         ready.put("node", config.node());
         ready.put("client", config.clientHost() + ":" + node.clientPort());
         ready.put("websocket", config.clientHost() + ":" + node.webSocketPort());
+        node.protocols().ports().forEach((protocol, port) -> ready.put(protocol, config.clientHost() + ":" + port));
         ready.put("monitor", config.host() + ":" + node.monitorPort());
         ready.put("cluster", config.peerHost() + ":" + config.ports().cluster());
         ready.put("link", config.peerHost() + ":" + config.ports().link());

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.account.AllStreams;
+import dev.stationmaster.engine.auth.Access;
 import dev.stationmaster.engine.auth.SubjectSpaces.Home;
 import dev.stationmaster.engine.backup.RestoreApi;
 import dev.stationmaster.engine.backup.RestoreTargets;
@@ -45,6 +46,8 @@ import dev.stationmaster.engine.stationapi.ClientRoster;
 import dev.stationmaster.engine.stationapi.LostNodes;
 import dev.stationmaster.engine.stationapi.ResentAcks;
 import dev.stationmaster.engine.stationapi.StationApi;
+import dev.stationmaster.engine.stationapi.StationOperations;
+import dev.stationmaster.engine.stationclient.StationBackend;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.worker.Worker;
 import dev.stationmaster.metadata.AuditWriter;
@@ -109,17 +112,20 @@ final class StreamPart {
             NodeConfig config,
             MetaDirectory directory,
             NodeParts parts,
+            ProtocolPart protocols,
             Supplier<Map<String, Object>> figures,
             Optional<RouteCluster> routes,
             Steps started)
             throws InterruptedException {
         parts.leafs().offer(parts.terms().homes().getFirst().space().prefix(), directory);
         Optional<MetadataStores> stores = config.metadata()
-                .map(where -> MetadataStores.open(new MetadataConfig(where.jdbcUrl(), where.user(), where.password())));
+                .map(where ->
+                        parts.metadata().apply(new MetadataConfig(where.jdbcUrl(), where.user(), where.password())));
         stores.ifPresent(open -> started.add("metadata", open));
         StreamPart streams = new StreamPart(config, directory, parts, routes, stores, started);
         streams.addDuties();
-        streams.serve(figures);
+        stores.ifPresent(_ -> streams.first.addDuty(protocols.duty()));
+        streams.serve(figures, protocols);
         streams.start();
         streams.startOthers();
         return streams;
@@ -239,25 +245,26 @@ final class StreamPart {
                                 ClientIdentity.ofNode(config.node())));
     }
 
-    private void serve(Supplier<Map<String, Object>> figures) {
+    private void serve(Supplier<Map<String, Object>> figures, ProtocolPart protocols) {
         ClientChanges changes = stores.map(this::changes).orElse(ClientChanges.UNTOLD);
         first.serve(changes);
         parts.board().join(links);
         terms.apart().forEach(prefix -> NoJetStream.serve(parts.board(), prefix));
         Optional<Resend> resend = stores.map(open -> new Resend(open.deadLetters(), first.router()));
-        new StationApi(first.router(), groups())
-                .serve(stores.map(open -> new StationApi.Rooms(
-                        directory,
-                        first.names(),
-                        first.inquiries(),
-                        open,
-                        roster.orElseThrow(),
-                        first.office(),
-                        first.publishers(),
-                        resend.orElseThrow(),
-                        acks.orElseThrow(),
-                        changes,
-                        config.node())));
+        Optional<StationApi.Rooms> stations = stores.map(open -> new StationApi.Rooms(
+                directory,
+                first.names(),
+                first.inquiries(),
+                open,
+                roster.orElseThrow(),
+                first.office(),
+                first.publishers(),
+                resend.orElseThrow(),
+                acks.orElseThrow(),
+                changes,
+                config.node()));
+        new StationApi(first.router(), groups()).serve(stations);
+        stations.map(this::backend).ifPresent(protocols::setBackend);
         stores.map(open -> new RestoreTargets(directory, first.names(), open.schemas()))
                 .ifPresent(targets -> new RestoreApi(first.router(), targets, groups(), groups().features()).serve());
         Supplier<Map<String, Object>> all = () -> {
@@ -276,6 +283,20 @@ final class StreamPart {
         stepDowns.serve(parts.board(), groups(), group -> handOver(group, 0));
         new LeaderFront(first.router(), directory, groups()).start();
         new MovesApi(first.router(), first.moves()).start();
+    }
+
+    private StationBackend backend(StationApi.Rooms stations) {
+        return new StationBackend(
+                config.node(),
+                config.maxPayload(),
+                directory,
+                new Access(directory),
+                first.router(),
+                groups(),
+                first.names(),
+                first.inquiries(),
+                first.streams(),
+                new StationOperations(first.router(), groups(), stations));
     }
 
     private ClientChanges changes(MetadataStores open) {
@@ -398,7 +419,7 @@ final class StreamPart {
         return others.isEmpty()
                 ? first.streams()
                 : new AllStreams(Stream.concat(Stream.of(first), others.stream())
-                        .map(AccountRooms::streams)
+                        .<StreamSink>map(AccountRooms::streams)
                         .toList());
     }
 

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.consumer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// The whole configuration of a consumer with defaults filled in. Durations are nanoseconds, 0 is "not set"; -1 is "no
 /// limit" for counts. Field names and rules are JetStream's (`CONSUMER.CREATE`).
@@ -59,6 +60,11 @@ public record ConsumerConfig(
 
     public static final Set<String> HIDDEN = Set.of(MARK, PAUSED);
 
+    /// Key of the metadata of a consumer group that outlives its last member; the value names the protocol.
+    public static final String KEPT = "stationmaster.kept";
+
+    private static final Pattern PARTITION_SUBJECT = Pattern.compile("[^.]+\\$\\d+\\.final");
+
     public enum DeliverPolicy {
         ALL,
         LAST,
@@ -89,6 +95,23 @@ public record ConsumerConfig(
     public long pausedUntilNanos() {
         String until = metadata.getOrDefault(PAUSED, "");
         return until.matches("[0-8]?\\d{1,18}") ? Long.parseLong(until) : 0;
+    }
+
+    /// The patterns that the consumer's messages match. A group's `filter_subject`, `<partition>.final`, includes the
+    /// subjects that a topic key extends.
+    public List<String> selection() {
+        return singleFilter && filters.size() == 1 && isPartitionSubject(filters.getFirst())
+                ? List.of(filters.getFirst(), filters.getFirst() + ".>")
+                : filters;
+    }
+
+    private static boolean isPartitionSubject(String filter) {
+        return filter.endsWith(".final") && PARTITION_SUBJECT.matcher(filter).matches();
+    }
+
+    /// Whether the consumer group outlives its last member.
+    public boolean isKept() {
+        return metadata.containsKey(KEPT);
     }
 
     public boolean isPush() {

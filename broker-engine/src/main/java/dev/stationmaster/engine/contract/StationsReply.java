@@ -14,6 +14,9 @@ public record StationsReply(
     /// The names of streams that are no stations begin with it; a station's name has no colon.
     public static final String STREAM = "stream:";
 
+    /// Starts the names of the streams in which brokers keep MQTT sessions, AMQP bindings and the like.
+    public static final String INTERNAL_STREAM = "$SM_";
+
     /// Whether a NATS client made it, as a stream and not as a station.
     public static boolean isStream(String name) {
         return name.startsWith(STREAM);

@@ -97,7 +97,8 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
             byte[] headers,
             String copyId,
             @Nullable GroupScope outbox,
-            long outboxId) {
+            long outboxId,
+            Runnable onDone) {
         long bytes() {
             return 200L + headers.length + row.payload().length;
         }
@@ -210,6 +211,10 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     /// @param clientLang `""` if unknown
     /// @return false when too much waits for the metadata
     boolean takeSchemaFailure(NewDeadLetter row, boolean isPartitionKnown, String clientLang) {
+        return takeSchemaFailure(row, isPartitionKnown, clientLang, () -> {});
+    }
+
+    private boolean takeSchemaFailure(NewDeadLetter row, boolean isPartitionKnown, String clientLang, Runnable onDone) {
         Map<String, List<String>> headers = new LinkedHashMap<>(row.headers());
         headers.keySet().removeIf(RejectionHeaders::contains);
         byte[] sendersHeaders = HeaderBlock.of(headerList(headers));
@@ -220,13 +225,18 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
             headers.put(RejectionHeaders.CLIENT_LANG, List.of(clientLang));
         }
         String id = RESENT + "_" + UUID.randomUUID();
-        return store.isEmpty() || offer(new Letter(row.withHeaders(headers), sendersHeaders, id, null, 0));
+        return store.isEmpty() || offer(new Letter(row.withHeaders(headers), sendersHeaders, id, null, 0, onDone));
     }
 
     /// Takes a message that a schema refused in the broker.
     ///
     /// @return false when too much waits for the metadata
     public boolean takeRefused(String station, int partition, Message message, String reason) {
+        return takeRefused(station, partition, message, reason, () -> {});
+    }
+
+    /// @param onDone runs on the writer's thread once the dead letter is stored; must not block
+    public boolean takeRefused(String station, int partition, Message message, String reason, Runnable onDone) {
         String producer = HeaderBlock.value(message.headers(), PRODUCED_BY);
         Instant now = Instant.now();
         return takeSchemaFailure(
@@ -245,7 +255,8 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
                         now,
                         now),
                 true,
-                "");
+                "",
+                onDone);
     }
 
     private boolean offer(Letter letter) {
@@ -260,7 +271,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
     private static Letter letter(
             NewDeadLetter row, StoredMessage message, String consumer, @Nullable GroupScope outbox, long outboxId) {
         String copyId = RESENT + "_" + row.streamId() + "_" + row.sequence() + "_" + consumer;
-        return new Letter(row, message.headers(), copyId, outbox, outboxId);
+        return new Letter(row, message.headers(), copyId, outbox, outboxId, () -> {});
     }
 
     /// @return null when nothing is to be written: nobody wants it, or it was a resent one
@@ -423,6 +434,7 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
             GroupScope outbox = letter.outbox();
             if (outbox == null) {
                 looseBytes.addAndGet(-letter.bytes());
+                letter.onDone().run();
             } else {
                 outboxes.computeIfAbsent(outbox, ignored -> new ArrayList<>()).add(letter.outboxId());
             }

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.partition.PartitionView.Stats;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.stream.SubjectFilter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Finds a consumer's next new message and keeps count of what is undelivered. The count is exact, because clients
@@ -17,8 +18,14 @@ final class ConsumerCursor {
 
     private final PartitionView partition;
     private final DeliveryState state;
-    private ConsumerConfig config;
+    private List<String> patterns;
     private SubjectFilter filter;
+
+    /// Whether [KeyedConsumers] reports each matching message, so that the others need not be looked at.
+    private boolean isIndexed;
+
+    /// No undelivered message is below this sequence.
+    private long searchFrom;
 
     /// With `last_per_subject`: what was last at creation, and where the ordinary course begins.
     private final SequenceSet chosen = new SequenceSet();
@@ -34,21 +41,24 @@ final class ConsumerCursor {
     ConsumerCursor(PartitionView partition, DeliveryState state, ConsumerConfig config, StartPosition start) {
         this.partition = partition;
         this.state = state;
-        this.config = config;
-        this.filter = SubjectFilter.of(config.filters());
+        this.patterns = config.selection();
+        this.filter = SubjectFilter.of(patterns);
+        this.isIndexed = KeyedConsumers.isKeyed(config);
         this.courseFrom = start.courseFrom();
         start.chosen().forEach(chosen::add);
         chosen.removeBelow(state.nextSequence());
     }
 
     void configure(ConsumerConfig changed) {
-        config = changed;
-        filter = SubjectFilter.of(changed.filters());
+        patterns = changed.selection();
+        filter = SubjectFilter.of(patterns);
+        isIndexed = KeyedConsumers.isKeyed(changed);
         invalidate();
     }
 
     /// The course moves past messages that were not delivered one by one, or others belong to it.
     void invalidate() {
+        searchFrom = 0;
         undelivered = UNKNOWN;
     }
 
@@ -60,6 +70,8 @@ final class ConsumerCursor {
             dropRemovedChosen();
             undelivered = chosen.count() + countFrom(courseNext());
             removalsSeen = partition.removals().count();
+        } else if (isIndexed) {
+            return undelivered;
         } else if (last > countedThrough) {
             undelivered += countFrom(Math.max(countedThrough + 1, courseNext()));
         }
@@ -68,7 +80,7 @@ final class ConsumerCursor {
     }
 
     private void followRemovals() {
-        if (undelivered != UNKNOWN && !partition.removals().since(removalsSeen, this::onRemoved)) {
+        if (undelivered > 0 && !partition.removals().since(removalsSeen, this::onRemoved)) {
             undelivered = UNKNOWN;
         }
         removalsSeen = partition.removals().count();
@@ -104,16 +116,28 @@ final class ConsumerCursor {
         if (sequence > stats.lastSequence()) {
             return 0;
         }
-        if (config.filters().isEmpty() && stats.deletedCount() == 0) {
+        if (patterns.isEmpty() && stats.deletedCount() == 0) {
             return stats.lastSequence() - Math.max(sequence, stats.firstSequence()) + 1;
         }
-        return partition.count(sequence, config.filters());
+        return partition.count(sequence, patterns);
     }
 
     /// Keeps up with the stream, so that nobody has to look through much of it at once.
     void onStored() {
         if (undelivered != UNKNOWN) {
             undelivered();
+        }
+    }
+
+    /// Counts a stored message that matches an indexed consumer. Sequences ascend from call to call.
+    void onMatch(long sequence) {
+        followRemovals();
+        if (undelivered == UNKNOWN || sequence <= countedThrough) {
+            return;
+        }
+        countedThrough = sequence;
+        if (sequence >= courseNext() && undelivered++ == 0) {
+            searchFrom = sequence;
         }
     }
 
@@ -131,7 +155,7 @@ final class ConsumerCursor {
         if (undelivered() == 0) {
             return 0;
         }
-        return chosen.isEmpty() ? partition.next(courseNext(), config.filters()) : chosen.first();
+        return chosen.isEmpty() ? partition.next(Math.max(courseNext(), searchFrom), patterns) : chosen.first();
     }
 
     @Nullable

@@ -444,7 +444,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             return false;
         }
         long time = AckSubject.timeNanosOf(ackSubject);
-        return time > createdNanos && partition.timeOf(sequence, config.filters()) == time;
+        return time > createdNanos && partition.timeOf(sequence, config.selection()) == time;
     }
 
     /// SDKs tell the reason in a message of its own just after the `+TERM`; who waits for an answer does not wait for

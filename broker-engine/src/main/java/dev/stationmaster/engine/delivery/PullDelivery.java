@@ -2,6 +2,7 @@ package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.PriorityGroups.Policy;
+import dev.stationmaster.engine.delivery.PullRequest.Mode;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.StoredMessage;
@@ -16,15 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// Serves pulls: first come, first served, in rotation while they want more, unless a priority policy selects among
 /// them. A pull whose inbox nobody listens to is dropped before a message is spent on it. Confined to the group loop.
 public final class PullDelivery extends ConsumerDelivery {
-    /// A pull from another node may arrive a moment before that node's interest in its inbox does.
-    private static final long GRACE_NANOS = 250_000_000;
-
     private static final long GRACE_RETRY_NANOS = 10_000_000;
 
     private static final Comparator<WaitingPull> BY_RANK =
             Comparator.comparingLong(pull -> pull.request.priority().rank());
 
     private final ArrayDeque<WaitingPull> waiting = new ArrayDeque<>();
+    private final PullWatchers watchers;
     private List<Held> held = new ArrayList<>();
     private ClientPin pin;
     private int noWaiters;
@@ -35,6 +34,7 @@ public final class PullDelivery extends ConsumerDelivery {
 
     PullDelivery(StreamDelivery stream, Opening opening) {
         super(stream, opening);
+        this.watchers = new PullWatchers(router);
         this.pin = new ClientPin(stream, opening.config().name());
     }
 
@@ -74,6 +74,10 @@ public final class PullDelivery extends ConsumerDelivery {
         Reader reader = reader(from);
         reader.pulled(context.ticker());
         PullRequest request = PullRequest.parse(body);
+        if (request != null && request.mode() != Mode.PULL) {
+            onMemberRequest(new WaitingPull(inbox, reader, request, context.ticker()));
+            return;
+        }
         String refusal = request == null ? "400 Bad Request - invalid JSON" : refusal(request);
         if (request == null || !refusal.isEmpty()) {
             router.deliver(inbox, StatusFrame.of(inbox, refusal));
@@ -92,6 +96,31 @@ public final class PullDelivery extends ConsumerDelivery {
         nextPullDue = Math.min(nextPullDue, pull.nextDue());
         deliver();
         wake();
+    }
+
+    private void onMemberRequest(WaitingPull request) {
+        if (request.request.mode() == Mode.CANCEL) {
+            cancel(request.inbox);
+            return;
+        }
+        if (request.request.mode() == Mode.RECLAIM) {
+            List<Long> unacknowledged = new ArrayList<>();
+            state.forEachPending((sequence, _, _, _) -> unacknowledged.add(sequence));
+            unacknowledged.forEach(sequence -> state.nak(sequence, request.arrivedAt, 0, 0));
+        }
+        watchers.add(request);
+        deliver();
+        wake();
+    }
+
+    private void cancel(String inbox) {
+        watchers.cancel(inbox);
+        for (WaitingPull pull : List.copyOf(waiting)) {
+            if (pull.inbox.equals(inbox)) {
+                waiting.remove(pull);
+                endWithPending(pull, StatusFrame.REQUEST_TIMEOUT);
+            }
+        }
     }
 
     /// @return the status to refuse it with, `""` when it may wait
@@ -147,7 +176,7 @@ public final class PullDelivery extends ConsumerDelivery {
 
     @Override
     public void deliver() {
-        if (waiting.isEmpty() || isClosed() || !stream.mayServe(this)) {
+        if ((waiting.isEmpty() && watchers.isEmpty()) || isClosed() || !stream.mayServe(this)) {
             return;
         }
         long now = context.ticker();
@@ -164,7 +193,10 @@ public final class PullDelivery extends ConsumerDelivery {
             }
         }
         if (!more && noWaiters > 0) {
-            endNoWaiters();
+            endNoWaiters(now);
+        }
+        if (!watchers.isEmpty() && waiting.isEmpty() && hasCandidate()) {
+            watchers.onAvailable(cursor.undelivered() + state.waitingAgain(), now);
         }
         if (!held.isEmpty()) {
             List<Held> batch = held;
@@ -252,7 +284,7 @@ public final class PullDelivery extends ConsumerDelivery {
             }
             count(pull, sequence, bytes, now, !recordFirst);
             return true;
-        } else if (now - pull.arrivedAt < GRACE_NANOS) {
+        } else if (pull.isInGrace(now)) {
             waiting.addLast(pull);
             nextPullDue = Math.min(nextPullDue, now + GRACE_RETRY_NANOS);
         } else {
@@ -291,11 +323,15 @@ public final class PullDelivery extends ConsumerDelivery {
     }
 
     /// Pulls that do not wait end once nothing more is there, except that one with an expiry may wait for its first.
-    private void endNoWaiters() {
+    private void endNoWaiters(long now) {
         boolean nothing = !hasCandidate();
         for (Iterator<WaitingPull> pulls = waiting.iterator(); pulls.hasNext(); ) {
             WaitingPull pull = pulls.next();
             if (!pull.request.noWait() || (pull.delivered == 0 && pull.request.expiresNanos() > 0)) {
+                continue;
+            }
+            if (pull.delivered == 0 && pull.isInGrace(now) && !router.hasInterest(pull.inbox)) {
+                nextPullDue = Math.min(nextPullDue, now + GRACE_RETRY_NANOS);
                 continue;
             }
             pulls.remove();
@@ -331,7 +367,7 @@ public final class PullDelivery extends ConsumerDelivery {
 
     private void dropStale(long now) {
         waiting.removeIf(pull -> {
-            boolean abandoned = now - pull.arrivedAt >= GRACE_NANOS && !router.hasInterest(pull.inbox);
+            boolean abandoned = !pull.isInGrace(now) && !router.hasInterest(pull.inbox);
             if (pull.isExpired(now)) {
                 endWithPending(pull, StatusFrame.REQUEST_TIMEOUT);
             } else if (abandoned) {
@@ -344,6 +380,7 @@ public final class PullDelivery extends ConsumerDelivery {
     @Override
     void onTick(long now) {
         pin.expire(now);
+        watchers.onTick(now);
         nextPullDue = Long.MAX_VALUE;
         for (Iterator<WaitingPull> pulls = waiting.iterator(); pulls.hasNext(); ) {
             WaitingPull pull = pulls.next();
@@ -356,7 +393,7 @@ public final class PullDelivery extends ConsumerDelivery {
                 pull.lastActivity = now;
                 Message beat =
                         StatusFrame.idleHeartbeat(pull.inbox, state.deliveredConsumer(), state.deliveredStream(), "");
-                if (!router.deliver(pull.inbox, beat) && now - pull.arrivedAt >= GRACE_NANOS) {
+                if (!router.deliver(pull.inbox, beat) && !pull.isInGrace(now)) {
                     pulls.remove();
                     forget(pull);
                     continue;
@@ -373,23 +410,24 @@ public final class PullDelivery extends ConsumerDelivery {
 
     @Override
     long nextDue() {
-        return Math.min(nextPullDue, pin.expiresAt());
+        return Math.min(Math.min(nextPullDue, watchers.nextDue()), pin.expiresAt());
     }
 
     @Override
     boolean isAttended() {
-        return waiting.stream().anyMatch(pull -> router.hasInterest(pull.inbox));
+        return !watchers.isEmpty() || waiting.stream().anyMatch(pull -> router.hasInterest(pull.inbox));
     }
 
     /// Pulls that still count: expired and abandoned ones are dropped first.
     @Override
     public int waiting() {
         dropStale(context.ticker());
-        return waiting.size();
+        return waiting.size() + watchers.size();
     }
 
     @Override
     void onClosed(CloseReason reason) {
+        watchers.endAll(reason == CloseReason.DELETED ? StatusFrame.CONSUMER_DELETED : StatusFrame.LEADERSHIP_CHANGE);
         waiting.forEach(pull -> router.deliver(
                 pull.inbox,
                 switch (reason) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 
 /// Header-only messages to a pull's inbox or a push consumer's deliver subject. Their texts are compared by clients.
 public final class StatusFrame {
+    static final String MESSAGES_AVAILABLE = "100 Messages Available";
     static final String NO_MESSAGES = "404 No Messages";
     static final String REQUEST_TIMEOUT = "408 Request Timeout";
     static final String REQUESTS_PENDING = "408 Requests Pending";

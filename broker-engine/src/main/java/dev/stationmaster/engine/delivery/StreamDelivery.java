@@ -6,6 +6,7 @@ import dev.stationmaster.engine.copying.StreamCopiers;
 import dev.stationmaster.engine.delivery.ConsumerDelivery.CloseReason;
 import dev.stationmaster.engine.delivery.ConsumerDelivery.Opening;
 import dev.stationmaster.engine.group.GroupScope;
+import dev.stationmaster.engine.jsapi.ReadRequest;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.replication.Outcome;
@@ -27,6 +28,8 @@ public final class StreamDelivery {
     private final DeliveryHost host;
     private final PartitionView partition;
     private final TreeMap<String, ConsumerDelivery> consumers = new TreeMap<>();
+    private final KeyedConsumers index = new KeyedConsumers();
+    private final WaitingReads reads;
     private final StreamCopiers copies;
     private final DeliveryRecorder deliveryRecorder;
     private long storedCount;
@@ -35,6 +38,7 @@ public final class StreamDelivery {
     public StreamDelivery(DeliveryHost host, PartitionView partition) {
         this.host = host;
         this.partition = partition;
+        this.reads = new WaitingReads(host.context(), partition, host.router());
         this.copies = new StreamCopiers(host.context(), partition, host.router(), host.node());
         this.deliveryRecorder = new DeliveryRecorder(host.context(), host.recordingBudget());
     }
@@ -86,13 +90,25 @@ public final class StreamDelivery {
         return copies;
     }
 
+    /// Responds with a page of messages, now or when the request has waited.
+    public void read(ReadRequest request, String reply) {
+        reads.onRequest(request, reply);
+    }
+
+    /// Applies a changed configuration to an open consumer.
+    public void configure(ConsumerDelivery consumer, ConsumerConfig config) {
+        consumer.configure(config);
+        index.put(consumer);
+    }
+
     public long storedCount() {
         return storedCount;
     }
 
     public void onStored(long first, long last) {
         storedCount += last - first + 1;
-        consumers.values().forEach(ConsumerDelivery::onStored);
+        index.onStored(partition, first, last);
+        reads.onStored();
     }
 
     public void onChanged() {
@@ -127,7 +143,7 @@ public final class StreamDelivery {
             if (desk.config().maxAckPending() != view.config().maxAckPending()) {
                 noteReconfigured(name);
             }
-            desk.configure(view.config());
+            configure(desk, view.config());
         }
     }
 
@@ -162,6 +178,7 @@ public final class StreamDelivery {
             }
         } finally {
             if (previous != null) {
+                index.remove(previous);
                 previous.close(CloseReason.LEADERSHIP_LOST);
             }
         }
@@ -212,7 +229,11 @@ public final class StreamDelivery {
         ConsumerCursor cursor = new ConsumerCursor(partition, state, config, start);
         Opening opening = new Opening(config, createdNanos, state, recorder, cursor);
         ConsumerDelivery desk = config.isPush() ? new PushDelivery(this, opening) : new PullDelivery(this, opening);
-        consumers.put(config.name(), desk);
+        ConsumerDelivery replaced = consumers.put(config.name(), desk);
+        if (replaced != null) {
+            index.remove(replaced);
+        }
+        index.put(desk);
         desk.wake();
         return desk;
     }
@@ -224,6 +245,7 @@ public final class StreamDelivery {
     public void close(String name, CloseReason reason) {
         ConsumerDelivery desk = consumers.remove(name);
         if (desk != null) {
+            index.remove(desk);
             desk.close(reason);
             if (reason == CloseReason.DELETED) {
                 noteReconfigured(name);
@@ -293,6 +315,7 @@ public final class StreamDelivery {
     public void closeAll(CloseReason reason) {
         closed = true;
         deliveryRecorder.close();
+        reads.close();
         copies.close();
         List.copyOf(consumers.keySet()).forEach(name -> close(name, reason));
     }

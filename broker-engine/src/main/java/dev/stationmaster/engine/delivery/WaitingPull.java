@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// One pull in the queue of its consumer. Confined to the group loop.
 final class WaitingPull {
+    /// A pull from another node may arrive a moment before that node's interest in its inbox does.
+    private static final long GRACE_NANOS = 250_000_000;
+
     final String inbox;
     final Reader reader;
     final PullRequest request;
@@ -36,6 +39,11 @@ final class WaitingPull {
         this.left = request.batch();
         this.bytesLeft = request.maxBytes();
         this.pinId = request.priority().pinId();
+    }
+
+    /// Whether a lack of interest in its inbox may still be temporary.
+    boolean isInGrace(long nowTicks) {
+        return nowTicks - arrivedAt < GRACE_NANOS;
     }
 
     boolean limitsBytes() {

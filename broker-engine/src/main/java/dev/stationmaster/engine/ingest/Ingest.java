@@ -11,6 +11,7 @@ import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.PartitionNames;
+import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.Outcome;
@@ -133,6 +134,41 @@ public final class Ingest implements StreamSink {
             propose(stream, append, message.size(), message, from, null);
         }
         return true;
+    }
+
+    /// Stores a message of a client inside this node, and reports the outcome once, on any thread. The caller has
+    /// validated its headers and its schema.
+    public void append(StreamRef stream, Message message, ClientIdentity from, OutcomeHandler handler) {
+        JetStreamError problem = groups.hasRoom(stream.group())
+                ? groups.tryRefuseForMemory(stream.group())
+                : JetStreamErrors.INSUFFICIENT_RESOURCES;
+        if (problem != null) {
+            rejections.count(problem);
+            handler.onOutcome(new Outcome.Refused(problem));
+            return;
+        }
+        HeaderRules rules = stream.station().isEmpty() ? HeaderRules.PLAIN : HeaderRules.STATION;
+        acks.onProposed();
+        routes.publish(
+                stream,
+                new PartitionCommand.Append(
+                        stream.id(), message.subject(), message.headers(), message.payload(), rules),
+                !directory.isInMemory(stream),
+                counted(publishers.of(stream.id(), message, from), outcome -> {
+                    rejections.onOutcome(outcome);
+                    handler.onOutcome(outcome);
+                    acks.onOutcome();
+                }));
+    }
+
+    /// As [SchemaCheck#validateAttached], and counts a rejection.
+    public SchemaCheck.@Nullable Rejection validateSchema(
+            StationRef station, StreamRef partition, Message message, ClientIdentity from, boolean alwaysKeep) {
+        SchemaCheck.Rejection rejection = schemas.validateAttached(station, partition, message, from, alwaysKeep);
+        if (rejection != null) {
+            rejections.countSchemaViolation();
+        }
+        return rejection;
     }
 
     /// @param known the message with its subject and headers as apply reads them

@@ -14,6 +14,7 @@ import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.Violation;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,13 +51,49 @@ public final class SchemaCheck {
         if (!from.equals(ClientIdentity.ofNode(from.node()))) {
             keep(stream, message, violation.text());
         }
-        String field = violation.field().isEmpty() ? "" : ", field " + violation.field();
         return new JetStreamError(
                 JetStreamErrors.BAD_REQUEST.code(),
                 JetStreamErrors.BAD_REQUEST.errorCode(),
-                "message rejected by station " + PartitionNames.external(stream.station())
-                        + " because it does not match schema "
-                        + active.ref().name() + ": " + violation.text() + " (rule " + violation.rule() + field + ")");
+                describe(stream, active, violation));
+    }
+
+    /// A message that does not match its station's schema.
+    ///
+    /// @param deadLetter completes with whether its dead letter is in the database; may never complete
+    public record Rejection(String reason, CompletableFuture<Boolean> deadLetter) {}
+
+    /// Validates against the attached schema, enforced or not: for clients that do not validate themselves.
+    ///
+    /// @param alwaysKeep whether to write a dead letter even if the station keeps none for its schema
+    /// @return null if the message is valid
+    @Nullable
+    Rejection validateAttached(
+            StationRef station, StreamRef partition, Message message, ClientIdentity from, boolean alwaysKeep) {
+        ActiveSchema active = directory.schema(station.settings().schema());
+        Violation violation = active == null
+                ? null
+                : active.schema()
+                        .flatMap(schema -> schema.judge(message.payload()))
+                        .orElse(null);
+        if (active == null || violation == null) {
+            return null;
+        }
+        rejections.countRejected(partition, Publishers.producer(message, from), from);
+        CompletableFuture<Boolean> written = new CompletableFuture<>();
+        boolean isQueued = (alwaysKeep || station.settings().dlsSchemaverse())
+                && deadLetters.takeRefused(
+                        station.name(), partition.partition(), message, violation.text(), () -> written.complete(true));
+        if (!isQueued) {
+            written.complete(false);
+        }
+        return new Rejection(describe(partition, active, violation), written);
+    }
+
+    private static String describe(StreamRef stream, ActiveSchema active, Violation violation) {
+        String field = violation.field().isEmpty() ? "" : ", field " + violation.field();
+        return "message rejected by station " + PartitionNames.external(stream.station())
+                + " because it does not match schema " + active.ref().name() + ": " + violation.text() + " (rule "
+                + violation.rule() + field + ")";
     }
 
     private void keep(StreamRef stream, Message message, String reason) {

@@ -40,7 +40,7 @@ public final class ConsumerRules {
                 draft.description.length() > DESCRIPTION_MAX,
                 JetStreamErrors.CONSUMER_DESCRIPTION_IS_TOO_LONG_MAXIMUM_ALLOWED_IS.with("max", DESCRIPTION_MAX));
         checkReplicas(draft, stream);
-        checkFilters(draft.filters);
+        checkFilters(draft.filters, draft.metadata.containsKey(ConsumerConfig.KEPT));
         checkStart(draft);
         refuseIf(
                 !draft.backoffNanos.isEmpty() && draft.maxDeliver > 0 && draft.backoffNanos.size() > draft.maxDeliver,
@@ -100,14 +100,15 @@ public final class ConsumerRules {
                 JetStreamErrors.CONSUMER_CONFIG_REPLICAS_MUST_MATCH_INTEREST_RETENTION_STREAM);
     }
 
-    private static void checkFilters(List<String> filters) {
+    /// @param mayOverlap the subscriptions of an MQTT session may
+    private static void checkFilters(List<String> filters, boolean mayOverlap) {
         for (int i = 0; i < filters.size(); i++) {
             String filter = filters.get(i);
             refuseIf(filter.isEmpty(), JetStreamErrors.CONSUMER_FILTER_IN_FILTERSUBJECTS_CANNOT_BE_EMPTY);
             refuseIf(
                     !SubjectPattern.isValidPattern(filter),
                     JetStreamErrors.STREAM_INVALID_CONFIG.with("err", "invalid subject"));
-            for (int j = 0; j < i; j++) {
+            for (int j = 0; j < i && !mayOverlap; j++) {
                 refuseIf(
                         SubjectPattern.overlaps(filter, filters.get(j)),
                         JetStreamErrors.CONSUMER_SUBJECT_FILTERS_CANNOT_OVERLAP);

@@ -20,6 +20,9 @@ public final class LeaderSubjects {
     /// A client gave a message up: `{"consumer","seq","error"}`.
     public static final String GIVEN_UP = PREFIX + "GIVENUP.";
 
+    /// A [ReadRequest]; the response is a [ReadPage].
+    public static final String READ = PREFIX + "READ.";
+
     /// Hands leadership to the node whose number follows.
     public static final String HAND_OVER = PREFIX + "HANDOVER.";
 

@@ -207,7 +207,7 @@ final class ConsumerAdmin {
     /// The sequence that so many wanted messages lie behind, up to the newest that was delivered.
     private static long back(ConsumerDelivery consumer, long messages) {
         PartitionView partition = consumer.partition();
-        List<String> filters = consumer.config().filters();
+        List<String> filters = consumer.config().selection();
         long delivered = consumer.state().deliveredStream();
         long low = partition.stats().firstSequence() - 1;
         long high = Math.max(low, delivered);
@@ -230,7 +230,7 @@ final class ConsumerAdmin {
     /// What it means to go there.
     private static ConsumerReset.Reply reply(ConsumerDelivery consumer, ConsumerPosition to) {
         PartitionView partition = consumer.partition();
-        List<String> filters = consumer.config().filters();
+        List<String> filters = consumer.config().selection();
         DeliveryState state = consumer.state();
         long delivered = state.deliveredStream();
         long[] unsettled = new long[1];

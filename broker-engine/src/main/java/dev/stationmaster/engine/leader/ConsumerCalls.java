@@ -230,7 +230,7 @@ final class ConsumerCalls {
             throw new ApiRefusal(JetStreamErrors.CONSUMER_NAME_ALREADY_IN_USE);
         }
         if (before.ephemeral()) {
-            existing.configure(wanted);
+            stream.configure(existing, wanted);
             answerCreated(existing, message);
         } else {
             put(stream, wanted, request.action(), message);

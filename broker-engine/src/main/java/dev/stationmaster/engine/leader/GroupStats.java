@@ -165,6 +165,6 @@ final class GroupStats {
             return 0;
         }
         long next = desk.state().ackFloorStream() + 1;
-        return desk.partition().timeOfNext(next, desk.config().filters());
+        return desk.partition().timeOfNext(next, desk.config().selection());
     }
 }

@@ -15,6 +15,7 @@ import dev.stationmaster.engine.jsapi.Answers;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.ApiSubject;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
+import dev.stationmaster.engine.jsapi.ReadRequest;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.jsapi.RequestShape;
 import dev.stationmaster.engine.leader.InfoAnswers.StreamDetails;
@@ -44,6 +45,7 @@ final class LeaderApi {
             ConsumerAdmin.SUBJECTS,
             LeaderSubjects.CREATED,
             LeaderSubjects.UPDATED,
+            LeaderSubjects.READ,
             LeaderSubjects.GIVEN_UP);
 
     private final GroupLeader leader;
@@ -249,6 +251,8 @@ final class LeaderApi {
                                     leader.context().group(),
                                     worked ? "was transferred to" : "could not be transferred to",
                                     to));
+        } else if (subject.startsWith(LeaderSubjects.READ)) {
+            read(subject.substring(LeaderSubjects.READ.length()), message);
         } else if (subject.startsWith(LeaderSubjects.GIVEN_UP)) {
             givenUp(subject.substring(LeaderSubjects.GIVEN_UP.length()), message);
         }
@@ -265,6 +269,15 @@ final class LeaderApi {
             answer.put("did_create", true);
         }
         answers.send(message.reply(), answer);
+    }
+
+    private void read(String name, Message message) {
+        StreamDelivery stream = leader.stream(name);
+        if (stream == null) {
+            leader.router().deliver(message.reply(), Message.of(message.reply(), new byte[0]));
+        } else {
+            stream.guard(() -> stream.read(ReadRequest.parse(message.payload()), message.reply()));
+        }
     }
 
     private void list(Message message) {

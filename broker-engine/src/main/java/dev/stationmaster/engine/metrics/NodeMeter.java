@@ -19,6 +19,13 @@ public enum NodeMeter {
     REJECTED_MESSAGES(
             Type.COUNTER, "memphis_rejected_messages", "Published messages that were not acknowledged as stored"),
 
+    /// Labels `protocol` and `event`: `opened` or `closed`.
+    PROTOCOL_CONNECTIONS(
+            Type.COUNTER, "memphis_protocol_connections", "MQTT, AMQP and gRPC connections that were opened or closed"),
+    /// Labels `protocol` and `direction`: `in` or `out`.
+    PROTOCOL_MESSAGES(Type.COUNTER, "memphis_protocol_messages", "Messages from and to MQTT, AMQP and gRPC clients"),
+    /// Labels `protocol` and `reason`.
+    PROTOCOL_REFUSALS(Type.COUNTER, "memphis_protocol_refusals", "Refused requests of MQTT, AMQP and gRPC clients"),
     DISK_CAPACITY(Type.GAUGE, "memphis_node_disk_capacity_bytes", "Size of the volume that holds the node's data"),
     DISK_HEADROOM(Type.GAUGE, "memphis_node_disk_headroom_bytes", "Disk space left until the node rejects messages"),
     MEMORY_LIMIT(Type.GAUGE, "memphis_node_memory_limit_bytes", "Heap that the node's streams may use"),

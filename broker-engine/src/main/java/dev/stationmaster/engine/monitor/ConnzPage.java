@@ -1,6 +1,6 @@
 package dev.stationmaster.engine.monitor;
 
-import dev.stationmaster.engine.session.Session;
+import dev.stationmaster.engine.session.Connection;
 import dev.stationmaster.engine.session.SessionReport;
 import dev.stationmaster.engine.session.SessionReport.Subscribed;
 import dev.stationmaster.engine.subject.SubjectPattern;
@@ -90,7 +90,7 @@ final class ConnzPage implements Page {
     }
 
     private void addOpen(List<SessionReport> reports) {
-        for (Session session : sources.sessions().sessions()) {
+        for (Connection session : sources.sessions().connections()) {
             reports.add(session.report());
         }
     }

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.auth.SubjectPermissions;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.protocol.ServerInfo;
 import dev.stationmaster.engine.session.ClosedReason;
+import dev.stationmaster.engine.session.Connection;
 import dev.stationmaster.engine.session.Session;
 import java.time.Instant;
 import java.util.List;
@@ -95,7 +96,7 @@ final class SystemResponder {
             return error(400, "KICK requires a server id, because each server numbers its own connections");
         }
         long clientId = request.query().clientId("cid");
-        Session session = sources.sessions().session(clientId);
+        Connection session = sources.sessions().connection(clientId);
         if (session == null) {
             return error(404, "connection " + clientId + " not found");
         }

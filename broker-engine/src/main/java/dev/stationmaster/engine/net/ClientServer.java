@@ -3,6 +3,7 @@ package dev.stationmaster.engine.net;
 import dev.stationmaster.engine.contract.Reloaded;
 import dev.stationmaster.engine.protocol.ServerInfo;
 import dev.stationmaster.engine.session.ClosedReason;
+import dev.stationmaster.engine.session.Connection;
 import dev.stationmaster.engine.session.Session;
 import dev.stationmaster.engine.session.SessionServices;
 import io.netty.channel.Channel;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +40,8 @@ public final class ClientServer implements AutoCloseable {
 
     /// Written under `this`, read by every new session.
     private volatile Addresses addresses;
+
+    private volatile Optional<Consumer<Channel>> mqtt = Optional.empty();
 
     /// @param port 0: any free one
     /// @param webSocketPort 0: any free one, -1: none
@@ -91,6 +95,11 @@ public final class ClientServer implements AutoCloseable {
                 initWebSocket(channel);
             }
         });
+    }
+
+    /// Passes WebSocket connections on the path `/mqtt` to this server. Call before [#start].
+    public void serveMqtt(Consumer<Channel> server) {
+        mqtt = Optional.of(server);
     }
 
     /// Claims the ports; connections wait until [#start].
@@ -159,10 +168,10 @@ public final class ClientServer implements AutoCloseable {
             Addresses known = addresses;
             change(new Addresses(known.cluster(), known.own(), known.others(), known.webSocket(), true));
         }
-        List<Session> sessions = List.copyOf(services.registry().sessions());
+        List<Connection> sessions = List.copyOf(services.registry().connections());
         long step = Math.max(0, duration.minus(grace).toMillis()) / Math.max(1, sessions.size());
         for (int i = 0; i < sessions.size(); i++) {
-            Session session = sessions.get(i);
+            Connection session = sessions.get(i);
             loops.group()
                     .schedule(
                             () -> session.end(ClosedReason.SERVER_SHUTDOWN, ""),
@@ -176,9 +185,9 @@ public final class ClientServer implements AutoCloseable {
     public void close() {
         tcp.close();
         webSocket.close();
-        services.registry().sessions().forEach(session -> session.end(ClosedReason.SERVER_SHUTDOWN, ""));
+        services.registry().connections().forEach(session -> session.end(ClosedReason.SERVER_SHUTDOWN, ""));
         long deadline = services.ticker().nanos() + CLOSE_DEADLINE.toNanos();
-        while (!services.registry().sessions().isEmpty() && services.ticker().nanos() - deadline < 0) {
+        while (!services.registry().connections().isEmpty() && services.ticker().nanos() - deadline < 0) {
             loops.group().schedule(() -> {}, 10, TimeUnit.MILLISECONDS).awaitUninterruptibly();
         }
     }
@@ -270,6 +279,12 @@ public final class ClientServer implements AutoCloseable {
                                     secured.current(), settings.webSocketTls().orElseThrow(), channel));
         }
         WebSocketUpgrade.install(
-                channel, services, this::webSocketInfo, settings.webPages(), settings.webSocketOptions(), webStrangers);
+                channel,
+                services,
+                this::webSocketInfo,
+                settings.webPages(),
+                settings.webSocketOptions(),
+                webStrangers,
+                mqtt);
     }
 }

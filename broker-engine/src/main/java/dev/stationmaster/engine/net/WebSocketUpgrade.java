@@ -22,13 +22,15 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The HTTP request that turns a connection into a WebSocket: checks it, answers, and puts the session behind it.
 ///
-/// Any path is accepted except those of protocols that we do not speak. No sub-protocol is ever chosen. The only
+/// The path `/mqtt` leads to the MQTT server, with its sub-protocol; any other but `/leafnode` to NATS. The only
 /// extension is [WebSocketCompression].
 /// A client that sends `Nats-No-Masking: true` may leave its frames unmasked. Who does not finish his request
 /// in time is cut off.
@@ -49,6 +51,7 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
     private final WebPages webPages;
     private final WebSocketOptions options;
     private final Strangers strangers;
+    private final Optional<Consumer<Channel>> mqtt;
     private @Nullable Future<?> deadline;
 
     private WebSocketUpgrade(
@@ -56,12 +59,14 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
             Supplier<ServerInfo> info,
             WebPages webPages,
             WebSocketOptions options,
-            Strangers strangers) {
+            Strangers strangers,
+            Optional<Consumer<Channel>> mqtt) {
         this.options = options;
         this.services = services;
         this.info = info;
         this.webPages = webPages;
         this.strangers = strangers;
+        this.mqtt = mqtt;
     }
 
     /// @param strangers has the connections that are no WebSocket yet
@@ -71,10 +76,11 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
             Supplier<ServerInfo> info,
             WebPages webPages,
             WebSocketOptions options,
-            Strangers strangers) {
+            Strangers strangers,
+            Optional<Consumer<Channel>> mqtt) {
         HttpRequestLimits.addCodec(channel.pipeline())
                 .addLast(AGGREGATOR, new HttpRequestLimits(REQUEST_BYTES_MAX))
-                .addLast("upgrade", new WebSocketUpgrade(services, info, webPages, options, strangers));
+                .addLast("upgrade", new WebSocketUpgrade(services, info, webPages, options, strangers, mqtt));
     }
 
     @Override
@@ -129,11 +135,12 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
                 headerOf(request, HttpHeaderNames.USER_AGENT.toString()).startsWith("Mozilla/");
         String address = clientAddress(request);
         channel.pipeline().remove(AGGREGATOR);
-        new WebSocketServerHandshaker13("/", null, config)
+        boolean isMqtt = isMqtt(request);
+        new WebSocketServerHandshaker13("/", isMqtt ? "mqtt" : null, config)
                 .handshake(channel, request, extra, channel.newPromise())
                 .addListener(done -> {
                     if (done.isSuccess()) {
-                        startSession(channel, browser, compressed, address);
+                        startSession(channel, browser, compressed, address, isMqtt);
                     }
                 });
     }
@@ -151,10 +158,15 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
         return services.limits().payloadBytesMax() + FRAME_OVERHEAD_BYTES;
     }
 
-    private void startSession(Channel channel, boolean browser, boolean compressed, String address) {
+    private void startSession(Channel channel, boolean browser, boolean compressed, String address, boolean isMqtt) {
         channel.pipeline().replace(this, FRAMES, new WebSocketFrames(browser && !compressed));
         if (compressed) {
             WebSocketCompression.install(channel.pipeline(), FRAMES, frameBytesMax());
+        }
+        if (isMqtt) {
+            LoginDeadline.start(channel, strangers);
+            mqtt.orElseThrow().accept(channel);
+            return;
         }
         WebSocketTransport transport = new WebSocketTransport(channel, info, address);
         channel.pipeline().addLast(SessionHandler.NAME, new SessionHandler(new Session(services, transport)));
@@ -166,7 +178,7 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
         if (!request.method().equals(HttpMethod.GET)) {
             return HttpResponseStatus.METHOD_NOT_ALLOWED;
         }
-        if (path.endsWith("/leafnode") || path.endsWith("/mqtt")) {
+        if (path.endsWith("/leafnode") || (isMqtt(request) && mqtt.isEmpty())) {
             return HttpResponseStatus.NOT_FOUND;
         }
         boolean complete = !headerOf(request, "Host").isEmpty()
@@ -182,6 +194,10 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
                 ? headerOf(request, "Sec-WebSocket-Origin")
                 : headerOf(request, "Origin");
         return webPages.allows(page, headerOf(request, "Host")) ? HttpResponseStatus.OK : HttpResponseStatus.FORBIDDEN;
+    }
+
+    private static boolean isMqtt(FullHttpRequest request) {
+        return request.uri().split("\\?", 2)[0].endsWith("/mqtt");
     }
 
     private static boolean hasToken(FullHttpRequest request, String header, String token) {

@@ -432,7 +432,7 @@ public final class Partition implements PartitionView {
                     .moveTo(
                             within,
                             (from, through, action) ->
-                                    reads.forEach(from, through, entry.config().filters(), action));
+                                    reads.forEach(from, through, entry.config().selection(), action));
             dropUnneeded();
             return new Outcome.Done(before.toBytes());
         });
@@ -479,7 +479,7 @@ public final class Partition implements PartitionView {
                 .apply(
                         progress,
                         (from, to, action) ->
-                                reads.forEach(from, to, entry.config().filters(), action),
+                                reads.forEach(from, to, entry.config().selection(), action),
                         stream.lastSequence(),
                         gone -> {
                             // A lost message has nothing to show as a dead letter; the loss is reported.
@@ -735,6 +735,11 @@ public final class Partition implements PartitionView {
     private long startAtLast(ConsumerConfig config, long next) {
         long last = stream.lastMatching(SubjectFilter.of(config.filters()));
         return last == 0 ? next : last;
+    }
+
+    @Override
+    public @Nullable String subjectOf(long sequence) {
+        return has(sequence) ? files.subject(sequence) : null;
     }
 
     @Override

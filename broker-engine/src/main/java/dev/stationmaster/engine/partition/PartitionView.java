@@ -58,6 +58,12 @@ public interface PartitionView {
     @Nullable
     MessageHead loadHead(long sequence, int payloadBytesMax);
 
+    /// The message's subject, or null as in [#load]; reads only the index.
+    default @Nullable String subjectOf(long sequence) {
+        MessageHead head = loadHead(sequence, 0);
+        return head == null ? null : head.message().subject();
+    }
+
     /// First message at or above `fromInclusive`, 0 for none; reads nothing.
     long nextMessage(long fromInclusive);
 

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 ///      └──────── no credentials needed: operations are served at once ────▲        ▲ from every state
 /// ```
 /// Confined to the connection's event loop, except [#send] and what deliverers ask, which are thread-safe.
-public final class Session {
+public final class Session implements Connection {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final String REVOKED = "User Authentication Revoked";
 
@@ -174,11 +174,13 @@ public final class Session {
     }
 
     /// Ends the conversation after what waits has been written. Any thread.
+    @Override
     public void end(ClosedReason reason, String error) {
         transport.channel().eventLoop().execute(() -> close(reason, error));
     }
 
     /// Ends the conversation if its user is no longer let in. Called when the users have changed; any thread.
+    @Override
     public void recheck() {
         if (isRevoked()) {
             end(ClosedReason.AUTHENTICATION_REVOKED, REVOKED);
@@ -194,6 +196,7 @@ public final class Session {
         return transport.kind().equals("websocket");
     }
 
+    @Override
     public long clientId() {
         return clientId;
     }
@@ -204,6 +207,7 @@ public final class Session {
     }
 
     /// What can be said of it now. Any thread.
+    @Override
     public SessionReport report() {
         ConnectOptions said = options;
         boolean ended = stage == Stage.CLOSED;

@@ -14,7 +14,7 @@ public final class SessionRegistry {
     private static final int CLOSED_MAX = 10_000;
 
     private final AtomicLong lastId = new AtomicLong();
-    private final ConcurrentHashMap<Long, Session> open = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Long, Connection> open = new ConcurrentHashMap<>();
     /// Guarded by itself.
     private final ArrayDeque<SessionReport> closed = new ArrayDeque<>();
 
@@ -26,11 +26,11 @@ public final class SessionRegistry {
         return lastId.incrementAndGet();
     }
 
-    void add(Session session) {
+    void add(Connection session) {
         open.put(session.clientId(), session);
     }
 
-    void remove(Session session, SessionReport last) {
+    void remove(Connection session, SessionReport last) {
         synchronized (closed) {
             open.remove(session.clientId());
             closedTraffic.merge(last.account(), AccountTraffic.of(last), AccountTraffic::plus);
@@ -41,13 +41,27 @@ public final class SessionRegistry {
         }
     }
 
-    public Collection<Session> sessions() {
+    /// The connections of all protocols.
+    public Collection<Connection> connections() {
         return open.values();
     }
 
-    /// The session of that connection, or null.
-    public @Nullable Session session(long clientId) {
+    /// Null if there is none with this number.
+    public @Nullable Connection connection(long clientId) {
         return open.get(clientId);
+    }
+
+    /// The NATS connections.
+    public Collection<Session> sessions() {
+        return open.values().stream()
+                .filter(Session.class::isInstance)
+                .map(Session.class::cast)
+                .toList();
+    }
+
+    /// The NATS session of that connection, or null.
+    public @Nullable Session session(long clientId) {
+        return open.get(clientId) instanceof Session session ? session : null;
     }
 
     /// The last 10,000 connections that ended, oldest first.
@@ -60,12 +74,12 @@ public final class SessionRegistry {
     /// By account name; an account that never had a connection is absent.
     public Map<String, AccountTraffic> trafficByAccount() {
         Map<String, AccountTraffic> traffic;
-        List<Session> sessions;
+        List<Connection> sessions;
         synchronized (closed) {
             traffic = new HashMap<>(closedTraffic);
             sessions = List.copyOf(open.values());
         }
-        for (Session session : sessions) {
+        for (Connection session : sessions) {
             SessionReport report = session.report();
             traffic.merge(report.account(), AccountTraffic.of(report), AccountTraffic::plus);
         }

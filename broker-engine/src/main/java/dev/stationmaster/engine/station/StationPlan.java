@@ -10,6 +10,7 @@ import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamConfig.Discard;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.stream.StreamConfig.Storage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,15 +33,24 @@ public final class StationPlan {
 
     /// One stream for each partition, in order.
     public static List<StreamConfig> streams(String name, StationRef.Settings settings) {
+        return streams(name, settings, Duration.ZERO, -1);
+    }
+
+    /// The same with limits that apply if the station is ack-based.
+    ///
+    /// @param ageMax zero for none
+    /// @param messagesMax for each partition, -1 for none
+    public static List<StreamConfig> streams(
+            String name, StationRef.Settings settings, Duration ageMax, long messagesMax) {
         List<StreamConfig> streams = new ArrayList<>();
         String internal = PartitionNames.internal(name);
         for (int partition = 1; partition <= settings.partitionCount(); partition++) {
-            streams.add(stream(PartitionNames.stream(internal, partition), settings));
+            streams.add(stream(PartitionNames.stream(internal, partition), settings, ageMax, messagesMax));
         }
         return streams;
     }
 
-    private static StreamConfig stream(String name, StationRef.Settings settings) {
+    private static StreamConfig stream(String name, StationRef.Settings settings, Duration ageMax, long messagesMax) {
         String retention = settings.retentionType();
         long value = settings.retentionValue();
         boolean ackBased = retention.equals("ack_based");
@@ -50,9 +60,9 @@ public final class StationPlan {
                 List.of(name + ".>"),
                 ackBased ? Retention.INTEREST : Retention.LIMITS,
                 -1,
-                retention.equals("messages") ? value : -1,
+                retention.equals("messages") ? value : messagesMax,
                 retention.equals("bytes") ? value : -1,
-                retention.equals("message_age_sec") ? value * SECOND : 0,
+                retention.equals("message_age_sec") ? value * SECOND : ageMax.toNanos(),
                 -1,
                 -1,
                 Discard.OLD,

@@ -94,6 +94,19 @@ public final class ClientRoster implements ClientPresence, AutoCloseable {
         enqueue("producer " + name, all -> all.producers().remove(station, name, connection));
     }
 
+    void removeConsumer(String station, String name, String connection) {
+        enqueue("consumer " + name, all -> all.consumers().remove(station, name, connection));
+    }
+
+    void removeGroup(String station, String group) {
+        enqueue("group " + group, all -> {
+            all.consumers().ofGroup(station, group).stream()
+                    .map(ConsumerMember::client)
+                    .forEach(client -> all.consumers().remove(station, client.name(), client.connectionId()));
+            all.deadLetters().removeGroup(station, group);
+        });
+    }
+
     void removeStation(String station) {
         enqueue("station " + station, all -> all.removeStation(station));
     }

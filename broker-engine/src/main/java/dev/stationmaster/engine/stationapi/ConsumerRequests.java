@@ -160,7 +160,8 @@ final class ConsumerRequests {
                 keepsLimits,
                 member.startSequence(),
                 member.lastMessages(),
-                () -> tell(from, "group-create", "Created", member.group(), station));
+                () -> tell(from, "group-create", "Created", member.group(), station),
+                (_, _) -> {});
         onMemberChange.accept(member);
         // First the row: who ends the group meanwhile, on another node, must find it there.
         roster.add(member);
@@ -238,6 +239,11 @@ final class ConsumerRequests {
         GroupDurables.Ending ending = durables.beginEnd(station, PartitionNames.internal(group));
         if (!ending.problem().isEmpty() || hasMembers(station.name(), group)) {
             return ending.problem();
+        }
+        if (durables.find(station, ending.group())
+                .filter(ConsumerConfig::isKept)
+                .isPresent()) {
+            return "";
         }
         return switch (durables.end(ending)) {
             case GroupDurables.End.Gone _ -> {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -55,6 +56,7 @@ final class GroupDurables {
     /// @param group internal name
     /// @param last -1: not asked
     /// @param keepsLimits whether ack wait and deliveries apply only where the durable is new
+    /// @param adjust changes the durable of a partition, new or not
     /// @param onMade runs when the group is new; must not block
     record Wish(
             String group,
@@ -63,7 +65,8 @@ final class GroupDurables {
             boolean keepsLimits,
             long start,
             long last,
-            Runnable onMade) {}
+            Runnable onMade,
+            BiConsumer<ConsumerDraft, StreamRef> adjust) {}
 
     /// The group's durable on the first partition; empty when there is none or its leader does not respond.
     Optional<ConsumerConfig> find(StationRef station, String group) {
@@ -102,7 +105,9 @@ final class GroupDurables {
                         ConsumerConfig config = wish.keepsLimits()
                                 ? config(info)
                                 : StationPlan.withLimits(config(info), wish.ackMillis(), wish.deliveries());
-                        return declare(partition, config, mark, "update");
+                        ConsumerDraft draft = new ConsumerDraft(config);
+                        wish.adjust().accept(draft, partition);
+                        return declare(partition, draft.build(), mark, "update");
                     }
                     return error == CONSUMER_NOT_FOUND
                             ? create(station, partition, wish, mark)
@@ -117,11 +122,11 @@ final class GroupDurables {
                 });
     }
 
-    private CompletableFuture<RequestBody> info(StreamRef partition, String group) {
+    CompletableFuture<RequestBody> info(StreamRef partition, String group) {
         return call(partition, "CONSUMER.INFO." + partition.name() + "." + group, "");
     }
 
-    private static ConsumerConfig config(RequestBody info) {
+    static ConsumerConfig config(RequestBody info) {
         @Nullable RequestBody json = info.object("config");
         if (json == null) {
             throw new ApiRefusal(JetStreamErrors.CONSUMER_NOT_FOUND);
@@ -138,6 +143,7 @@ final class GroupDurables {
         return lastSequence
                 .thenCompose(last -> {
                     StationPlan.startAt(draft, wish.start(), wish.last(), last);
+                    wish.adjust().accept(draft, partition);
                     return declare(partition, draft.build(), mark, "create");
                 })
                 .thenApply(answer -> {
@@ -191,7 +197,7 @@ final class GroupDurables {
                 .thenApply(answer -> isGone(errorCode(answer)) ? "" : problem(answer));
     }
 
-    private static boolean isGone(int error) {
+    static boolean isGone(int error) {
         return error == CONSUMER_NOT_FOUND || error == STREAM_NOT_FOUND || error == CONSUMER_DOES_NOT_EXIST;
     }
 
@@ -239,7 +245,7 @@ final class GroupDurables {
         };
     }
 
-    private CompletableFuture<RequestBody> call(StreamRef partition, String call, String body) {
+    CompletableFuture<RequestBody> call(StreamRef partition, String call, String body) {
         return inquiries
                 .askAgain(partition.group(), "$JS.API." + call, body.getBytes(StandardCharsets.UTF_8), PATIENCE)
                 .thenApply(RequestBody::parse);
@@ -264,12 +270,12 @@ final class GroupDurables {
         }
     }
 
-    private static int errorCode(RequestBody answer) {
+    static int errorCode(RequestBody answer) {
         @Nullable RequestBody error = answer.object("error");
         return error == null ? 0 : error.count("err_code", -1);
     }
 
-    private static String problem(RequestBody answer) {
+    static String problem(RequestBody answer) {
         @Nullable RequestBody error = answer.object("error");
         return error == null ? "" : error.string("description") + " (" + error.count("err_code", 0) + ")";
     }

@@ -14,7 +14,9 @@ import dev.stationmaster.engine.meta.SchemaRef;
 import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.station.StationPlan;
+import dev.stationmaster.engine.stream.StreamConfig;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -54,6 +56,11 @@ final class Stations {
 
     /// Creates a station, and its dead-letter station where that is missing.
     Problem create(String name, StationRef.Settings settings, String user, ClientIdentity from) {
+        return create(name, settings, StationPlan.streams(name, settings), user, from);
+    }
+
+    Problem create(
+            String name, StationRef.Settings settings, List<StreamConfig> streams, String user, ClientIdentity from) {
         String dls = settings.dlsStation();
         if (!dls.isEmpty() && find(dls) == null) {
             Problem problem = createAutomatically(dls, user, from);
@@ -61,8 +68,8 @@ final class Stations {
                 return problem;
             }
         }
-        Result<StationRef> result = meta.createStation(name, settings, StationPlan.streams(name, settings), user)
-                .join();
+        Result<StationRef> result =
+                meta.createStation(name, settings, streams, user).join();
         return switch (result) {
             case Result.Done<StationRef> _ -> {
                 changes.tellOfStation(from, "station-create", name, "Created station " + name);
@@ -100,7 +107,7 @@ final class Stations {
 
     /// The node that leads the names knows of a station first; a name is also taken before its streams are made.
     /// The next request comes to this node.
-    private void awaitShown(String name) {
+    void awaitShown(String name) {
         long end = System.nanoTime() + SHOWN_NANOS;
         try {
             while (find(name) == null && System.nanoTime() - end < 0) {

@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,13 @@ class WebSocketUpgradeTest {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
         WebSocketUpgrade.install(
-                channel, null, () -> null, (origin, host) -> true, new WebSocketOptions(false, ""), strangers);
+                channel,
+                null,
+                () -> null,
+                (origin, host) -> true,
+                new WebSocketOptions(false, ""),
+                strangers,
+                Optional.empty());
         channel.writeInbound(Unpooled.copiedBuffer("GET / HTTP/1.1\r\nHost: x\r\n", StandardCharsets.US_ASCII));
         return channel;
     }

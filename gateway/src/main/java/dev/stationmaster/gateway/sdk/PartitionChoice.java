@@ -1,7 +1,7 @@
 package dev.stationmaster.gateway.sdk;
 
+import dev.stationmaster.engine.contract.Murmur3;
 import dev.stationmaster.gateway.Refusal;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -26,9 +26,7 @@ public sealed interface PartitionChoice {
         }
         return switch (this) {
             case RoundRobin _ -> partitions.get(Math.floorMod(turn.getAndIncrement(), partitions.size()));
-            case Key(String key) ->
-                partitions.get((int) (Integer.toUnsignedLong(Murmur3.hash(key.getBytes(StandardCharsets.UTF_8), 31))
-                        % partitions.size()));
+            case Key(String key) -> partitions.get(Murmur3.partitionIndex(key, partitions.size()));
             case Chosen(int partition) -> {
                 if (!partitions.contains(partition)) {
                     throw Refusal.invalid("partition " + partition + " does not exist (the station has partitions "

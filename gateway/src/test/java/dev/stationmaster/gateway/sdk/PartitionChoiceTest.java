@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.engine.contract.Murmur3;
 import dev.stationmaster.gateway.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,13 +1,22 @@
-package dev.stationmaster.gateway.sdk;
+package dev.stationmaster.engine.contract;
+
+import java.nio.charset.StandardCharsets;
 
 /// Murmur3, x86 variant of 32 bits (Austin Appleby, public domain).
-final class Murmur3 {
+public final class Murmur3 {
     private static final int C1 = 0xcc9e2d51;
     private static final int C2 = 0x1b873593;
 
     private Murmur3() {}
 
-    static int hash(byte[] data, int seed) {
+    /// The partition of a key, from 0, as the SDKs choose it: the hash of its UTF-8 bytes with seed 31.
+    public static int partitionIndex(String key, int partitions) {
+        return partitions == 1
+                ? 0
+                : Integer.remainderUnsigned(hash(key.getBytes(StandardCharsets.UTF_8), 31), partitions);
+    }
+
+    public static int hash(byte[] data, int seed) {
         int hash = seed;
         int blocks = data.length / 4;
         for (int i = 0; i < blocks; i++) {

@@ -1,0 +1,16 @@
+package dev.stationmaster.engine.session;
+
+/// A client's connection of any protocol, as limits, revocation, shutdown and monitoring see it. Thread-safe.
+public interface Connection {
+    long clientId();
+
+    SessionReport report();
+
+    /// Closes the connection with the protocol's own notice.
+    ///
+    /// @param error for the client; `""` for none
+    void end(ClosedReason reason, String error);
+
+    /// Closes the connection if its user was changed or removed.
+    void recheck();
+}

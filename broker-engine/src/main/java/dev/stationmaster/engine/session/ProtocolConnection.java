@@ -1,0 +1,229 @@
+package dev.stationmaster.engine.session;
+
+import dev.stationmaster.engine.auth.Credentials;
+import dev.stationmaster.engine.auth.SubjectSpace;
+import dev.stationmaster.engine.auth.Verdict;
+import dev.stationmaster.engine.message.ClientIdentity;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What MQTT, AMQP and gRPC connections have in common: the connection limit, login, revocation, counters and the
+/// row in `/connz`. Thread-safe.
+public final class ProtocolConnection implements Connection {
+    private static final Logger LOG = LoggerFactory.getLogger(ProtocolConnection.class);
+
+    private final SessionServices services;
+    private final String protocol;
+    private final @Nullable SocketAddress peer;
+    private final Executor executor;
+    private final Handler handler;
+    private final ProtocolMeters meters;
+    private final long clientId;
+    private final Instant start;
+    private final long startNanos;
+    private final AtomicBoolean open = new AtomicBoolean();
+    private final AtomicLong inMessages = new AtomicLong();
+    private final AtomicLong inBytes = new AtomicLong();
+    private final AtomicLong outMessages = new AtomicLong();
+    private final AtomicLong outBytes = new AtomicLong();
+
+    // Written by the connection's executor, read by reports.
+    private volatile Verdict.@Nullable Granted granted;
+    private volatile String name = "";
+    private volatile String version = "";
+    private volatile long lastInboundNanos;
+    private volatile Optional<SessionReport.TlsDetails> tls = Optional.empty();
+    private volatile List<SessionReport.Subscribed> subscriptions = List.of();
+
+    /// The protocol's side of the connection.
+    public interface Handler {
+        /// Closes the connection with the protocol's own notice. Called on the connection's executor.
+        ///
+        /// @param error for the client; may be `""`
+        void close(ClosedReason reason, String error);
+
+        /// Bytes that wait to be written to the client. Called on any thread.
+        default long pendingBytes() {
+            return 0;
+        }
+    }
+
+    public ProtocolConnection(
+            SessionServices services,
+            ProtocolMeters meters,
+            @Nullable SocketAddress peer,
+            Executor executor,
+            Handler handler) {
+        this.services = services;
+        this.meters = meters;
+        this.protocol = meters.protocol();
+        this.peer = peer;
+        this.executor = executor;
+        this.handler = handler;
+        this.clientId = services.registry().nextId();
+        this.start = services.clock().now();
+        this.startNanos = services.ticker().nanos();
+        this.lastInboundNanos = startNanos;
+    }
+
+    /// Registers the connection; [#onClosed] must follow in any case.
+    ///
+    /// @return false if the node has too many connections
+    public boolean onOpened() {
+        open.set(true);
+        services.registry().add(this);
+        meters.onOpened();
+        return services.counters().connected() <= services.limits().connectionsMax();
+    }
+
+    /// Only the first call counts.
+    public void onClosed(ClosedReason reason) {
+        if (open.compareAndSet(true, false)) {
+            services.counters().disconnected();
+            meters.onClosed();
+            services.registry().remove(this, report(services.clock().now(), reason.text()));
+        }
+    }
+
+    /// Sets what the connections list shows.
+    ///
+    /// @param clientName the client's own name, such as an MQTT client ID
+    /// @param protocolVersion such as `3.1.1`
+    public void describe(String clientName, String protocolVersion) {
+        name = clientName;
+        version = protocolVersion;
+    }
+
+    public void onTls(SSLSession session) {
+        tls = Optional.of(SessionReport.TlsDetails.of(session));
+    }
+
+    public void setSubscriptions(List<SessionReport.Subscribed> current) {
+        subscriptions = List.copyOf(current);
+    }
+
+    /// Checks a user's password. Completes on the connection's executor, with nothing if the login is refused.
+    public CompletableFuture<Optional<ClientIdentity>> login(String user, String password) {
+        CompletableFuture<Verdict> verdict = new CompletableFuture<>();
+        services.authenticator().authenticate(new Credentials(user, password, "", "").from(peer), verdict::complete);
+        return verdict.thenApplyAsync(this::onVerdict, executor);
+    }
+
+    /// Logs in as a user that the node's configuration names for clients without credentials.
+    public Optional<ClientIdentity> loginWithoutPassword(String user) {
+        return onVerdict(services.authenticator().impersonate(user));
+    }
+
+    private Optional<ClientIdentity> onVerdict(Verdict verdict) {
+        // The gateway's login and feed tickets are for NATS only.
+        if (verdict instanceof Verdict.Granted user
+                && !user.internal()
+                && user.space().isAlone()) {
+            granted = user;
+            // The users may have changed while the password was checked.
+            if (services.authenticator().stillGrants(user)) {
+                String connectionName = UUID.randomUUID() + "::" + user.user();
+                return Optional.of(new ClientIdentity(
+                        clientId, services.node(), user.user(), connectionName, protocol, true, false, address()));
+            }
+        }
+        String reason = verdict instanceof Verdict.Denied(String why) ? why : "the user may not use " + protocol;
+        LOG.info("[client {}] {} authentication failed from {}: {}", clientId, protocol, address(), reason);
+        countRefusal(ProtocolMeters.Refusal.LOGIN);
+        return Optional.empty();
+    }
+
+    /// Counts a published message; bytes are headers plus payload.
+    public void onMessageReceived(int bytes) {
+        inMessages.incrementAndGet();
+        inBytes.addAndGet(bytes);
+        services.counters().received(1, bytes);
+        meters.onReceived();
+    }
+
+    public void onMessageSent(int bytes) {
+        outMessages.incrementAndGet();
+        outBytes.addAndGet(bytes);
+        services.counters().sent(1, bytes);
+        meters.onSent();
+    }
+
+    /// Call for each read from the socket.
+    public void onActivity() {
+        lastInboundNanos = services.ticker().nanos();
+    }
+
+    public void countRefusal(ProtocolMeters.Refusal reason) {
+        meters.onRefused(reason);
+    }
+
+    @Override
+    public long clientId() {
+        return clientId;
+    }
+
+    @Override
+    public void end(ClosedReason reason, String error) {
+        executor.execute(() -> handler.close(reason, error));
+    }
+
+    @Override
+    public void recheck() {
+        Verdict.Granted user = granted;
+        if (user != null && !services.authenticator().stillGrants(user)) {
+            end(ClosedReason.AUTHENTICATION_REVOKED, "user " + user.user() + " was changed or removed");
+        }
+    }
+
+    @Override
+    public SessionReport report() {
+        return report(Instant.EPOCH, "");
+    }
+
+    private SessionReport report(Instant stop, String closedReason) {
+        Verdict.Granted user = granted;
+        List<SessionReport.Subscribed> subscribed = subscriptions;
+        return new SessionReport(
+                clientId,
+                protocol,
+                address(),
+                peer instanceof InetSocketAddress internet ? internet.getPort() : 0,
+                start,
+                start.plusNanos(lastInboundNanos - startNanos),
+                stop,
+                closedReason,
+                0,
+                handler.pendingBytes(),
+                inMessages.get(),
+                inBytes.get(),
+                outMessages.get(),
+                outBytes.get(),
+                name,
+                protocol,
+                version,
+                user == null ? "" : user.user(),
+                SubjectSpace.ALONE.account(),
+                0,
+                subscribed.size(),
+                tls,
+                subscribed);
+    }
+
+    private String address() {
+        return peer instanceof InetSocketAddress internet && internet.getAddress() != null
+                ? internet.getAddress().getHostAddress()
+                : "";
+    }
+}

@@ -1,0 +1,84 @@
+package dev.stationmaster.engine.stationclient;
+
+import dev.stationmaster.engine.jsapi.AckSubject;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// A message that a [Member] holds until one of its methods settles it; later calls do nothing. It does not retain
+/// the payload. Confined to the client's executor.
+public final class Delivery {
+    private final Member member;
+    private final int partition;
+    private final long sequence;
+    private final int count;
+
+    /// Changes if a new leader delivers the message again while it is held. `""` for a resent dead letter.
+    String ackSubject;
+
+    /// Only a resent dead letter, which is in no stream.
+    final @Nullable StationMessage resent;
+
+    long renewedNanos;
+
+    Delivery(Member member, StationMessage message, String ackSubject, int count) {
+        this.member = member;
+        this.partition = message.partition();
+        this.sequence = message.sequence();
+        this.count = count;
+        this.ackSubject = ackSubject;
+        this.resent = ackSubject.isEmpty() ? message : null;
+        this.renewedNanos = System.nanoTime();
+    }
+
+    /// 1 for the first delivery to the group.
+    public int count() {
+        return count;
+    }
+
+    /// Whether the group will not get the message again after a [#retry].
+    public boolean isLast() {
+        return resent != null || count == member.deliveriesMax();
+    }
+
+    /// How many of the partition's messages were still undelivered.
+    public long remaining() {
+        return ackSubject.isEmpty() ? 0 : AckSubject.pendingOf(ackSubject);
+    }
+
+    int partition() {
+        return partition;
+    }
+
+    long sequence() {
+        return sequence;
+    }
+
+    /// The ack is lost if the leader fails before recording it; the message is then delivered again.
+    public void ack() {
+        member.settle(this, Settlement.ACK, "");
+    }
+
+    /// Has it delivered again, or after its last delivery made a dead letter. A resent dead letter stays one.
+    public void retry() {
+        member.settle(this, Settlement.RETRY, "");
+    }
+
+    /// Makes it a dead letter, if the station keeps those.
+    public void giveUp(String reason) {
+        member.settle(this, Settlement.GIVE_UP, reason);
+    }
+
+    /// Settles it, and completes when a quorum has recorded that. Fails with `UNAVAILABLE` if no leader confirms it.
+    /// For a resent dead letter it completes at once.
+    ///
+    /// @param reason for [Settlement#GIVE_UP]
+    public CompletableFuture<Void> settleConfirmed(Settlement settlement, String reason) {
+        return member.settleConfirmed(this, settlement, reason);
+    }
+
+    /// Reads the message again; empty if it has left the station.
+    public CompletableFuture<Optional<StationMessage>> reread() {
+        return resent == null ? member.reread(this) : CompletableFuture.completedFuture(Optional.of(resent));
+    }
+}

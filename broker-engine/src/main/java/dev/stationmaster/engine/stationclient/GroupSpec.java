@@ -1,0 +1,52 @@
+package dev.stationmaster.engine.stationclient;
+
+import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.jsapi.ConsumerDraft;
+import dev.stationmaster.engine.meta.StreamRef;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The settings of a consumer group. Only `filters` and `isKept` change a group that exists.
+///
+/// @param filters empty for the whole station, like a group of the SDKs; only for kept groups
+/// @param startsAtEnd whether a new group skips the stored messages
+/// @param ackWait how long a message stays with a member whose node is lost
+/// @param deliveriesMax after which a message becomes a dead letter; -1 for no limit
+/// @param isKept whether it stays when the last member of a Memphis SDK leaves
+public record GroupSpec(
+        String name,
+        List<KeyFilter> filters,
+        boolean startsAtEnd,
+        Duration ackWait,
+        int deliveriesMax,
+        boolean isKept) {
+    public GroupSpec {
+        filters = List.copyOf(filters);
+        if (!filters.isEmpty() && !isKept) {
+            throw new IllegalArgumentException("Group " + name + " has filters, so it must be kept");
+        }
+    }
+
+    /// With the SDKs' defaults: from the first message, 30 s, 10 deliveries.
+    public static GroupSpec of(String name) {
+        return new GroupSpec(name, List.of(), false, Duration.ofSeconds(30), 10, false);
+    }
+
+    /// @param draft a new one has no `maxWaiting` yet
+    void applyTo(ConsumerDraft draft, StreamRef partition, String protocol) {
+        if (draft.maxWaiting == 0) {
+            draft.maxDeliver = deliveriesMax;
+        }
+        if (!filters.isEmpty()) {
+            draft.filters = KeyFilter.subjects(filters, partition);
+            draft.singleFilter = false;
+        }
+        if (isKept) {
+            Map<String, String> metadata = new HashMap<>(draft.metadata);
+            metadata.putIfAbsent(ConsumerConfig.KEPT, protocol);
+            draft.metadata = metadata;
+        }
+    }
+}

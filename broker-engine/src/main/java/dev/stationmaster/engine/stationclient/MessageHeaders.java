@@ -1,0 +1,76 @@
+package dev.stationmaster.engine.stationclient;
+
+import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.HeaderBlock.Header;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/// The headers in which a [Publication] is stored.
+public final class MessageHeaders {
+    /// The limit for all headers of a message as they are stored.
+    public static final int BYTES_MAX = 64 * 1024;
+
+    static final String PRODUCER = "$memphis_producedBy";
+    static final String CONNECTION = "$memphis_connectionId";
+    static final String KEY = "sm-key";
+    /// Marks a topic key that the subject does not hold.
+    static final String TOPIC = "sm-topic";
+
+    static final String EXPIRES = "sm-expires";
+    static final String MESSAGE_ID = "msg-id";
+    static final String PROPERTIES_PREFIX = "sm-";
+
+    private static final List<String> RESERVED = List.of("nats-", "$memphis", "sm-");
+
+    private MessageHeaders() {}
+
+    /// Whether a client's property can be a header and come back unchanged.
+    public static boolean isAllowed(String name, String value) {
+        return !name.isEmpty()
+                && !isReserved(name)
+                && name.chars().allMatch(c -> c > ' ' && c < 0x7f && c != ':')
+                && value.chars().allMatch(c -> c >= ' ' && c != 0x7f)
+                && !value.startsWith(" ")
+                && !value.endsWith(" ");
+    }
+
+    static boolean isReserved(String name) {
+        for (String prefix : RESERVED) {
+            if (name.regionMatches(true, 0, prefix, 0, prefix.length())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// @param marksTopic whether the topic key is missing from the subject
+    static byte[] encode(Publication publication, ClientIdentity from, String producer, boolean marksTopic) {
+        List<Header> headers = new ArrayList<>(publication.headers().size() + 4);
+        headers.add(new Header(PRODUCER, producer));
+        headers.add(new Header(CONNECTION, from.connectionId()));
+        publication.key().ifPresent(key -> headers.add(new Header(KEY, TopicKeys.toHeader(key))));
+        if (marksTopic) {
+            headers.add(new Header(TOPIC, "true"));
+        }
+        boolean hasId = !publication.messageId().isEmpty();
+        if (hasId) {
+            headers.add(new Header(MESSAGE_ID, TopicKeys.toHeader(publication.messageId())));
+        }
+        if (publication.expiresAtMillis() != 0) {
+            headers.add(new Header(EXPIRES, Long.toString(publication.expiresAtMillis())));
+        }
+        if (publication.properties().length > 0) {
+            String encoded = Base64.getEncoder().encodeToString(publication.properties());
+            headers.add(new Header(PROPERTIES_PREFIX + from.lang(), encoded));
+        }
+        for (Header header : publication.headers()) {
+            if (isAllowed(header.name(), header.value())
+                    && !(hasId && header.name().equalsIgnoreCase(MESSAGE_ID))) {
+                headers.add(header);
+            }
+        }
+        return HeaderBlock.of(headers);
+    }
+}

@@ -1,0 +1,258 @@
+package dev.stationmaster.engine.stationclient;
+
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.error.JetStreamError;
+import dev.stationmaster.engine.jsapi.ReadPage;
+import dev.stationmaster.engine.jsapi.ReadRequest;
+import dev.stationmaster.engine.jsapi.RequestBody;
+import dev.stationmaster.engine.jsapi.StreamConfigJson;
+import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.meta.MetaClient.Result;
+import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.partition.StoredMessage;
+import dev.stationmaster.engine.replication.Outcome;
+import dev.stationmaster.engine.stationclient.StationException.Kind;
+import dev.stationmaster.engine.stream.StreamConfig;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The last value of each key, replicated in the internal stream `$SM_<name>`, which the first write creates. A key
+/// is any text; `/` separates the levels that filters match. A deleted key leaves an empty message for a while, so
+/// that a [RecordView] sees it go.
+///
+/// Thread-safe. Futures fail with a [StationException] and complete on any thread, which must not be blocked. Writes
+/// from one thread are applied in order once the stream exists.
+public final class RecordTable {
+    /// As expected revision: whatever is there.
+    public static final long ANY = -1;
+
+    /// As expected revision: the key has no value.
+    public static final long ABSENT = 0;
+
+    static final Duration TOMBSTONE_TTL = Duration.ofMinutes(10);
+    static final int PAGE_BYTES = 128 * 1024;
+    private static final int SHOWN_ATTEMPTS = 1000;
+
+    private final StationServices services;
+    private final StationBackend backend;
+    private final String streamName;
+    private final String prefix;
+
+    // Guarded by `this`.
+    private @Nullable CompletableFuture<StreamRef> creation;
+    private @Nullable RecordView view;
+
+    /// Some of the records that match a filter.
+    ///
+    /// @param through pass it to get the next page
+    public record Page(List<StoredRecord> records, long through, boolean isLast) {}
+
+    RecordTable(StationServices services, StationBackend backend, String name) {
+        this.services = services;
+        this.backend = backend;
+        this.streamName = StationsReply.INTERNAL_STREAM + name;
+        this.prefix = "$SM.RECORDS." + name;
+    }
+
+    /// Whether anything was ever written, as far as this node knows.
+    public boolean exists() {
+        return stream() != null;
+    }
+
+    /// Asks the leader.
+    public CompletableFuture<Optional<StoredRecord>> get(String key) {
+        return newest(key).thenApply(newest -> newest.filter(record -> record.value().length > 0));
+    }
+
+    private CompletableFuture<Optional<StoredRecord>> newest(String key) {
+        StreamRef stream = stream();
+        return stream == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : services.reader()
+                        .read(stream.id(), new ReadRequest(ReadRequest.LAST, List.of(subjectOf(key)), 1, 0))
+                        .thenApply(page -> page.messages().stream().findFirst().map(this::recordOf));
+    }
+
+    /// The records after a revision whose keys match a filter with MQTT's wildcards, by ascending revision.
+    public CompletableFuture<Page> page(String filter, long afterRevision) {
+        StreamRef stream = stream();
+        if (stream == null) {
+            return CompletableFuture.completedFuture(new Page(List.of(), afterRevision, true));
+        }
+        List<String> patterns = TopicKeys.patterns(prefix, filter);
+        return services.reader()
+                .read(stream.id(), new ReadRequest(afterRevision + 1, patterns, PAGE_BYTES, 0))
+                .thenApply(page -> new Page(
+                        recordsOf(page).stream()
+                                .filter(record -> record.value().length > 0)
+                                .toList(),
+                        page.through(),
+                        page.through() >= page.last()));
+    }
+
+    /// How many keys there are, including those deleted in the last ten minutes.
+    public CompletableFuture<Long> count() {
+        StreamRef stream = stream();
+        if (stream == null) {
+            return CompletableFuture.completedFuture(0L);
+        }
+        return backend.inquiries()
+                .askAgain(stream.group(), "$JS.API.STREAM.INFO." + streamName, new byte[0], Duration.ofSeconds(10))
+                .handle((response, failure) -> {
+                    RequestBody state =
+                            failure == null ? RequestBody.parse(response).object("state") : null;
+                    if (state == null) {
+                        throw new StationException(
+                                Kind.UNAVAILABLE, "the leader of " + streamName + " did not respond");
+                    }
+                    return state.number("messages", 0);
+                });
+    }
+
+    /// Fails with `CONFLICT` if the key's revision is not the expected one.
+    ///
+    /// @param value not empty
+    /// @param ttl after which the record disappears without a view noticing; zero for never
+    /// @return the new revision
+    public CompletableFuture<Long> put(String key, byte[] value, long expectedRevision, Duration ttl) {
+        if (value.length == 0) {
+            throw new IllegalArgumentException("The value of record " + key + " is empty");
+        }
+        return write(key, value, expectedRevision, ttl);
+    }
+
+    public CompletableFuture<Long> put(String key, byte[] value, long expectedRevision) {
+        return put(key, value, expectedRevision, Duration.ZERO);
+    }
+
+    /// Fails like [#put].
+    ///
+    /// @return the revision of the deletion
+    public CompletableFuture<Long> delete(String key, long expectedRevision) {
+        return exists() || expectedRevision > 0
+                ? write(key, new byte[0], expectedRevision, TOMBSTONE_TTL)
+                : CompletableFuture.completedFuture(0L);
+    }
+
+    private CompletableFuture<Long> write(String key, byte[] value, long expected, Duration ttl) {
+        CompletableFuture<Long> written = withStream(stream -> append(stream, key, value, expected, ttl));
+        if (expected != ABSENT) {
+            return written;
+        }
+        return written.exceptionallyCompose(failure ->
+                StationException.of(failure).kind() != Kind.CONFLICT
+                        ? CompletableFuture.failedFuture(failure)
+                        : newest(key)
+                                .thenCompose(newest ->
+                                        newest.isPresent() && newest.get().value().length > 0
+                                                ? CompletableFuture.failedFuture(failure)
+                                                : withStream(stream -> append(
+                                                        stream,
+                                                        key,
+                                                        value,
+                                                        newest.map(StoredRecord::revision)
+                                                                .orElse(0L),
+                                                        ttl))));
+    }
+
+    private CompletableFuture<Long> append(StreamRef stream, String key, byte[] value, long expected, Duration ttl) {
+        List<Header> headers = new ArrayList<>(2);
+        if (expected != ANY) {
+            headers.add(new Header("Nats-Expected-Last-Subject-Sequence", Long.toString(expected)));
+        }
+        if (!ttl.isZero()) {
+            headers.add(new Header("Nats-TTL", Math.max(1, Math.ceilDiv(ttl.toMillis(), 1000)) + "s"));
+        }
+        CompletableFuture<Long> revision = new CompletableFuture<>();
+        Message message = new Message(subjectOf(key), "", HeaderBlock.of(headers), value);
+        backend.ingest().append(stream, message, ClientIdentity.ofNode(backend.node()), outcome -> {
+            switch (outcome) {
+                case Outcome.Stored(long sequence) -> revision.complete(sequence);
+                case Outcome.Refused(JetStreamError error) ->
+                    revision.completeExceptionally(new StationException(
+                            PublishPipeline.kindOf(error), streamName + ": " + error.description()));
+                case Outcome.Unknown _, Outcome.Duplicate _, Outcome.Done _ ->
+                    revision.completeExceptionally(
+                            new StationException(Kind.UNAVAILABLE, "the leader of " + streamName + " did not respond"));
+            }
+        });
+        return revision;
+    }
+
+    private <T> CompletableFuture<T> withStream(Function<StreamRef, CompletableFuture<T>> action) {
+        StreamRef stream = stream();
+        return stream == null ? create().thenCompose(action) : action.apply(stream);
+    }
+
+    /// Creates the stream unless it exists. Call it before writes whose order matters.
+    public synchronized CompletableFuture<StreamRef> create() {
+        StreamRef stream = stream();
+        if (stream != null) {
+            return CompletableFuture.completedFuture(stream);
+        }
+        if (creation == null || creation.isDone()) {
+            creation = backend.meta().createStream(config()).thenCompose(result -> awaitShown(result, SHOWN_ATTEMPTS));
+        }
+        return creation;
+    }
+
+    /// Another node may have created it at the same moment.
+    private CompletableFuture<StreamRef> awaitShown(Result<StreamRef> result, int attempts) {
+        StreamRef stream = stream();
+        if (stream != null) {
+            return CompletableFuture.completedFuture(stream);
+        }
+        if (attempts == 0) {
+            String reason = result instanceof Result.Failed<?>(JetStreamError error) ? error.description() : "timeout";
+            return CompletableFuture.failedFuture(
+                    new StationException(Kind.UNAVAILABLE, "failed to create stream " + streamName + ": " + reason));
+        }
+        return CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS))
+                .thenCompose(_ -> awaitShown(result, attempts - 1));
+    }
+
+    private StreamConfig config() {
+        String json = """
+                {"name":"%s","subjects":["%s.>"],"max_msgs_per_subject":1,"allow_msg_ttl":true,"num_replicas":%d,
+                 "description":"State of the brokers' protocol servers; do not edit"}""".formatted(streamName, prefix, backend.replicasMax());
+        return StreamConfigJson.read(RequestBody.parse(json.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /// This node's copy of the whole table, which the first call starts to load. Only for small tables.
+    public synchronized RecordView view() {
+        if (view == null) {
+            view = new RecordView(services, backend, this, streamName);
+            view.start();
+        }
+        return view;
+    }
+
+    @Nullable
+    StreamRef stream() {
+        return backend.directory().stream(streamName);
+    }
+
+    /// Deletions have an empty value.
+    List<StoredRecord> recordsOf(ReadPage page) {
+        return page.messages().stream().map(this::recordOf).toList();
+    }
+
+    private StoredRecord recordOf(StoredMessage message) {
+        String key = TopicKeys.fromTokens(message.subject().substring(prefix.length() + 1));
+        return new StoredRecord(key, message.sequence(), message.payload());
+    }
+
+    private String subjectOf(String key) {
+        return prefix + "." + TopicKeys.toTokens(key);
+    }
+}

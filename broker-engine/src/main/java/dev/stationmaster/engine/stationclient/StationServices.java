@@ -1,0 +1,196 @@
+package dev.stationmaster.engine.stationclient;
+
+import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.meta.StationRef;
+import dev.stationmaster.engine.meta.StreamRef;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// What the [StationClient]s of one node share. It has one thread, for listeners, record views and work without a
+/// connection. Thread-safe.
+public final class StationServices implements AutoCloseable {
+    /// From this level on, every node serves watches and page reads, and counts topic keys as a group's messages.
+    public static final int FEATURE_LEVEL = 5;
+
+    private static final Duration LOST_NODE_GRACE = Duration.ofSeconds(5);
+    private static final long STATIONS_POLL_MILLIS = 100;
+    private static final long PULL_EXPIRY_MILLIS_MIN = 2_000;
+    private static final long PULL_EXPIRY_MILLIS_MAX = 20_000;
+
+    private final StationBackend backend;
+    private final StreamReader reader;
+    private final NodeLiveness liveness;
+    private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("station-clients").factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final String inboxPrefix;
+    private final AtomicLong lastInbox = new AtomicLong();
+    private final AtomicInteger pullers = new AtomicInteger();
+    private final AtomicLong listenerBytes = new AtomicLong();
+    private final Map<String, RecordTable> tables = new ConcurrentHashMap<>();
+    private final Set<Runnable> stationWatchers = ConcurrentHashMap.newKeySet();
+
+    // Confined to the thread.
+    private final Map<Long, PartitionTail> tails = new HashMap<>();
+    private long directoryVersion;
+    private List<Long> stationIds = List.of();
+
+    public StationServices(StationBackend backend) {
+        this.backend = backend;
+        this.reader = new StreamReader(backend);
+        this.liveness = new NodeLiveness(backend.router(), LOST_NODE_GRACE);
+        this.inboxPrefix =
+                "_SM.MEMBER." + Long.toString(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE), 36) + ".";
+    }
+
+    public void start() {
+        thread.scheduleWithFixedDelay(this::pollStations, 0, STATIONS_POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /// Why a login must be refused for now; `""` if it need not.
+    public String unavailableReason(String protocol) {
+        return backend.groups().features().allows(FEATURE_LEVEL)
+                ? ""
+                : backend.groups().features().refusal(protocol, FEATURE_LEVEL).description();
+    }
+
+    /// @param identity of a logged-in connection; its `lang` is the protocol
+    /// @param name shown as producer and member, in lower case and without unusual characters
+    /// @param executor a single thread, which makes all calls and runs all callbacks
+    public StationClient open(ClientIdentity identity, String name, ScheduledExecutorService executor) {
+        return new StationClient(this, backend, identity, name, executor);
+    }
+
+    /// A client without a connection, on [#scheduler].
+    ///
+    /// @param user whose rights it has; `""` for all rights
+    public StationClient openDetached(String user, String protocol, String name) {
+        String connection = UUID.randomUUID() + "::" + user;
+        return open(
+                new ClientIdentity(0, backend.node(), user, connection, protocol, true, user.isEmpty()), name, thread);
+    }
+
+    /// @param name lower case letters and `_`
+    public RecordTable table(String name) {
+        return tables.computeIfAbsent(name, _ -> new RecordTable(this, backend, name));
+    }
+
+    public NodeLiveness liveness() {
+        return liveness;
+    }
+
+    /// The services' thread. Tasks must not block.
+    public ScheduledExecutorService scheduler() {
+        return thread;
+    }
+
+    public int node() {
+        return backend.node();
+    }
+
+    /// Headers plus payload of a message.
+    public int payloadBytesMax() {
+        return backend.payloadBytesMax();
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+
+    /// Drops tasks once the executor is shut down, so that group loops and links never see that as a failure.
+    static Executor lenient(Executor executor) {
+        return task -> {
+            try {
+                executor.execute(task);
+            } catch (RejectedExecutionException _) {
+                // The node is stopping.
+            }
+        };
+    }
+
+    Executor executor() {
+        return thread;
+    }
+
+    StreamReader reader() {
+        return reader;
+    }
+
+    AtomicLong listenerBytes() {
+        return listenerBytes;
+    }
+
+    /// A unique subject prefix, with a final dot.
+    String newInbox() {
+        return inboxPrefix + Long.toString(lastInbox.incrementAndGet(), 36) + ".";
+    }
+
+    void countPullers(int change) {
+        pullers.addAndGet(change);
+    }
+
+    /// A request that a failed leader had is noticed only by its expiry. Many members wait longer, so that the node
+    /// repeats about 500 requests a second at most.
+    long pullExpiryNanos() {
+        long millis = Math.clamp(2L * pullers.get(), PULL_EXPIRY_MILLIS_MIN, PULL_EXPIRY_MILLIS_MAX);
+        return TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    Set<Runnable> stationWatchers() {
+        return stationWatchers;
+    }
+
+    private void pollStations() {
+        long version = backend.directory().version();
+        if (version != directoryVersion) {
+            directoryVersion = version;
+            List<Long> ids =
+                    backend.directory().stations().stream().map(StationRef::id).toList();
+            if (!ids.equals(stationIds)) {
+                stationIds = ids;
+                stationWatchers.forEach(Runnable::run);
+            }
+        }
+    }
+
+    /// @param last where the partition's tail begins if it is new
+    void attach(TopicListener.Cursor cursor, long last) {
+        PartitionTail tail = tails.get(cursor.partition.id());
+        if (tail == null) {
+            tail = new PartitionTail(this, cursor.partition, last);
+            tails.put(cursor.partition.id(), tail);
+            thread.execute(tail::read);
+        }
+        tail.add(cursor);
+    }
+
+    void detach(TopicListener.Cursor cursor) {
+        PartitionTail tail = tails.get(cursor.partition.id());
+        if (tail != null) {
+            tail.remove(cursor);
+        }
+    }
+
+    long tailPosition(StreamRef partition) {
+        PartitionTail tail = tails.get(partition.id());
+        return tail == null ? 0 : tail.through();
+    }
+
+    void onTailEnded(StreamRef partition) {
+        tails.remove(partition.id());
+    }
+}

@@ -1,0 +1,207 @@
+package dev.stationmaster.engine.stationclient;
+
+import dev.stationmaster.engine.jsapi.ReadPage;
+import dev.stationmaster.engine.jsapi.ReadRequest;
+import dev.stationmaster.engine.meta.StationRef;
+import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.partition.StoredMessage;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Receives a station's matching messages without a group, in each partition's order and without gaps, also across
+/// leader changes. It normally shares the node's [PartitionTail]. When its buffer is full it falls behind, and reads
+/// for itself as its client polls, until it has caught up. Nothing arrives once the station is deleted.
+///
+/// The public methods are for the client's executor; the cursors are confined to the services' thread.
+public final class TopicListener {
+    private static final int BUFFER_BYTES_MAX = 1 << 20;
+
+    /// While the node's listeners together buffer more than this, each gets [#SMALL_BUFFER_BYTES].
+    private static final long NODE_BYTES_MAX = 32L << 20;
+
+    private static final int SMALL_BUFFER_BYTES = 4096;
+    private static final int CATCH_UP_BYTES = 128 * 1024;
+    private static final int MESSAGE_OVERHEAD_BYTES = 128;
+
+    private final StationClient client;
+    private final StationServices services;
+    private final StationRef station;
+    private final Runnable onAvailable;
+    private final AtomicLong nodeBytes;
+    private final List<Cursor> cursors = new ArrayList<>(1);
+
+    /// Cursors that read for themselves, in rotation.
+    private final ArrayDeque<Cursor> behind = new ArrayDeque<>(1);
+
+    private boolean isCatchingUp;
+
+    // Guarded by `this`.
+    private final ArrayDeque<StationMessage> buffer = new ArrayDeque<>(1);
+    private long bufferBytes;
+    private boolean isAwaited = true;
+    private boolean isBehind;
+    private boolean isClosed;
+
+    /// The listener's position in one partition.
+    final class Cursor {
+        final StreamRef partition;
+        final List<String> filters;
+        private long next;
+        private boolean isLive;
+
+        Cursor(StreamRef partition, List<String> filters, long next) {
+            this.partition = partition;
+            this.filters = filters;
+            this.next = next;
+        }
+
+        void onLive(StoredMessage message) {
+            if (!isLive || message.sequence() < next) {
+                return;
+            }
+            if (hasRoom()) {
+                next = message.sequence() + 1;
+                add(this, message);
+            } else {
+                next = message.sequence();
+                fallBehind(this);
+            }
+        }
+    }
+
+    TopicListener(StationClient client, StationRef station, Runnable onAvailable) {
+        this.client = client;
+        this.services = client.services();
+        this.station = station;
+        this.onAvailable = onAvailable;
+        this.nodeBytes = services.listenerBytes();
+    }
+
+    /// @param after for each partition, the sequence after which to begin
+    /// @param last for each partition, its last sequence
+    void open(List<KeyFilter> filters, List<Long> after, List<Long> last) {
+        services.executor().execute(() -> {
+            for (int i = 0; i < station.partitions().size(); i++) {
+                StreamRef partition = station.partitions().get(i);
+                Cursor cursor = new Cursor(partition, KeyFilter.subjects(filters, partition), after.get(i) + 1);
+                cursors.add(cursor);
+                services.attach(cursor, last.get(i));
+                place(cursor);
+            }
+        });
+    }
+
+    /// The next message. After an empty result, `onAvailable` runs when there is one.
+    public Optional<StationMessage> poll() {
+        while (true) {
+            StationMessage message;
+            synchronized (this) {
+                message = buffer.pollFirst();
+                if (message == null) {
+                    isAwaited = true;
+                    if (isBehind) {
+                        services.executor().execute(this::catchUp);
+                    }
+                    return Optional.empty();
+                }
+                count(-sizeOf(message));
+            }
+            if (!message.isExpired()) {
+                return Optional.of(message);
+            }
+        }
+    }
+
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+            buffer.clear();
+            count(-bufferBytes);
+        }
+        client.onClosed(this);
+        services.executor().execute(() -> {
+            behind.clear();
+            cursors.forEach(services::detach);
+        });
+    }
+
+    private void place(Cursor cursor) {
+        if (cursor.next > services.tailPosition(cursor.partition)) {
+            cursor.isLive = true;
+        } else {
+            fallBehind(cursor);
+        }
+    }
+
+    private void fallBehind(Cursor cursor) {
+        cursor.isLive = false;
+        behind.addLast(cursor);
+        synchronized (this) {
+            isBehind = true;
+        }
+        services.executor().execute(this::catchUp);
+    }
+
+    private void catchUp() {
+        synchronized (this) {
+            if (isClosed || isCatchingUp || !buffer.isEmpty()) {
+                return;
+            }
+            isBehind = !behind.isEmpty();
+        }
+        Cursor cursor = behind.pollFirst();
+        if (cursor == null) {
+            return;
+        }
+        isCatchingUp = true;
+        int bytes = nodeBytes.get() > NODE_BYTES_MAX ? SMALL_BUFFER_BYTES : CATCH_UP_BYTES;
+        services.reader()
+                .read(cursor.partition.id(), new ReadRequest(cursor.next, cursor.filters, bytes, 0))
+                .whenCompleteAsync(
+                        (page, failure) -> {
+                            isCatchingUp = false;
+                            if (failure == null) {
+                                onPage(cursor, page);
+                            } else if (StationException.of(failure).kind() != StationException.Kind.NOT_FOUND) {
+                                behind.addLast(cursor);
+                            }
+                            catchUp();
+                        },
+                        services.executor());
+    }
+
+    private void onPage(Cursor cursor, ReadPage page) {
+        page.messages().forEach(message -> add(cursor, message));
+        cursor.next = page.through() + 1;
+        place(cursor);
+    }
+
+    private synchronized boolean hasRoom() {
+        return bufferBytes < (nodeBytes.get() > NODE_BYTES_MAX ? SMALL_BUFFER_BYTES : BUFFER_BYTES_MAX);
+    }
+
+    private synchronized void add(Cursor cursor, StoredMessage stored) {
+        if (isClosed) {
+            return;
+        }
+        StationMessage message = StationClient.messageOf(station, cursor.partition, stored);
+        buffer.addLast(message);
+        count(sizeOf(message));
+        if (isAwaited) {
+            isAwaited = false;
+            client.executor().execute(onAvailable);
+        }
+    }
+
+    private void count(long bytes) {
+        bufferBytes += bytes;
+        nodeBytes.addAndGet(bytes);
+    }
+
+    private static long sizeOf(StationMessage message) {
+        return (long) MESSAGE_OVERHEAD_BYTES + message.size();
+    }
+}
