@@ -42,7 +42,9 @@
     <errorprone.version>2.52.0</errorprone.version>
     <flyway.version>13.12.0</flyway.version>
     <graphql-java.version>26.0</graphql-java.version>
+    <grpc.version>1.85.1</grpc.version>
     <gson.version>2.15.0</gson.version>
+    <guava.version>33.7.2-jre</guava.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>3.2.4</jackson.version>
     <jackson2.version>2.22.3</jackson2.version>
@@ -110,6 +112,14 @@
       </dependency>
       <!-- protobuf-java-util's, in a newer release than it asks for. -->
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version></dependency>
+      <!-- grpc-java's, not in the Android variant that it asks for. .ci/lint runs Error Prone on this version too. -->
+      <dependency>
+        <groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>${guava.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.google.guava</groupId><artifactId>listenablefuture</artifactId></exclusion>
+          <exclusion><groupId>com.google.j2objc</groupId><artifactId>j2objc-annotations</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>com.graphql-java</groupId><artifactId>graphql-java</artifactId><version>${graphql-java.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <!-- The parser alone: what links files and writes Java and Kotlin sources is left out. -->
@@ -130,6 +140,32 @@
       <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${aircompressor.version}</version></dependency>
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${java-diff-utils.version}</version></dependency>
       <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId><version>${atlantafx.version}</version></dependency>
+      <!-- Without annotations, an empty JAR, the client's proxy support and Google's common messages. -->
+      <dependency>
+        <groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${grpc.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.google.android</groupId><artifactId>annotations</artifactId></exclusion>
+          <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
+          <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
+          <exclusion><groupId>io.grpc</groupId><artifactId>grpc-context</artifactId></exclusion>
+          <exclusion><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId></exclusion>
+          <exclusion><groupId>org.codehaus.mojo</groupId><artifactId>animal-sniffer-annotations</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId><version>${grpc.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId></exclusion>
+          <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId><artifactId>grpc-services</artifactId><version>${grpc.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
+          <exclusion><groupId>org.codehaus.mojo</groupId><artifactId>animal-sniffer-annotations</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-otlp</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
@@ -190,6 +226,8 @@
     </testResources>
     <pluginManagement>
       <plugins>
+        <!-- Later major versions need Maven 3.9.6. -->
+        <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.3</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version></plugin>

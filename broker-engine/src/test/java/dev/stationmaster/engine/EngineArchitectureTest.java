@@ -201,8 +201,36 @@ class EngineArchitectureTest {
                 .that(not(resideInAPackage(ROOT + ".schema.protobuf..")))
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("com.google.protobuf..", "com.squareup.wire..", "okio..", "kotlin..")
+                .resideInAnyPackage("com.squareup.wire..", "okio..", "kotlin..")
                 .because("who asks about a schema does not care what it is written in")
+                .check(engine);
+        noClasses()
+                .that(not(resideInAnyPackage(rooms("schema.protobuf", "grpc"))))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("com.google.protobuf..")
+                .because("only Protobuf schemas and the gRPC API have Protobuf messages")
+                .check(engine);
+    }
+
+    @Test
+    void grpcJavaStaysInTheGrpcPackage() {
+        noClasses()
+                .that(not(resideInAPackage(ROOT + ".grpc..")))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.grpc..", "dev.stationmaster.grpc..")
+                .because("a node that does not serve gRPC should not load its classes")
+                .check(engine);
+    }
+
+    @Test
+    void guavaIsOnlyADependencyOfGrpcJava() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("com.google.common..")
+                .because("grpc-java decides its version, and the JDK has what we need")
                 .check(engine);
     }
 

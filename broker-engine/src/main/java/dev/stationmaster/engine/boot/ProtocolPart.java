@@ -85,14 +85,19 @@ final class ProtocolPart implements AutoCloseable {
                 : Optional.of(channel -> server(MQTT).accept(channel));
     }
 
-    synchronized void serve() {
-        isServing = true;
-        ports.values().forEach(ProtocolPort::start);
-        if (config.protocols().grpc() >= 0 && backend != null && loops != null && grpc == null) {
-            GrpcServer server =
-                    new GrpcServer(context(GRPC), loops, parts.terms().tls());
+    void serve() {
+        GrpcServer server = null;
+        synchronized (this) {
+            isServing = true;
+            ports.values().forEach(ProtocolPort::start);
+            if (config.protocols().grpc() >= 0 && backend != null && loops != null && grpc == null) {
+                server = new GrpcServer(context(GRPC), loops, parts.terms().tls());
+                grpc = server;
+            }
+        }
+        // Binding waits for the event loops, which take the lock for each MQTT or AMQP connection.
+        if (server != null) {
             server.start(config.clientHost(), config.protocols().grpc());
-            grpc = server;
         }
     }
 
@@ -138,6 +143,10 @@ final class ProtocolPart implements AutoCloseable {
             stations.start();
         }
         return stations;
+    }
+
+    ReassemblyBudget reassembly() {
+        return reassembly;
     }
 
     /// The bound ports by protocol.

@@ -1,4 +1,7 @@
-/// The gRPC API `stationmaster.v1` on a `StationClient`; docs/grpc.md describes it.
+/// The gRPC API `stationmaster.v1` on a `StationClient`, declared in `src/main/protobuf` and described in docs/grpc.md.
+///
+/// grpc-java runs with a direct executor, so a connection, its logins and its calls are confined to the connection's
+/// event loop. `GrpcConnection` has one `GrpcLogin` for each set of credentials, and that has the `StationCall`s.
 @NullMarked
 package dev.stationmaster.engine.grpc;
 

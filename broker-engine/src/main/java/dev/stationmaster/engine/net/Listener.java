@@ -4,12 +4,16 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// One listening port. A loopback host means 127.0.0.1 and, where it exists, ::1, on the same port.
 ///
@@ -22,10 +26,17 @@ public final class Listener implements AutoCloseable {
     private final EventLoops loops;
     private final ChannelHandler childInitializer;
     private final List<Channel> channels = new ArrayList<>(2);
+    private final @Nullable Consumer<Channel> registrar;
     private volatile int port;
 
     /// @param purpose what the port is for, in error messages: `client`
     public Listener(String purpose, EventLoops loops, ChannelHandler childInitializer) {
+        this(purpose, loops, childInitializer, null);
+    }
+
+    /// @param registrar if present, takes each accepted socket and registers it with an event loop
+    Listener(String purpose, EventLoops loops, ChannelHandler childInitializer, @Nullable Consumer<Channel> registrar) {
+        this.registrar = registrar;
         this.purpose = purpose;
         this.loops = loops;
         this.childInitializer = childInitializer;
@@ -82,7 +93,11 @@ public final class Listener implements AutoCloseable {
     }
 
     private Channel bindOne(String host, int port) {
-        ChannelFuture bound = new ServerBootstrap()
+        ServerBootstrap bootstrap = new ServerBootstrap();
+        if (registrar != null) {
+            bootstrap.handler(handOverTo(registrar));
+        }
+        ChannelFuture bound = bootstrap
                 .group(loops.group())
                 .channel(loops.serverChannel())
                 .option(ChannelOption.SO_REUSEADDR, true)
@@ -103,6 +118,19 @@ public final class Listener implements AutoCloseable {
             throw new PortTakenException(purpose, host, port, cause);
         }
         throw new NoSuchAddressException(purpose, host, port, cause);
+    }
+
+    /// Takes accepted sockets before the bootstrap's own acceptor sees them.
+    private ChannelHandler handOverTo(Consumer<Channel> receiver) {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object accepted) {
+                Channel channel = (Channel) accepted;
+                channel.config().setWriteBufferWaterMark(WATER_MARK);
+                channel.pipeline().addLast(childInitializer);
+                receiver.accept(channel);
+            }
+        };
     }
 
     private static int portOf(Channel channel) {

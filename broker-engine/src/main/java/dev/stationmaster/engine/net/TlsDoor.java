@@ -10,6 +10,8 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -47,15 +49,26 @@ final class TlsDoor extends ChannelInboundHandlerAdapter {
 
     /// @throws IllegalArgumentException when the files cannot be used
     static Reloaded<SslContext> context(TlsSettings settings) {
-        return Reloaded.of(settings.files(), () -> read(settings));
+        return Reloaded.of(settings.files(), () -> read(settings, ApplicationProtocolConfig.DISABLED));
     }
 
-    private static SslContext read(TlsSettings settings) {
+    /// As [#context], and selects HTTP/2 by ALPN.
+    static Reloaded<SslContext> http2Context(TlsSettings settings) {
+        ApplicationProtocolConfig alpn = new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
+                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                ApplicationProtocolNames.HTTP_2);
+        return Reloaded.of(settings.files(), () -> read(settings, alpn));
+    }
+
+    private static SslContext read(TlsSettings settings, ApplicationProtocolConfig alpn) {
         try {
             X509Certificate[] chain = PemFiles.certificates(settings.certificate());
             SslContextBuilder builder = SslContextBuilder.forServer(PemFiles.keyOf(chain[0], settings.key()), chain)
                     .sslProvider(SslProvider.JDK)
                     .protocols("TLSv1.2", "TLSv1.3")
+                    .applicationProtocolConfig(alpn)
                     .clientAuth(settings.verify() ? ClientAuth.REQUIRE : ClientAuth.NONE);
             settings.authorities().ifPresent(file -> builder.trustManager(PemFiles.certificates(file)));
             return builder.build();

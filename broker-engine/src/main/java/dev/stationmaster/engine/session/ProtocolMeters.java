@@ -58,7 +58,7 @@ public final class ProtocolMeters {
         sent.accept(1);
     }
 
-    void onRefused(Refusal reason) {
+    public void onRefused(Refusal reason) {
         refused.getOrDefault(reason, _ -> {}).accept(1);
     }
 }
