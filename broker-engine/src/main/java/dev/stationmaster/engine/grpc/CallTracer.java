@@ -12,7 +12,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Sees what grpc-java does with a call out of its handler's sight: it charges a request to the node's reassembly budget
+/// Sees what grpc-java does with a call out of its handler's sight: it charges a request to the node's reassembly
+/// budget
 /// from its first bytes until it is processed, and counts the call's refusal. Confined to the connection's event loop.
 final class CallTracer extends ServerStreamTracer {
     /// Not charged, so that settlements and small messages pass when the budget is used up.

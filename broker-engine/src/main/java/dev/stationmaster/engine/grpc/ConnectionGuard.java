@@ -4,9 +4,11 @@ import dev.stationmaster.engine.net.LoginDeadline;
 import dev.stationmaster.engine.session.ClosedReason;
 import dev.stationmaster.engine.session.ProtocolMeters.Refusal;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2Connection;
@@ -45,7 +47,7 @@ final class ConnectionGuard extends ChannelDuplexHandler {
     private final Channel channel;
     private final Semaphore sharedCalls;
     private @Nullable Http2Connection http2;
-    private @Nullable Future<?> writeDeadline;
+    private boolean hasWriteDeadline;
     private boolean isLoggedIn;
     private long bytesBeforeLogin;
     private int sharedCallCount;
@@ -143,23 +145,37 @@ final class ConnectionGuard extends ChannelDuplexHandler {
     }
 
     @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-        cancelWriteDeadline();
-        if (!channel.isWritable() && channel.isActive()) {
-            writeDeadline = context.executor()
-                    .schedule(
-                            () -> connection.abort(ClosedReason.SLOW_CONSUMER_DEADLINE, Refusal.LIMIT),
-                            WRITE_DEADLINE_SECONDS,
-                            TimeUnit.SECONDS);
-        }
-        context.fireChannelWritabilityChanged();
+    public void flush(ChannelHandlerContext context) {
+        context.flush();
+        maybeStartWriteDeadline(context);
     }
 
-    private void cancelWriteDeadline() {
-        if (writeDeadline != null) {
-            writeDeadline.cancel(false);
-            writeDeadline = null;
+    /// An empty write marks the end of what the socket did not take. Writability would not show a client that has
+    /// stopped
+    /// reading, because its calls pause below the channel's high-water mark.
+    private void maybeStartWriteDeadline(ChannelHandlerContext context) {
+        if (hasWriteDeadline || pendingBytes() == 0 || !channel.isActive()) {
+            return;
         }
+        hasWriteDeadline = true;
+        Future<?> deadline = context.executor()
+                .schedule(
+                        () -> connection.abort(ClosedReason.SLOW_CONSUMER_DEADLINE, Refusal.LIMIT),
+                        WRITE_DEADLINE_SECONDS,
+                        TimeUnit.SECONDS);
+        context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+            deadline.cancel(false);
+            hasWriteDeadline = false;
+            if (written.isSuccess()) {
+                context.executor().execute(() -> flush(context));
+            }
+        });
+    }
+
+    /// Bytes that wait for the socket. Any thread.
+    long pendingBytes() {
+        ChannelOutboundBuffer pending = channel.unsafe().outboundBuffer();
+        return pending == null ? 0 : pending.totalPendingWriteBytes();
     }
 
     /// Failures of the socket and of TLS.
@@ -172,7 +188,6 @@ final class ConnectionGuard extends ChannelDuplexHandler {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        cancelWriteDeadline();
         releaseCalls();
         context.fireChannelInactive();
     }

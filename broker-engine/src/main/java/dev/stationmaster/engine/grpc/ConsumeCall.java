@@ -129,10 +129,12 @@ final class ConsumeCall extends StationCall<ConsumeResponse> implements Member.H
         state = State.JOINING;
         Credit own = client.newCredit(0);
         credit = own;
-        login.administer(this, () -> maybeCreate(station)
-                .thenCompose(_ -> client.admin().declareGroup(station, GroupSpec.of(group)))
-                .thenCompose(_ -> client.join(station, group, own, this))
-                .thenAccept(joined -> onJoined(joined, station, group)));
+        login.administer(
+                this,
+                () -> maybeCreate(station)
+                        .thenCompose(_ -> client.admin().declareGroup(station, GroupSpec.of(group)))
+                        .thenCompose(_ -> client.join(station, group, own, this))
+                        .thenAccept(joined -> onJoined(joined, station, group)));
     }
 
     private CompletableFuture<Boolean> maybeCreate(String station) {
@@ -201,15 +203,14 @@ final class ConsumeCall extends StationCall<ConsumeResponse> implements Member.H
     }
 
     private void settle(Settle settle) {
-        Settlement settlement =
-                switch (settle.getAction()) {
-                    case ACTION_ACK -> Settlement.ACK;
-                    case ACTION_RETRY -> Settlement.RETRY;
-                    case ACTION_REJECT -> Settlement.GIVE_UP;
-                    case ACTION_UNSPECIFIED, UNRECOGNIZED ->
-                        throw Statuses.invalid("action " + settle.getActionValue()
-                                + " is not ACTION_ACK, ACTION_RETRY or ACTION_REJECT");
-                };
+        Settlement settlement = switch (settle.getAction()) {
+            case ACTION_ACK -> Settlement.ACK;
+            case ACTION_RETRY -> Settlement.RETRY;
+            case ACTION_REJECT -> Settlement.GIVE_UP;
+            case ACTION_UNSPECIFIED, UNRECOGNIZED ->
+                throw Statuses.invalid(
+                        "action " + settle.getActionValue() + " is not ACTION_ACK, ACTION_RETRY or ACTION_REJECT");
+        };
         if (settle.getReasonBytes().size() > REASON_BYTES_MAX) {
             throw Statuses.exceeds("a reason of " + settle.getReasonBytes().size() + " bytes", REASON_BYTES_MAX);
         }

@@ -10,7 +10,6 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import java.util.ArrayDeque;
@@ -237,15 +236,15 @@ final class GrpcConnection {
     private void onClosed() {
         endCalls(CLOSING);
         ClosedReason reason = closedReason == null ? ClosedReason.CLIENT_CLOSED : closedReason;
-        logins.values().stream().filter(GrpcLogin::hasRow).forEach(login -> login.row()
-                .onClosed(reason));
+        logins.values().stream()
+                .filter(GrpcLogin::hasRow)
+                .forEach(login -> login.row().onClosed(reason));
         firstRow.onClosed(reason);
     }
 
     /// A row of the registry. Ending any of them closes the connection; the other users reconnect.
     private final class Row implements ProtocolConnection.Handler {
-        final ProtocolConnection connection =
-                context.newConnection(channel.remoteAddress(), channel.eventLoop(), this);
+        final ProtocolConnection connection = context.newConnection(channel.remoteAddress(), channel.eventLoop(), this);
         private final boolean isFirst;
 
         Row(boolean isFirst) {
@@ -268,8 +267,7 @@ final class GrpcConnection {
 
         @Override
         public long pendingBytes() {
-            ChannelOutboundBuffer pending = channel.unsafe().outboundBuffer();
-            return isFirst && pending != null ? pending.totalPendingWriteBytes() : 0;
+            return isFirst ? guard.pendingBytes() : 0;
         }
     }
 }

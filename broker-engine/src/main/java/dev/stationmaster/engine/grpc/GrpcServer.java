@@ -5,11 +5,17 @@ import dev.stationmaster.engine.net.ProtocolPort;
 import dev.stationmaster.engine.net.TlsSettings;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import io.grpc.Attributes;
+import io.grpc.BindableService;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.ServerTransportFilter;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -101,9 +107,21 @@ public final class GrpcServer implements AutoCloseable {
                 })
                 .addService(BrokerService.definition())
                 .addService(health.getHealthService())
-                .addService(ProtoReflectionServiceV1.newInstance())
-                .addService(io.grpc.protobuf.services.ProtoReflectionService.newInstance())
+                .addService(oneResponseAtATime(ProtoReflectionServiceV1.newInstance()))
+                .addService(oneResponseAtATime(io.grpc.protobuf.services.ProtoReflectionService.newInstance()))
                 .build();
+    }
+
+    /// By default, each call of an unauthenticated client that reads nothing could hold 32 KB of responses.
+    private static ServerServiceDefinition oneResponseAtATime(BindableService service) {
+        return ServerInterceptors.intercept(service, new ServerInterceptor() {
+            @Override
+            public <Q, R> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, R> call, Metadata metadata, ServerCallHandler<Q, R> next) {
+                call.setOnReadyThreshold(1);
+                return next.startCall(call, metadata);
+            }
+        });
     }
 
     /// Binds and accepts. Must not be called on an event loop.

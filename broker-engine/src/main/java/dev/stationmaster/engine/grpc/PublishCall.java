@@ -80,9 +80,11 @@ final class PublishCall extends StationCall<PublishResponse> {
         }
         if (!hasDeclaredStation && client.station(station).isEmpty()) {
             hasDeclaredStation = true;
-            login.administer(this, () -> client.admin()
-                    .declareStation(station, StationSpec.AUTOMATIC)
-                    .thenRun(() -> run(this::publishWaiting)));
+            login.administer(
+                    this,
+                    () -> client.admin()
+                            .declareStation(station, StationSpec.AUTOMATIC)
+                            .thenRun(() -> run(this::publishWaiting)));
             return;
         }
         waiting = null;

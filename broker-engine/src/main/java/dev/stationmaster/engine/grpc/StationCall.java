@@ -54,6 +54,7 @@ abstract sealed class StationCall<R> extends ServerCall.Listener<byte[]> permits
     @Override
     public final void onMessage(byte[] request) {
         isReading = false;
+        login.row().onActivity();
         run(() -> onRequest(request));
     }
 

@@ -15,15 +15,14 @@ final class Statuses {
     private Statuses() {}
 
     static Status of(StationException failure) {
-        Status status =
-                switch (failure.kind()) {
-                    case NOT_ALLOWED -> Status.PERMISSION_DENIED;
-                    case NOT_FOUND -> Status.NOT_FOUND;
-                    case INVALID, SCHEMA -> Status.INVALID_ARGUMENT;
-                    case TOO_LARGE, LIMIT -> Status.RESOURCE_EXHAUSTED;
-                    case CONFLICT -> Status.ABORTED;
-                    case UNAVAILABLE -> Status.UNAVAILABLE;
-                };
+        Status status = switch (failure.kind()) {
+            case NOT_ALLOWED -> Status.PERMISSION_DENIED;
+            case NOT_FOUND -> Status.NOT_FOUND;
+            case INVALID, SCHEMA -> Status.INVALID_ARGUMENT;
+            case TOO_LARGE, LIMIT -> Status.RESOURCE_EXHAUSTED;
+            case CONFLICT -> Status.ABORTED;
+            case UNAVAILABLE -> Status.UNAVAILABLE;
+        };
         return status.withDescription(shorten(String.valueOf(failure.getMessage()), DESCRIPTION_CHARS_MAX));
     }
 

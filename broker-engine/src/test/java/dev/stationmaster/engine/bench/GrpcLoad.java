@@ -21,7 +21,8 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Publishes through `PublishStream` with a window of unanswered messages, and prints the rate. The first request, which
+/// Publishes through `PublishStream` with a window of unanswered messages, and prints the rate. The first request,
+/// which
 /// logs in and creates the station, is not measured.
 ///
 /// Arguments: `HOST PORT USER PASSWORD STATION MESSAGES SIZE WINDOW [BATCH]`. A request has `BATCH` messages, by
@@ -61,12 +62,15 @@ public final class GrpcLoad extends ClientCall.Listener<PublishResponse> {
         int window = Integer.parseInt(arguments[7]);
         int batch = arguments.length == 9 ? Integer.parseInt(arguments[8]) : 1;
         long requests = Math.ceilDiv(Long.parseLong(arguments[5]), batch);
-        Message message = Message.newBuilder().setPayload(ByteString.copyFrom(new byte[size])).build();
+        Message message = Message.newBuilder()
+                .setPayload(ByteString.copyFrom(new byte[size]))
+                .build();
         PublishRequest request = PublishRequest.newBuilder()
                 .setStation(arguments[4])
                 .addAllMessages(Collections.nCopies(batch, message))
                 .build();
-        ManagedChannel channel = NettyChannelBuilder.forAddress(new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1])))
+        ManagedChannel channel = NettyChannelBuilder.forAddress(
+                        new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1])))
                 .usePlaintext()
                 .directExecutor()
                 .build();
@@ -76,7 +80,12 @@ public final class GrpcLoad extends ClientCall.Listener<PublishResponse> {
             System.out.printf(
                     Locale.ROOT,
                     "%d messages of %d bytes in %.2f s, window %d, batch %d: %.0f messages/s%n",
-                    requests * batch, size, seconds, window, batch, requests * batch / seconds);
+                    requests * batch,
+                    size,
+                    seconds,
+                    window,
+                    batch,
+                    requests * batch / seconds);
         } finally {
             channel.shutdownNow();
         }
@@ -86,7 +95,8 @@ public final class GrpcLoad extends ClientCall.Listener<PublishResponse> {
         Metadata metadata = new Metadata();
         metadata.put(
                 Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
-                "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)));
+                "Basic "
+                        + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)));
         call.start(this, metadata);
         call.sendMessage(request);
         call.request(Integer.MAX_VALUE);

@@ -99,8 +99,12 @@ class GrpcApiTest {
         List<PublishResult> results = root.publish("first-use", sent, sent);
         TestCall<ConsumeResponse> member = root.consume("first-use", "billing", 0);
 
-        assertThat(results).extracting(result -> result.getStored().getSequence()).containsExactly(1L, 1L);
-        assertThat(results).extracting(result -> result.getStored().getDuplicate()).containsExactly(false, true);
+        assertThat(results)
+                .extracting(result -> result.getStored().getSequence())
+                .containsExactly(1L, 1L);
+        assertThat(results)
+                .extracting(result -> result.getStored().getDuplicate())
+                .containsExactly(false, true);
         Delivery delivery = deliveries(member, 1).getFirst();
         assertThat(delivery.toBuilder().clearStoredAtUnixNanos().build())
                 .isEqualTo(Delivery.newBuilder()
@@ -115,7 +119,8 @@ class GrpcApiTest {
                 .isBetween(before - 60_000, System.currentTimeMillis() + 60_000);
         assertThat(cluster.lag("first-use", 1, "billing")).isOne();
         member.send(settle(settlement(Action.ACTION_ACK, 1).setConfirm(true)));
-        assertThat(member.next().getSettled()).isEqualTo(Settled.newBuilder().addRecordedIds(1).build());
+        assertThat(member.next().getSettled())
+                .isEqualTo(Settled.newBuilder().addRecordedIds(1).build());
         assertThat(cluster.lag("first-use", 1, "billing")).isZero();
     }
 
@@ -127,7 +132,8 @@ class GrpcApiTest {
                 .jetStream()
                 .publish("keyed$" + partition + ".final", new Headers().add("msg-id", "a b%"), new byte[0]);
 
-        PublishResult.Stored stored = root.publish("keyed", message("x").setKey("k").setId("a b%").build())
+        PublishResult.Stored stored = root.publish(
+                        "keyed", message("x").setKey("k").setId("a b%").build())
                 .getFirst()
                 .getStored();
 
@@ -210,9 +216,13 @@ class GrpcApiTest {
         assertThat(texts(deliveries(member, 2))).containsExactly("a", "b");
 
         assertThat(texts(deliveries(member.send(ack(1)), 1))).containsExactly("c");
-        member.send(setCredit(0)).send(settle(settlement(Action.ACTION_ACK, 2, 3).setConfirm(true)));
+        member.send(setCredit(0))
+                .send(settle(settlement(Action.ACTION_ACK, 2, 3).setConfirm(true)));
         assertThat(member.next().getSettled().getRecordedIdsList()).containsExactly(2L, 3L);
-        assertThat(cluster.nats().jetStreamManagement().getConsumerInfo("credit$1", "g").getNumPending())
+        assertThat(cluster.nats()
+                        .jetStreamManagement()
+                        .getConsumerInfo("credit$1", "g")
+                        .getNumPending())
                 .isEqualTo(2);
         assertThat(texts(deliveries(member.send(setCredit(5)), 2))).containsExactly("d", "e");
     }
@@ -291,12 +301,11 @@ class GrpcApiTest {
         TestChannel caller = root.as(user, PASSWORD);
         long refusals = node.refusals("permission");
 
-        TestCall<?> call =
-                switch (method) {
-                    case "Publish" -> caller.start(BrokerService.PUBLISH).send(batch(station, "m"));
-                    case "PublishStream" -> caller.start(BrokerService.PUBLISH_STREAM).send(batch(station, "m"));
-                    default -> caller.start(BrokerService.CONSUME).send(join(station, "g", 1));
-                };
+        TestCall<?> call = switch (method) {
+            case "Publish" -> caller.start(BrokerService.PUBLISH).send(batch(station, "m"));
+            case "PublishStream" -> caller.start(BrokerService.PUBLISH_STREAM).send(batch(station, "m"));
+            default -> caller.start(BrokerService.CONSUME).send(join(station, "g", 1));
+        };
 
         assertThat(call.halfClose().status().getCode()).isEqualTo(expected);
         assertThat(cluster.nats().jetStreamManagement().getStreamNames()).doesNotContain("rights#missing$1");
@@ -322,7 +331,10 @@ class GrpcApiTest {
 
     @Test
     void theGatewaysUserCannotLogIn() {
-        assertThat(root.as("$internal", PASSWORD).start(BrokerService.CONSUME).status().getCode())
+        assertThat(root.as("$internal", PASSWORD)
+                        .start(BrokerService.CONSUME)
+                        .status()
+                        .getCode())
                 .isEqualTo(Status.Code.UNAUTHENTICATED);
     }
 
@@ -348,10 +360,14 @@ class GrpcApiTest {
     void theConnectionIsListedWithItsNameAndCounters() throws Exception {
         Metadata named = root.credentials();
         named.put(CallIdentity.CLIENT_NAME, "listed");
-        root.start(BrokerService.PUBLISH, named).send(batch("listed", "a", "b")).halfClose().next();
+        root.start(BrokerService.PUBLISH, named)
+                .send(batch("listed", "a", "b"))
+                .halfClose()
+                .next();
         named = root.credentials();
         named.put(CallIdentity.CLIENT_NAME, "listed");
-        TestCall<ConsumeResponse> member = root.start(BrokerService.CONSUME, named).send(join("listed", "g", 1));
+        TestCall<ConsumeResponse> member =
+                root.start(BrokerService.CONSUME, named).send(join("listed", "g", 1));
         assertThat(deliveries(member, 1).getFirst().getProducer()).isEqualTo("listed");
 
         JsonNode row = named("listed", "open").getFirst();
@@ -365,18 +381,24 @@ class GrpcApiTest {
 
     @Test
     void healthAndReflectionNeedNoLogin() {
-        HealthCheckRequest check = HealthCheckRequest.newBuilder().setService(BrokerService.NAME).build();
-        await().until(() -> HealthGrpc.newBlockingStub(root.channel).check(check).getStatus() == ServingStatus.SERVING);
+        HealthCheckRequest check =
+                HealthCheckRequest.newBuilder().setService(BrokerService.NAME).build();
+        await().until(() ->
+                HealthGrpc.newBlockingStub(root.channel).check(check).getStatus() == ServingStatus.SERVING);
 
         var reflection = ServerReflectionGrpc.getServerReflectionInfoMethod();
-        var method = reflection
-                .toBuilder(BrokerService.PUBLISH.getRequestMarshaller(), reflection.getResponseMarshaller())
+        var method = reflection.toBuilder(
+                        BrokerService.PUBLISH.getRequestMarshaller(), reflection.getResponseMarshaller())
                 .build();
-        var response = root.start(method, new Metadata())
-                .send(ServerReflectionRequest.newBuilder().setFileContainingSymbol(BrokerService.NAME).build())
-                .next();
-        assertThat(response.getFileDescriptorResponse().getFileDescriptorProto(0).toStringUtf8())
-                .contains("stationmaster/v1/broker.proto");
+        ServerReflectionRequest request = ServerReflectionRequest.newBuilder()
+                .setFileContainingSymbol(BrokerService.NAME)
+                .build();
+        var call = root.start(method, new Metadata()).send(request).send(request);
+        assertThat(List.of(call.next(), call.next()))
+                .extracting(response -> response.getFileDescriptorResponse()
+                        .getFileDescriptorProto(0)
+                        .toStringUtf8())
+                .allMatch(file -> file.contains("stationmaster/v1/broker.proto"));
     }
 
     @Test
@@ -404,7 +426,9 @@ class GrpcApiTest {
     }
 
     private static ConsumeRequest setCredit(int credit) {
-        return ConsumeRequest.newBuilder().setSetCredit(SetCredit.newBuilder().setCredit(credit)).build();
+        return ConsumeRequest.newBuilder()
+                .setSetCredit(SetCredit.newBuilder().setCredit(credit))
+                .build();
     }
 
     private static List<String> texts(List<Delivery> deliveries) {

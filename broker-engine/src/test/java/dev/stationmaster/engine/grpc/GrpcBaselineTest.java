@@ -22,8 +22,10 @@ class GrpcBaselineTest {
         List<String> facts = new ArrayList<>();
         for (MethodDescriptor method : methods) {
             facts.add("rpc " + method.getFullName()
-                    + (method.isClientStreaming() ? " stream " : " ") + method.getInputType().getName()
-                    + (method.isServerStreaming() ? " returns stream " : " returns ") + method.getOutputType().getName());
+                    + (method.isClientStreaming() ? " stream " : " ")
+                    + method.getInputType().getName()
+                    + (method.isServerStreaming() ? " returns stream " : " returns ")
+                    + method.getOutputType().getName());
         }
         file.getMessageTypes().forEach(message -> describe(message, facts));
 
@@ -33,17 +35,25 @@ class GrpcBaselineTest {
     @Test
     void theServerHasTheMethodsOfTheProtoFile() {
         assertThat(BrokerService.definition().getServiceDescriptor().getMethods())
-                .extracting(method -> method.getFullMethodName() + " " + !method.getType().clientSendsOneMessage() + " " + !method.getType().serverSendsOneMessage())
+                .extracting(method ->
+                        method.getFullMethodName() + " " + !method.getType().clientSendsOneMessage() + " "
+                                + !method.getType().serverSendsOneMessage())
                 .containsExactlyElementsOf(methods.stream()
-                        .map(method -> method.getService().getFullName() + "/" + method.getName() + " " + method.isClientStreaming() + " " + method.isServerStreaming())
+                        .map(method -> method.getService().getFullName() + "/" + method.getName() + " "
+                                + method.isClientStreaming() + " " + method.isServerStreaming())
                         .toList());
     }
 
     private static void describe(Descriptor message, List<String> facts) {
         for (FieldDescriptor field : message.getFields()) {
-            String type = field.toProto().hasTypeName() ? field.toProto().getTypeName() : field.getType().name();
-            String oneof = field.getContainingOneof() == null ? "" : " in " + field.getContainingOneof().getName();
-            facts.add("field " + field.getFullName() + " = " + field.getNumber() + (field.isRepeated() ? " repeated " : " ") + type + oneof);
+            String type = field.toProto().hasTypeName()
+                    ? field.toProto().getTypeName()
+                    : field.getType().name();
+            String oneof = field.getContainingOneof() == null
+                    ? ""
+                    : " in " + field.getContainingOneof().getName();
+            facts.add("field " + field.getFullName() + " = " + field.getNumber()
+                    + (field.isRepeated() ? " repeated " : " ") + type + oneof);
         }
         message.getEnumTypes().stream()
                 .flatMap(type -> type.getValues().stream())

@@ -26,8 +26,13 @@ import java.util.Random;
 
 /// Generates mostly valid input with a few defects, so that it reaches the code behind the first check.
 final class GrpcFuzzer {
-    private static final List<MethodDescriptor<byte[], ?>> METHODS = List.of(
-            BrokerService.PUBLISH, BrokerService.PUBLISH_STREAM, BrokerService.CONSUME, BrokerService.CONSUME);
+    /// grpc-java's client holds back the request of a unary call, and leaks its buffer if the call is canceled.
+    private static final MethodDescriptor<byte[], ?> PUBLISH_AS_STREAM = BrokerService.PUBLISH.toBuilder()
+            .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+            .build();
+
+    private static final List<MethodDescriptor<byte[], ?>> METHODS =
+            List.of(PUBLISH_AS_STREAM, BrokerService.PUBLISH_STREAM, BrokerService.CONSUME, BrokerService.CONSUME);
     private static final List<String> OTHER_METHODS = List.of(
             "grpc.health.v1.Health/Check",
             "grpc.health.v1.Health/Watch",

@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,6 +59,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GrpcLimitsTest {
     private static final String STREAM = BrokerService.PUBLISH_STREAM.getFullMethodName();
     private static final String WATCH = "grpc.health.v1.Health/Watch";
+    private static final int UNKNOWN_FRAME_TYPE = 0x55;
 
     private static GrpcNode node;
     private static TestChannel bystander;
@@ -94,8 +96,13 @@ class GrpcLimitsTest {
             socket.close();
         }
         try (InternalErrors logged = errors) {
-            await().until(() -> node.connections("open").size() == 1 && node.budget().usedBytes() == 0);
-            assertThat(bystanderStream.send(batch("s", "m")).next().getResults(0).hasStored())
+            await().until(() ->
+                    node.connections("open").size() == 1 && node.budget().usedBytes() == 0);
+            assertThat(bystanderStream
+                            .send(batch("s", "m"))
+                            .next()
+                            .getResults(0)
+                            .hasStored())
                     .isTrue();
             assertThat(logged.list()).isEmpty();
         }
@@ -108,11 +115,26 @@ class GrpcLimitsTest {
         return Stream.of(
                 arguments("not a valid PublishRequest", INVALID_ARGUMENT, new byte[] {0x12, 0x7f, 1}),
                 arguments("has no messages", INVALID_ARGUMENT, new byte[0]),
-                arguments("name can not be empty", INVALID_ARGUMENT, batch("", "m").toByteArray()),
-                arguments("the name has 50000", INVALID_ARGUMENT, batch("€".repeat(50_000), "m").toByteArray()),
-                arguments("1025 messages exceeds the limit of 1024", RESOURCE_EXHAUSTED, copies(1025, zeros(0)).toByteArray()),
-                arguments("32769 headers", RESOURCE_EXHAUSTED, batch("s", manyHeaders).toByteArray()),
-                arguments("exceeds maximum size 4194304", RESOURCE_EXHAUSTED, copies(5, zeros(900_000)).toByteArray()));
+                arguments(
+                        "name can not be empty",
+                        INVALID_ARGUMENT,
+                        batch("", "m").toByteArray()),
+                arguments(
+                        "the name has 50000",
+                        INVALID_ARGUMENT,
+                        batch("€".repeat(50_000), "m").toByteArray()),
+                arguments(
+                        "1025 messages exceeds the limit of 1024",
+                        RESOURCE_EXHAUSTED,
+                        copies(1025, zeros(0)).toByteArray()),
+                arguments(
+                        "32769 headers",
+                        RESOURCE_EXHAUSTED,
+                        batch("s", manyHeaders).toByteArray()),
+                arguments(
+                        "exceeds maximum size 4194304",
+                        RESOURCE_EXHAUSTED,
+                        copies(5, zeros(900_000)).toByteArray()));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -121,7 +143,8 @@ class GrpcLimitsTest {
         String reason = code == INVALID_ARGUMENT ? "malformed" : "limit";
         long refusals = node.refusals(reason);
 
-        Status status = root.start(BrokerService.PUBLISH).send(request).halfClose().status();
+        Status status =
+                root.start(BrokerService.PUBLISH).send(request).halfClose().status();
 
         assertThat(status.getCode()).isEqualTo(code);
         assertThat(status.getDescription()).contains(description);
@@ -139,8 +162,11 @@ class GrpcLimitsTest {
                 arguments("unknown request", UNIMPLEMENTED, List.of(join, ConsumeRequest.getDefaultInstance())),
                 arguments("no delivery IDs", INVALID_ARGUMENT, List.of(join, ack())),
                 arguments("delivery 7 is unknown", INVALID_ARGUMENT, List.of(join, ack(7))),
-                arguments("action 0", INVALID_ARGUMENT, List.of(join, settle(settlement(Action.ACTION_UNSPECIFIED, 1)))),
-                arguments("reason of 1025 bytes", RESOURCE_EXHAUSTED,
+                arguments(
+                        "action 0", INVALID_ARGUMENT, List.of(join, settle(settlement(Action.ACTION_UNSPECIFIED, 1)))),
+                arguments(
+                        "reason of 1025 bytes",
+                        RESOURCE_EXHAUSTED,
                         List.of(join, settle(settlement(Action.ACTION_REJECT, 1).setReason("x".repeat(1025))))),
                 arguments("limit of 16384", RESOURCE_EXHAUSTED, List.of(join, ack(new long[20_000]))));
     }
@@ -171,7 +197,8 @@ class GrpcLimitsTest {
     void http1GetsAProtocolError() throws Exception {
         Http2Socket socket = open().write("GET / HTTP/1.1\r\nHost: node\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
-        assertThat(ByteBuffer.wrap(socket.readUntil(Http2Socket.GOAWAY).payload()).getInt(4))
+        assertThat(ByteBuffer.wrap(socket.readUntil(Http2Socket.GOAWAY).payload())
+                        .getInt(4))
                 .isOne();
         awaitClose(socket, "Protocol Violation");
     }
@@ -201,10 +228,15 @@ class GrpcLimitsTest {
     @Test
     void aMemberThatDoesNotReadIsPaused() throws Exception {
         try (TestChannel slow = new TestChannel(
-                TestChannel.builder(node.port()).usePlaintext().flowControlWindow(64 * 1024).build(),
+                TestChannel.builder(node.port())
+                        .usePlaintext()
+                        .flowControlWindow(64 * 1024)
+                        .build(),
                 ROOT,
                 ProtocolCluster.PASSWORD)) {
-            IntStream.range(0, 3).forEach(_ -> root.startPublish(copies("unread", 30, zeros(100_000))).next());
+            IntStream.range(0, 3)
+                    .forEach(_ -> root.startPublish(copies("unread", 30, zeros(100_000)))
+                            .next());
             TestCall<ConsumeResponse> member = slow.consume("unread", "g", 1000);
             await().until(() -> undelivered("unread") < 90);
 
@@ -216,7 +248,9 @@ class GrpcLimitsTest {
 
     @Test
     void aMemberHoldsAtMost16MiB() throws Exception {
-        IntStream.range(0, 6).forEach(_ -> root.startPublish(copies("heavy", 4, zeros(1_000_000))).next());
+        IntStream.range(0, 6)
+                .forEach(_ ->
+                        root.startPublish(copies("heavy", 4, zeros(1_000_000))).next());
         TestCall<ConsumeResponse> member = root.consume("heavy", "g", 1000);
         deliveries(member, 17);
 
@@ -231,13 +265,16 @@ class GrpcLimitsTest {
     @Test
     void aPublisherThatDoesNotReadIsNotRead() throws Exception {
         // Each refusal is far larger than its message.
-        PublishRequest refused = copies(1000, Message.newBuilder().addHeaders(Header.getDefaultInstance()).build());
+        PublishRequest refused = copies(
+                1000,
+                Message.newBuilder().addHeaders(Header.getDefaultInstance()).build());
         Http2Socket socket = open().write(preface(), headersOfRoot(1, STREAM));
         for (int i = 0; i < 20; i++) {
             socket.write(Http2Socket.message(1, refused.toByteArray()));
         }
 
-        socket.write(headersOfRoot(3, BrokerService.CONSUME.getFullMethodName()),
+        socket.write(
+                headersOfRoot(3, BrokerService.CONSUME.getFullMethodName()),
                 Http2Socket.frame(Http2Socket.DATA, Http2Socket.END_STREAM, 3, new byte[0]));
 
         assertThat(socket.readStatus()).isEqualTo(INVALID_ARGUMENT.value());
@@ -255,7 +292,7 @@ class GrpcLimitsTest {
 
     @Test
     void aClientWithoutCredentialsMaySend64Kb() throws Exception {
-        byte[] unknownFrame = Http2Socket.frame(0x55, 0, 0, new byte[16_000]);
+        byte[] unknownFrame = Http2Socket.frame(UNKNOWN_FRAME_TYPE, 0, 0, new byte[16_000]);
         Http2Socket socket = open().write(preface(), headers(1, WATCH), unknownFrame, unknownFrame, unknownFrame);
         socket.sync();
 
@@ -276,7 +313,8 @@ class GrpcLimitsTest {
     @Test
     void idleLoginsMakeRoomAndBusyOnesDoNot() {
         for (int i = 0; i < 2 * GrpcConnection.LOGINS_MAX; i++) {
-            TestCall<PublishResponse> call = startNamed("idle-" + i).send(batch("s", "m")).halfClose();
+            TestCall<PublishResponse> call =
+                    startNamed("idle-" + i).send(batch("s", "m")).halfClose();
             assertThat(call.status().isOk()).isTrue();
         }
         for (int i = 1; i < GrpcConnection.LOGINS_MAX; i++) {
@@ -318,6 +356,33 @@ class GrpcLimitsTest {
     }
 
     @Test
+    @LongRunOnly
+    void clientsThatNeverFinishARequestOrNeverReadAreClosedThoughTheyKeepSending() throws Exception {
+        IntStream.range(0, 4)
+                .forEach(_ -> root.startPublish(copies("ignored", 4, zeros(1_000_000)))
+                        .next());
+        Http2Socket sending =
+                open().write(preface(), headersOfRoot(1, STREAM), Http2Socket.message(1, 1_000_000, new byte[100_000]));
+        byte[] largeWindow = ByteBuffer.allocate(4).putInt(1 << 30).array();
+        Http2Socket notReading = open().write(
+                        preface(),
+                        headersOfRoot(1, BrokerService.CONSUME.getFullMethodName()),
+                        Http2Socket.frame(Http2Socket.WINDOW_UPDATE, 0, 0, largeWindow),
+                        Http2Socket.frame(Http2Socket.WINDOW_UPDATE, 0, 1, largeWindow),
+                        Http2Socket.message(1, join("ignored", "g", 100).toByteArray()));
+
+        await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    boolean isSending = sending.tryWrite(Http2Socket.frame(Http2Socket.DATA, 0, 1, new byte[1]));
+                    return !notReading.tryWrite(Http2Socket.frame(UNKNOWN_FRAME_TYPE, 0, 0, new byte[0])) && !isSending;
+                });
+
+        awaitClose(sending, "Stale Connection");
+        awaitClose(notReading, "Slow Consumer (Write Deadline)");
+    }
+
+    @Test
     void mutatedHttp2CausesNoInternalError() throws Exception {
         errors.detectLeaks();
         GrpcFuzzer fuzzer = new GrpcFuzzer(TestRun.seed());
@@ -334,7 +399,8 @@ class GrpcLimitsTest {
         for (int i = 0; i < TestRun.repetitions(40, 2_000); i++) {
             fuzzer.makeRandomCalls(root);
         }
-        await().until(() -> node.connections("open").getLast().path("subscriptions").asInt() == 0);
+        await().until(() ->
+                node.connections("open").getLast().path("subscriptions").asInt() == 0);
         await().until(() -> node.budget().usedBytes() == 0);
         System.gc();
     }
@@ -358,7 +424,11 @@ class GrpcLimitsTest {
     }
 
     private static long undelivered(String station) throws Exception {
-        return node.cluster().nats().jetStreamManagement().getConsumerInfo(station + "$1", "g").getNumPending();
+        return node.cluster()
+                .nats()
+                .jetStreamManagement()
+                .getConsumerInfo(station + "$1", "g")
+                .getNumPending();
     }
 
     private static PublishRequest copies(int count, Message message) {

@@ -36,16 +36,22 @@ class GrpcTlsTest {
                 TestChannel secured = connect(node, authority, client);
                 TestChannel withoutCertificate = connect(node, authority, TlsFiles.NONE);
                 TestChannel plain = node.connect(ROOT)) {
-            assertThat(secured.publish("s", zeros(500_000)).getFirst().hasStored()).isTrue();
+            assertThat(secured.publish("s", zeros(500_000)).getFirst().hasStored())
+                    .isTrue();
             assertThat(node.connections("open").getFirst().path("tls_version").asString())
                     .isEqualTo("1.3");
-            assertThat(withoutCertificate.startPublish(batch("s", "m")).status().isOk()).isFalse();
+            assertThat(withoutCertificate.startPublish(batch("s", "m")).status().isOk())
+                    .isFalse();
             assertThat(plain.startPublish(batch("s", "m")).status().isOk()).isFalse();
 
             TestAuthority next = new TestAuthority(folder.resolve("next"));
-            Files.move(Path.of(next.node(1).certificate()), Path.of(server.certificate()), StandardCopyOption.REPLACE_EXISTING);
+            Files.move(
+                    Path.of(next.node(1).certificate()),
+                    Path.of(server.certificate()),
+                    StandardCopyOption.REPLACE_EXISTING);
             try (TestChannel renewed = connect(node, next, client)) {
-                assertThat(renewed.publish("s", "m").getFirst().getStored().getSequence()).isEqualTo(2);
+                assertThat(renewed.publish("s", "m").getFirst().getStored().getSequence())
+                        .isEqualTo(2);
             }
 
             TestCall<ConsumeResponse> member = secured.consume("s", "g", 1);
@@ -56,14 +62,18 @@ class GrpcTlsTest {
     }
 
     private static TestChannel connect(GrpcNode node, TestAuthority trusted, TlsFiles own) throws Exception {
-        SslContextBuilder context = GrpcSslContexts.forClient().trustManager(PemFiles.certificates(Path.of(trusted.ca())));
+        SslContextBuilder context =
+                GrpcSslContexts.forClient().trustManager(PemFiles.certificates(Path.of(trusted.ca())));
         if (!own.certificate().isEmpty()) {
             X509Certificate[] chain = PemFiles.certificates(Path.of(own.certificate()));
             context.keyManager(PemFiles.key(Path.of(own.key())), chain);
         }
         // The certificate has no DNS name, so its common name counts.
         return new TestChannel(
-                TestChannel.builder(node.port()).overrideAuthority("node-1").sslContext(context.build()).build(),
+                TestChannel.builder(node.port())
+                        .overrideAuthority("node-1")
+                        .sslContext(context.build())
+                        .build(),
                 ROOT,
                 PASSWORD);
     }

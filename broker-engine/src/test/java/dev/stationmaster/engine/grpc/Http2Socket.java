@@ -24,6 +24,7 @@ final class Http2Socket implements AutoCloseable {
     static final int SETTINGS = 4;
     static final int PING = 6;
     static final int GOAWAY = 7;
+    static final int WINDOW_UPDATE = 8;
     static final int END_STREAM = 1;
 
     private static final int END_HEADERS = 4;
@@ -112,6 +113,16 @@ final class Http2Socket implements AutoCloseable {
     Http2Socket write(byte[]... parts) throws IOException {
         socket.getOutputStream().write(concat(parts));
         return this;
+    }
+
+    /// @return false if the server has closed the connection
+    boolean tryWrite(byte[] bytes) throws IOException {
+        try {
+            write(bytes);
+            return true;
+        } catch (SocketException _) {
+            return false;
+        }
     }
 
     int localPort() {

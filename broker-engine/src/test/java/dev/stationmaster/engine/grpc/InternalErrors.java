@@ -13,7 +13,8 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import org.slf4j.LoggerFactory;
 
-/// Collects, until it is closed, logged errors, Netty's warnings and leaked buffers, and the exceptions that escape from
+/// Collects, until it is closed, logged errors, Netty's warnings and leaked buffers, and the exceptions that escape
+/// from
 /// a call's handler.
 final class InternalErrors implements AutoCloseable {
     private final List<String> errors = new CopyOnWriteArrayList<>();
@@ -35,8 +36,8 @@ final class InternalErrors implements AutoCloseable {
         @Override
         public void publish(LogRecord entry) {
             // This is how the health and reflection services refuse a malformed request.
-            boolean isRefusal = entry.getThrown() != null
-                    && entry.getThrown().getCause() instanceof InvalidProtocolBufferException;
+            boolean isRefusal =
+                    entry.getThrown() != null && entry.getThrown().getCause() instanceof InvalidProtocolBufferException;
             if (entry.getLevel().equals(java.util.logging.Level.SEVERE) && !isRefusal) {
                 errors.add(entry.getMessage() + ": " + entry.getThrown());
             }
