@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.scaling.InternalStreamReplicas;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.account.AllStreams;
 import dev.stationmaster.engine.auth.Access;
@@ -219,6 +220,7 @@ final class StreamPart {
             ScaleApi scaling =
                     new ScaleApi(config.node(), groups(), new TopologyStore(directory, groups()), local, first.moves());
             first.addDuty(scaling.duty());
+            first.addDuty(InternalStreamReplicas.duty(directory, local::current, first.moves()));
             scaling.serve(parts.board());
         });
     }

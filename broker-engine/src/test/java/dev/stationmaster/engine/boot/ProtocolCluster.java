@@ -39,7 +39,7 @@ public final class ProtocolCluster implements AutoCloseable {
     public static final int PAYLOAD_BYTES_MAX = 1 << 20;
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final String HASH = PasswordHash.of(PASSWORD);
+    static final String HASH = PasswordHash.of(PASSWORD);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final MetadataStores stores = MetadataStores.inMemory();
@@ -58,6 +58,14 @@ public final class ProtocolCluster implements AutoCloseable {
             throws Exception {
         ProtocolCluster cluster = new ProtocolCluster();
         cluster.stores.users().create(User.create(ROOT, User.UserType.ROOT, HASH));
+        cluster.configs.addAll(format(base, size, tls, mqttAnonymous));
+        cluster.startAll();
+        return cluster;
+    }
+
+    static List<NodeConfig> format(Path base, int size, Optional<NodeConfig.Tls> tls, String mqttAnonymous)
+            throws Exception {
+        List<NodeConfig> configs = new ArrayList<>();
         Iterator<Integer> ports = TestPorts.next(8 * size).iterator();
         List<NodeConfig.Member> members = new ArrayList<>();
         for (int node = 1; node <= size; node++) {
@@ -65,7 +73,7 @@ public final class ProtocolCluster implements AutoCloseable {
             members.add(new NodeConfig.Member(node, disk, "127.0.0.1", ports.next(), ports.next(), ports.next()));
         }
         for (NodeConfig.Member member : members) {
-            cluster.configs.add(new NodeConfig(
+            configs.add(new NodeConfig(
                             member.node(),
                             "node-" + member.node(),
                             "test",
@@ -89,8 +97,7 @@ public final class ProtocolCluster implements AutoCloseable {
                     .withTimeouts(TestTimeouts.NODE)
                     .withProtocols(new NodeConfig.Protocols(ports.next(), ports.next(), ports.next(), mqttAnonymous)));
         }
-        cluster.startAll();
-        return cluster;
+        return configs;
     }
 
     public void startAll() {

@@ -6,11 +6,6 @@ import java.util.Optional;
 /// A logged-in client of one protocol, reduced to what all protocols share. Its calls wait, and throw when the
 /// connection is lost.
 public interface StationTestClient extends AutoCloseable {
-    /// Connects to a port of 127.0.0.1.
-    interface Factory {
-        StationTestClient connect(int port, String user, String password) throws Exception;
-    }
-
     enum Outcome {
         ACKNOWLEDGED,
         NOT_ALLOWED,

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.testing.IntegrationTest;
 import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
 import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 import static dev.stationmaster.engine.stationclient.BlockingClient.bytes;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two clients on different nodes of three, so that at least one is not at the leader.
+@IntegrationTest
 class StationClientTest {
     private static ProtocolCluster cluster;
 

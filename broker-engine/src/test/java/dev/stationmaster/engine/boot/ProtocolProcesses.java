@@ -1,0 +1,75 @@
+package dev.stationmaster.engine.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.NodeConfigFile;
+import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.User;
+import dev.stationmaster.engine.ChildJvm;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The nodes of a [ProtocolCluster] as three processes, which can be killed. Each has metadata of its own with root.
+public final class ProtocolProcesses implements AutoCloseable {
+    private final Path logs;
+    private final List<NodeConfig> configs;
+    private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
+
+    public ProtocolProcesses(Path data, Path logs) throws Exception {
+        this.logs = logs;
+        this.configs = ProtocolCluster.format(data, 3, Optional.empty(), "");
+    }
+
+    /// @param arguments the configuration file, and root's password hash, which must be the same on all nodes
+    public static void main(String[] arguments) throws Exception {
+        NodeConfig config = NodeConfigFile.read(Path.of(arguments[0]));
+        MetadataStores stores = MetadataStores.inMemory();
+        stores.users().create(User.create(ProtocolCluster.ROOT, User.UserType.ROOT, arguments[1]));
+        new NodeDirectory(config).prepareStart();
+        Node.ofCluster(config, _ -> stores).start();
+        System.out.println("ready");
+        System.in.transferTo(OutputStream.nullOutputStream());
+        Runtime.getRuntime().halt(0);
+    }
+
+    public List<NodeConfig> configs() {
+        return configs;
+    }
+
+    /// Returns when the nodes accept clients.
+    public void start(List<Integer> nodes) throws IOException {
+        for (int node : nodes) {
+            Path file = logs.resolve("node-" + node + ".json");
+            NodeConfigFile.write(file, configs.get(node - 1));
+            processes.put(
+                    node,
+                    ChildJvm.builder(ProtocolProcesses.class, file.toString(), ProtocolCluster.HASH)
+                            .redirectError(ProcessBuilder.Redirect.appendTo(logs.resolve("node-" + node + ".log").toFile()))
+                            .start());
+        }
+        for (int node : nodes) {
+            assertThat(processes.get(node).inputReader().lines().anyMatch("ready"::equals))
+                    .as("node %d is ready", node)
+                    .isTrue();
+        }
+    }
+
+    public List<Long> pids() {
+        return processes.values().stream().map(Process::pid).toList();
+    }
+
+    public void kill(int node) {
+        processes.remove(node).destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void close() {
+        List.copyOf(processes.keySet()).forEach(this::kill);
+    }
+}
