@@ -155,6 +155,8 @@ class EngineArchitectureTest {
                         "grpc"))))
                 .and()
                 .doNotHaveSimpleName("NatsArchiveWriter") // uses only the Snappy codec
+                .and()
+                .doNotHaveSimpleName("ProtocolPart") // only passes channels to their servers
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.netty..")
