@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,6 +20,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /// What the [StationClient]s of one node share. It has one thread, for listeners, record views and work without a
 /// connection. Thread-safe.
@@ -86,6 +88,13 @@ public final class StationServices implements AutoCloseable {
     /// @param name lower case letters and `_`
     public RecordTable table(String name) {
         return tables.computeIfAbsent(name, _ -> new RecordTable(this, backend, name));
+    }
+
+    /// Serves the other nodes' requests of this name. Call it once for each name.
+    ///
+    /// @param handler runs on a link's thread and must not block
+    public PeerRequests servePeers(String name, Function<byte[], CompletableFuture<byte[]>> handler) {
+        return new PeerRequests(backend, name, newInbox(), handler);
     }
 
     public NodeLiveness liveness() {

@@ -48,7 +48,7 @@ public final class TopicListener {
     /// The listener's position in one partition.
     final class Cursor {
         final StreamRef partition;
-        final List<String> filters;
+        List<String> filters;
         private long next;
         private boolean isLive;
 
@@ -90,6 +90,18 @@ public final class TopicListener {
                 cursors.add(cursor);
                 services.attach(cursor, last.get(i));
                 place(cursor);
+            }
+        });
+    }
+
+    /// Replaces the filters without a gap for the keys that both match. The new ones apply to everything that is stored
+    /// after this call, and possibly to earlier messages. Not after [#close].
+    public void setFilters(List<KeyFilter> filters) {
+        services.executor().execute(() -> {
+            for (Cursor cursor : cursors) {
+                services.detach(cursor);
+                cursor.filters = KeyFilter.subjects(filters, cursor.partition);
+                services.attach(cursor, cursor.next - 1);
             }
         });
     }
@@ -158,12 +170,15 @@ public final class TopicListener {
         }
         isCatchingUp = true;
         int bytes = nodeBytes.get() > NODE_BYTES_MAX ? SMALL_BUFFER_BYTES : CATCH_UP_BYTES;
+        List<String> filters = cursor.filters;
         services.reader()
-                .read(cursor.partition.id(), new ReadRequest(cursor.next, cursor.filters, bytes, 0))
+                .read(cursor.partition.id(), new ReadRequest(cursor.next, filters, bytes, 0))
                 .whenCompleteAsync(
                         (page, failure) -> {
                             isCatchingUp = false;
-                            if (failure == null) {
+                            if (!filters.equals(cursor.filters)) {
+                                behind.addFirst(cursor);
+                            } else if (failure == null) {
                                 onPage(cursor, page);
                             } else if (StationException.of(failure).kind() != StationException.Kind.NOT_FOUND) {
                                 behind.addLast(cursor);

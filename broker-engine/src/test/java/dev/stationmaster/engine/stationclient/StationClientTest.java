@@ -256,6 +256,25 @@ class StationClientTest {
     }
 
     @Test
+    void aListenerChangesItsFiltersWithoutAGap() throws Exception {
+        cluster.createStation("refiltered", 1);
+        TopicListener listener =
+                second.await(client -> client.listen("refiltered", List.of(KeyFilter.of("a")), () -> {}));
+        first.publish("refiltered/a", "1");
+        second.run(() -> listener.setFilters(List.of(KeyFilter.of("a"), KeyFilter.of("b"))));
+        first.publish("refiltered/c", "other");
+        first.publish("refiltered/b", "2");
+        first.publish("refiltered/a", "3");
+
+        List<String> heard = new ArrayList<>();
+        await().atMost(ProtocolCluster.TIMEOUT).until(() -> {
+            second.on(listener::poll).map(BlockingClient::text).ifPresent(heard::add);
+            return heard.size() == 3;
+        });
+        assertThat(heard).containsExactly("1", "2", "3");
+    }
+
+    @Test
     void membersAndListenersMissNothingAcrossALeaderChangeOrAFullBuffer() throws Exception {
         cluster.createStation("flood", 1);
         first.publish("flood/a", "before");
