@@ -2,16 +2,33 @@ package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.protocolserver.ChannelServer;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
+import dev.stationmaster.engine.stationclient.StationServices;
 import io.netty.channel.Channel;
 
+/// Serves MQTT 3.1.1 and 5. Thread-safe.
 public final class MqttServer implements ChannelServer {
-    public MqttServer(ProtocolContext context, String anonymousUser) {}
+    private final MqttServices services;
+    private final SessionSweeper sweeper;
 
-    @Override
-    public void accept(Channel channel) {
-        channel.close();
+    /// @param anonymousUser whose rights a client without credentials gets; `""` to refuse it
+    public MqttServer(ProtocolContext context, String anonymousUser) {
+        StationServices stations = context.stations();
+        ClientIdRegistry clients = new ClientIdRegistry(stations);
+        RetainedMessages retained = new RetainedMessages(stations.table(RetainedMessages.TABLE), MqttLimits.RETAINED_MESSAGES);
+        SessionIndex index = new SessionIndex(clients);
+        SessionRecords sessions = new SessionRecords(stations, index, new WillPublisher(stations, retained));
+        stations.table(SessionRecords.TABLE).view().observe(index);
+        this.services = new MqttServices(context, anonymousUser, clients, sessions, retained);
+        this.sweeper = new SessionSweeper(index, sessions, stations.liveness());
     }
 
     @Override
-    public void sweep() {}
+    public void accept(Channel channel) {
+        new MqttConnection(services, channel).install();
+    }
+
+    @Override
+    public void sweep() {
+        sweeper.sweep();
+    }
 }

@@ -1,0 +1,15 @@
+package dev.stationmaster.engine.mqtt;
+
+import dev.stationmaster.engine.stationclient.PublishResult;
+import dev.stationmaster.engine.stationclient.Station;
+import dev.stationmaster.engine.stationclient.StationClient;
+
+/// Where a message is stored. Stored as JSON.
+///
+/// @param partition from 1
+record MessagePosition(long stationId, String station, int partition, long sequence) {
+    static MessagePosition of(StationClient client, String station, PublishResult.Stored stored) {
+        long stationId = client.station(station).map(Station::id).orElse(0L);
+        return new MessagePosition(stationId, station, stored.partition(), stored.sequence());
+    }
+}

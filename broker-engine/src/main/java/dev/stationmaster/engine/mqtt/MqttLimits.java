@@ -1,0 +1,31 @@
+package dev.stationmaster.engine.mqtt;
+
+import java.util.concurrent.TimeUnit;
+
+/// The limits that docs/mqtt.md lists.
+final class MqttLimits {
+    static final int TOPIC_BYTES = 1024;
+    static final int CLIENT_ID_BYTES = 256;
+    static final int TOPIC_ALIASES = 64;
+
+    /// Unacknowledged publishes in each direction.
+    static final int RECEIVE_MAXIMUM = 1024;
+
+    /// Unacknowledged deliveries to a client of version 3.1.1, which cannot choose.
+    static final int RECEIVE_MAXIMUM_V3 = 32;
+
+    /// QoS 2 publishes that await their PUBREL, from a client of version 3.1.1, which cannot be told a limit.
+    static final int UNRELEASED_V3 = 16_384;
+
+    static final int SESSION_FILTERS = 256;
+    static final int SESSION_PARTITIONS = 256;
+    static final int PERSISTENT_SESSIONS = 10_000;
+
+    /// All session records together, which every node keeps in memory.
+    static final long SESSION_RECORDS_BYTES = 64L << 20;
+
+    static final long SESSION_EXPIRY_SECONDS = TimeUnit.DAYS.toSeconds(14);
+    static final int RETAINED_MESSAGES = 100_000;
+
+    private MqttLimits() {}
+}

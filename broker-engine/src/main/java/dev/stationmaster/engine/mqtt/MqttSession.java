@@ -1,0 +1,241 @@
+package dev.stationmaster.engine.mqtt;
+
+import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.session.ClosedReason;
+import dev.stationmaster.engine.stationclient.StationClient;
+import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageIdVariableHeader;
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.handler.codec.mqtt.MqttPubReplyMessageVariableHeader;
+import io.netty.handler.codec.mqtt.MqttPublishMessage;
+import io.netty.handler.codec.mqtt.MqttReasonCodeAndPropertiesVariableHeader;
+import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
+import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
+
+/// A logged-in connection's hold on its session: it claims the client ID, opens the session, routes packets to the
+/// session's parts, and hands the session back. Confined to the event loop, except as a holder of its ID.
+final class MqttSession implements ClientIdRegistry.Holder {
+    private final SessionScope scope;
+    private final MqttServices services;
+    private final MqttConnection connection;
+    private final StationClient client;
+    private final ConnectRequest request;
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+    private CompletableFuture<Void> opened = CompletableFuture.completedFuture(null);
+
+    /// Null until the CONNACK.
+    private @Nullable Parts parts;
+
+    private long expirySeconds;
+    private boolean mayHaveRecord;
+    private boolean keepsWill;
+
+    /// Written on the event loop, read by other connections that claim the ID.
+    private volatile boolean isClosing;
+
+    private record Parts(
+            IncomingPublishes incoming,
+            MessageDispatcher dispatcher,
+            SessionSubscriptions subscriptions,
+            Qos2State qos2) {}
+
+    MqttSession(
+            MqttServices services,
+            MqttConnection connection,
+            ClientIdentity identity,
+            ConnectRequest request,
+            ScheduledExecutorService loop) {
+        String name = MqttNames.session(request.clientId());
+        this.services = services;
+        this.connection = connection;
+        this.client = services.stations().open(identity, name, loop);
+        this.scope = new SessionScope(services, connection, client, loop, name);
+        this.request = request;
+        this.expirySeconds = request.expirySeconds();
+    }
+
+    /// Writes the CONNACK, or fails.
+    CompletableFuture<Void> open() {
+        Will will = request.will();
+        String station = will == null ? "" : client.locate(will.message().topic()).station();
+        if (will != null && !client.mayWrite(station)) {
+            throw new MqttException(
+                    ReasonCode.NOT_AUTHORIZED, "user " + user() + " may not write a will to station " + station);
+        }
+        opened = client.onExecutor(services.clients().claim(scope.name(), this, request.isIdAssigned()))
+                .thenCompose(isGranted -> {
+                    if (!isGranted) {
+                        throw SessionRecords.belongsToAnotherUser(request.clientId());
+                    }
+                    if (isClosing) {
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    mayHaveRecord = true;
+                    return client.onExecutor(services.sessions().open(scope.name(), request, client.identity()))
+                            .thenAccept(this::accept);
+                });
+        return opened;
+    }
+
+    private void accept(SessionRecords.Opened session) {
+        mayHaveRecord = session.stored() != null;
+        if (isClosing) {
+            return;
+        }
+        SessionRecords.Revised persistent = session.isResumed() || expirySeconds > 0 ? session.stored() : null;
+        Qos2State qos2 =
+                new Qos2State(scope, persistent == null ? "" : persistent.record().id(), session.packets());
+        MessageDispatcher dispatcher = new MessageDispatcher(scope, qos2, request.receiveMaximum());
+        SessionSubscriptions subscriptions = new SessionSubscriptions(scope, dispatcher, persistent);
+        parts = new Parts(new IncomingPublishes(scope, qos2), dispatcher, subscriptions, qos2);
+        keepsWill = true;
+        scope.writer()
+                .accept(
+                        session.isResumed(),
+                        request.isIdAssigned() ? request.clientId() : "",
+                        expirySeconds == request.requestedExpirySeconds() ? -1 : expirySeconds,
+                        services.packetBytesMax());
+        connection.onAccepted();
+        dispatcher.outgoing().resume();
+        dispatcher.wake();
+        subscriptions.start();
+    }
+
+    /// Any packet but CONNECT, after the CONNACK.
+    void handle(MqttMessage packet) {
+        Parts open = Objects.requireNonNull(parts);
+        OutgoingPublishes outgoing = open.dispatcher().outgoing();
+        MqttMessageType type = packet.fixedHeader().messageType();
+        switch (type) {
+            case PUBLISH -> open.incoming().handlePublish((MqttPublishMessage) packet);
+            case PUBREL -> open.incoming().handleRelease(packetId(packet));
+            case PUBACK -> outgoing.handleAck(packetId(packet), reasonCode(packet));
+            case PUBREC -> outgoing.handleReceived(packetId(packet), reasonCode(packet));
+            case PUBCOMP -> outgoing.handleComplete(packetId(packet));
+            case PINGREQ -> scope.writer().pingResponse();
+            case SUBSCRIBE -> {
+                SubscribeRequest subscribe =
+                        SubscribeRequest.of((MqttSubscribeMessage) packet, scope.writer().isV5());
+                // A subscription starts after what its client has published before.
+                connection.pauseUntil(open.incoming()
+                        .drained()
+                        .thenCompose(_ -> open.subscriptions().subscribe(subscribe)));
+            }
+            case UNSUBSCRIBE -> {
+                List<String> filters = ((MqttUnsubscribeMessage) packet).payload().topics();
+                SubscribeRequest.checkFilters(filters);
+                connection.pauseUntil(open.subscriptions().unsubscribe(packetId(packet), filters));
+            }
+            case DISCONNECT -> handleDisconnect(packet);
+            default -> throw MqttException.protocolError("a client cannot send " + type + " here");
+        }
+    }
+
+    private static int packetId(MqttMessage packet) {
+        return ((MqttMessageIdVariableHeader) packet.variableHeader()).messageId();
+    }
+
+    private int reasonCode(MqttMessage packet) {
+        return scope.writer().isV5() && packet.variableHeader() instanceof MqttPubReplyMessageVariableHeader header
+                ? Byte.toUnsignedInt(header.reasonCode())
+                : 0;
+    }
+
+    private void handleDisconnect(MqttMessage packet) {
+        boolean isNormal = true;
+        if (scope.writer().isV5()
+                && packet.variableHeader() instanceof MqttReasonCodeAndPropertiesVariableHeader header) {
+            long expiry = PropertyIds.number(header.properties(), PropertyIds.SESSION_EXPIRY, expirySeconds);
+            if (expirySeconds == 0 && expiry != 0) {
+                throw MqttException.protocolError("DISCONNECT cannot set a session expiry if CONNECT set none");
+            }
+            expirySeconds = Math.min(expiry, MqttLimits.SESSION_EXPIRY_SECONDS);
+            isNormal = header.reasonCode() == 0;
+        }
+        keepsWill = !isNormal;
+        connection.end(ClosedReason.CLIENT_CLOSED);
+    }
+
+    void onWritable() {
+        if (parts != null) {
+            parts.dispatcher().wake();
+        }
+    }
+
+    /// Lets what is running finish, returns unacknowledged deliveries, and records that the connection has ended.
+    void close() {
+        isClosing = true;
+        onWritable();
+        opened.handleAsync((_, _) -> parts, client.executor())
+                .thenCompose(this::finishRunning)
+                .thenCompose(_ -> client.close())
+                .handle((_, _) -> mayHaveRecord)
+                .thenCompose(hasRecord -> hasRecord
+                        ? services.sessions().release(scope.name(), connectionId(), expirySeconds, keepsWill)
+                        : CompletableFuture.completedFuture(null))
+                .whenComplete((_, _) -> {
+                    services.clients().remove(scope.name(), this);
+                    released.complete(null);
+                });
+    }
+
+    private CompletableFuture<Void> finishRunning(@Nullable Parts open) {
+        if (open == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return open.incoming()
+                .drained()
+                .thenCompose(_ -> open.subscriptions().idle())
+                .thenCompose(_ -> open.qos2().save())
+                .exceptionally(_ -> null);
+    }
+
+    @Override
+    public String user() {
+        return client.identity().user();
+    }
+
+    @Override
+    public String connectionId() {
+        return client.identity().connectionId();
+    }
+
+    @Override
+    public boolean isClosing() {
+        return isClosing;
+    }
+
+    @Override
+    public CompletableFuture<Void> evict() {
+        client.executor().execute(() -> closeAsTakenOver("another connection has taken over the session"));
+        return released;
+    }
+
+    @Override
+    public void onRecordChanged() {
+        client.executor().execute(() -> opened.thenRun(this::verifyRecord));
+    }
+
+    private void verifyRecord() {
+        if (isClosing || !mayHaveRecord) {
+            return;
+        }
+        client.onExecutor(services.sessions().isHeldBy(scope.name(), connectionId()))
+                .whenComplete((isHeld, failure) -> {
+                    if (failure != null) {
+                        connection.fail(failure);
+                    } else if (!isHeld) {
+                        closeAsTakenOver("the session was taken over or ended while this node was unreachable");
+                    }
+                });
+    }
+
+    private void closeAsTakenOver(String reason) {
+        connection.fail(new MqttException(ReasonCode.SESSION_TAKEN_OVER, reason));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.stationmaster.engine.mqtt;
+
+import dev.stationmaster.engine.stationclient.StoredRecord;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// What is stored of a persistent session, or of a clean one with a will. Stored as JSON under the session's name.
+///
+/// @param id differs from that of an earlier session with the same client ID
+/// @param stations the names, by ID, of those on which it may have a group
+record SessionRecord(
+        int version,
+        String id,
+        String clientId,
+        String user,
+        Presence presence,
+        @Nullable Will will,
+        List<MqttSubscription> subscriptions,
+        Map<Long, String> stations) {
+
+    enum State {
+        CONNECTED,
+        DISCONNECTED,
+        /// Its groups are being deleted.
+        ENDING
+    }
+
+    /// @param process the `NodeLiveness` ID of the node that set the state
+    /// @param connection the ID of its latest connection
+    /// @param sinceMillis when the state was set, since 1970
+    /// @param expirySeconds how long the session outlives its connection
+    record Presence(State state, String process, String connection, long sinceMillis, long expirySeconds) {
+        boolean hasLasted(long seconds, long nowMillis) {
+            return seconds == 0 || nowMillis - sinceMillis >= TimeUnit.SECONDS.toMillis(seconds);
+        }
+
+        boolean isExpired(long nowMillis) {
+            return state == State.ENDING || (state == State.DISCONNECTED && hasLasted(expirySeconds, nowMillis));
+        }
+
+        boolean isHeldBy(String connectionId) {
+            return state == State.CONNECTED && connection.equals(connectionId);
+        }
+
+        Presence next(State nextState, String byProcess, long nextExpirySeconds) {
+            return new Presence(nextState, byProcess, connection, System.currentTimeMillis(), nextExpirySeconds);
+        }
+    }
+
+    static SessionRecord parse(StoredRecord stored) {
+        return RecordJson.read(stored.key(), stored.value(), SessionRecord.class);
+    }
+
+    SessionRecord with(Presence nextPresence, @Nullable Will nextWill) {
+        return new SessionRecord(version, id, clientId, user, nextPresence, nextWill, subscriptions, stations);
+    }
+
+    SessionRecord withSubscriptions(Collection<MqttSubscription> current, Map<Long, String> withGroups) {
+        return new SessionRecord(
+                version, id, clientId, user, presence, will, List.copyOf(current), Map.copyOf(withGroups));
+    }
+}

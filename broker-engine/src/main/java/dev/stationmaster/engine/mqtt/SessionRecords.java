@@ -1,0 +1,235 @@
+package dev.stationmaster.engine.mqtt;
+
+import static dev.stationmaster.engine.mqtt.BlockingCalls.await;
+
+import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.mqtt.SessionRecord.Presence;
+import dev.stationmaster.engine.mqtt.SessionRecord.State;
+import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.StationAdministration;
+import dev.stationmaster.engine.stationclient.StationException;
+import dev.stationmaster.engine.stationclient.StationException.Kind;
+import dev.stationmaster.engine.stationclient.StationServices;
+import dev.stationmaster.engine.stationclient.StoredRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The life cycle of stored sessions. Every write is a compare-and-set, so a connection, its successor and the sweep
+/// cannot undo each other, and every step can be repeated after a failure. Thread-safe; futures complete on any thread.
+final class SessionRecords {
+    static final String TABLE = "mqtt_sessions";
+
+    /// After this time another node may take over the deletion of a session's groups.
+    static final long ENDING_SECONDS_MAX = 30;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SessionRecords.class);
+    private static final int OPEN_ATTEMPTS = 30;
+    private static final long OPEN_BACKOFF_MILLIS = 100;
+    private static final long RELEASE_BACKOFF_MILLIS = 1000;
+
+    private final StationServices stations;
+    private final RecordTable table;
+    private final RecordTable packets;
+    private final SessionIndex index;
+    private final WillPublisher wills;
+    private final String process;
+
+    /// With all rights: a session's groups must go even if its user has.
+    private final StationAdministration admin;
+
+    record Revised(SessionRecord record, long revision) {}
+
+    /// @param stored null for a clean session without a will
+    /// @param packets the QoS 2 state of a resumed session
+    record Opened(@Nullable Revised stored, boolean isResumed, Optional<StoredRecord> packets) {}
+
+    SessionRecords(StationServices stations, SessionIndex index, WillPublisher wills) {
+        this.stations = stations;
+        this.table = stations.table(TABLE);
+        this.packets = stations.table(Qos2State.TABLE);
+        this.index = index;
+        this.wills = wills;
+        this.process = stations.liveness().id();
+        this.admin = stations.openDetached("", ApplicationMessage.PROTOCOL, "mqtt-sessions")
+                .admin();
+    }
+
+    /// Resumes or replaces the stored session. Call it once the client ID is claimed.
+    CompletableFuture<Opened> open(String name, ConnectRequest request, ClientIdentity client) {
+        return BlockingCalls.supply(() -> {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return tryOpen(name, request, client);
+                } catch (StationException e) {
+                    if (e.kind() != Kind.CONFLICT || attempt == OPEN_ATTEMPTS) {
+                        throw e;
+                    }
+                    BlockingCalls.backOff(OPEN_BACKOFF_MILLIS);
+                }
+            }
+        });
+    }
+
+    private Opened tryOpen(String name, ConnectRequest request, ClientIdentity client) {
+        long now = System.currentTimeMillis();
+        Presence connected =
+                new Presence(State.CONNECTED, process, client.connectionId(), now, request.expirySeconds());
+        Revised found = request.isIdAssigned() ? null : find(name);
+        if (found != null) {
+            SessionRecord old = asDisconnected(found.record());
+            if (isBeingEnded(old.presence(), now)) {
+                throw new StationException(Kind.CONFLICT, "the previous session of this client is being deleted");
+            }
+            if (!old.user().equals(client.user()) && !found.record().presence().isExpired(now)) {
+                throw belongsToAnotherUser(request.clientId());
+            }
+            if (!request.isCleanStart() && !old.presence().isExpired(now)) {
+                maybePublishWill(name, old);
+                Revised resumed = await(put(name, old.with(connected, request.will()), found.revision()));
+                return new Opened(resumed, true, await(packets.get(name)));
+            }
+            end(name, old, found.revision());
+        }
+        if (request.expirySeconds() == 0 && request.will() == null) {
+            return new Opened(null, false, Optional.empty());
+        }
+        if (request.expirySeconds() > 0) {
+            index.requireRoomForSession(name);
+        }
+        if (!index.hasRoom()) {
+            throw SessionIndex.full();
+        }
+        SessionRecord created = new SessionRecord(
+                RecordJson.VERSION,
+                client.connectionId(),
+                request.clientId(),
+                client.user(),
+                connected,
+                request.will(),
+                List.of(),
+                Map.of());
+        return new Opened(await(put(name, created, RecordTable.ABSENT)), false, Optional.empty());
+    }
+
+    static MqttException belongsToAnotherUser(String clientId) {
+        return new MqttException(
+                ReasonCode.CLIENT_IDENTIFIER_NOT_VALID, "client ID " + clientId + " is in use by another user");
+    }
+
+    private boolean isBeingEnded(Presence presence, long nowMillis) {
+        return presence.state() == State.ENDING
+                && !presence.hasLasted(ENDING_SECONDS_MAX, nowMillis)
+                && stations.liveness().isReachable(presence.process());
+    }
+
+    /// Fails with `CONFLICT` if the record has another revision.
+    CompletableFuture<Revised> put(String name, SessionRecord record, long expectedRevision) {
+        byte[] json = RecordJson.write(record);
+        if (json.length > stations.payloadBytesMax()) {
+            return CompletableFuture.failedFuture(new StationException(
+                    Kind.LIMIT,
+                    "session state of " + json.length + " bytes exceeds the limit of " + stations.payloadBytesMax()
+                            + " bytes"));
+        }
+        return table.put(name, json, expectedRevision).thenApply(revision -> new Revised(record, revision));
+    }
+
+    /// Whether sessions may add subscriptions.
+    boolean hasRoom() {
+        return index.hasRoom();
+    }
+
+    /// Asks the leader whether the session is still this connection's.
+    CompletableFuture<Boolean> isHeldBy(String name, String connectionId) {
+        return table.get(name)
+                .thenApply(stored -> stored.isPresent()
+                        && SessionRecord.parse(stored.get()).presence().isHeldBy(connectionId));
+    }
+
+    CompletableFuture<Void> deleteGroup(String station, String name) {
+        return admin.deleteGroup(station, name);
+    }
+
+    /// Records the end of a connection, unless its session has moved on. It keeps trying, because no sweep touches a
+    /// session whose node is alive.
+    CompletableFuture<Void> release(String name, String connectionId, long expirySeconds, boolean keepsWill) {
+        return BlockingCalls.run(() -> {
+            while (!stations.scheduler().isShutdown()) {
+                try {
+                    Revised found = find(name);
+                    if (found != null && found.record().presence().isHeldBy(connectionId)) {
+                        SessionRecord record = found.record();
+                        Presence gone = record.presence().next(State.DISCONNECTED, process, expirySeconds);
+                        advance(name, record.with(gone, keepsWill ? record.will() : null), found.revision());
+                    }
+                    return;
+                } catch (StationException e) {
+                    LOG.debug("Failed to record the end of {}; will retry: {}", name, e.getMessage());
+                    BlockingCalls.backOff(RELEASE_BACKOFF_MILLIS);
+                }
+            }
+        });
+    }
+
+    /// Does what is due for a session without a live connection, unless its presence has changed.
+    CompletableFuture<Void> sweep(String name, Presence seen) {
+        return BlockingCalls.run(() -> {
+            Revised found = find(name);
+            if (found != null && found.record().presence().equals(seen)) {
+                advance(name, asDisconnected(found.record()), found.revision());
+            }
+        });
+    }
+
+    private SessionRecord asDisconnected(SessionRecord record) {
+        Presence presence = record.presence();
+        return presence.state() == State.CONNECTED
+                ? record.with(presence.next(State.DISCONNECTED, process, presence.expirySeconds()), record.will())
+                : record;
+    }
+
+    private void advance(String name, SessionRecord record, long revision) {
+        if (record.presence().isExpired(System.currentTimeMillis())) {
+            end(name, record, revision);
+        } else {
+            await(put(name, maybePublishWill(name, record), revision));
+        }
+    }
+
+    /// @return the record without its will if that was due
+    private SessionRecord maybePublishWill(String name, SessionRecord record) {
+        Will will = record.will();
+        if (will == null || !record.presence().hasLasted(will.delaySeconds(), System.currentTimeMillis())) {
+            return record;
+        }
+        wills.publish(name, record, will);
+        return record.with(record.presence(), null);
+    }
+
+    private void end(String name, SessionRecord record, long revision) {
+        long current = revision;
+        Will will = record.will();
+        if (!record.stations().isEmpty()) {
+            // The next session's groups have the same name, so it must wait.
+            Presence ending = record.presence().next(State.ENDING, process, 0);
+            current = await(put(name, record.with(ending, will), revision)).revision();
+        }
+        if (will != null) {
+            wills.publish(name, record, will);
+        }
+        record.stations().values().forEach(station -> await(deleteGroup(station, name)));
+        await(packets.get(name)).ifPresent(state -> await(packets.delete(name, state.revision())));
+        await(table.delete(name, current));
+    }
+
+    private @Nullable Revised find(String name) {
+        return await(table.get(name))
+                .map(stored -> new Revised(SessionRecord.parse(stored), stored.revision()))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.stationmaster.engine.bench;
+
+import java.util.Locale;
+
+/// Publishes with QoS 1 to any MQTT broker, and prints the rate of acknowledgements.
+public final class MqttLoad {
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private MqttLoad() {}
+
+    public static void main(String[] args) throws Exception {
+        if (args.length != 8) {
+            System.err.println("Usage: MqttLoad HOST PORT USER PASSWORD TOPIC MESSAGES SIZE WINDOW");
+            System.exit(2);
+        }
+        byte[] topic = RawMqttClient.string(args[4]);
+        int messages = Integer.parseInt(args[5]);
+        byte[] payload = new byte[Integer.parseInt(args[6])];
+        int window = Integer.parseInt(args[7]);
+        if (window < 1 || window > 0xffff) {
+            System.err.println("The window is " + window + ", but must be between 1 and 65535");
+            System.exit(2);
+        }
+        String id = "load-" + ProcessHandle.current().pid();
+        try (RawMqttClient client =
+                new RawMqttClient(args[0], Integer.parseInt(args[1]), id, true, args[2], args[3], BUFFER_BYTES)) {
+            // The first message may create a station.
+            client.publish(1, 1, payload, _ -> topic);
+            long start = System.nanoTime();
+            client.publish(messages, window, payload, _ -> topic);
+            double seconds = (System.nanoTime() - start) / 1e9;
+            System.out.printf(
+                    Locale.ROOT,
+                    "mqtt: %d messages of %d bytes, window %d: %.2f s, %.0f messages/s%n",
+                    messages,
+                    payload.length,
+                    window,
+                    seconds,
+                    messages / seconds);
+        }
+    }
+}

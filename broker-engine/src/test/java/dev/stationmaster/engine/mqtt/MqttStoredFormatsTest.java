@@ -1,0 +1,105 @@
+package dev.stationmaster.engine.mqtt;
+
+import static dev.stationmaster.engine.mqtt.MqttTestClient.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.stationclient.StationMessage;
+import dev.stationmaster.engine.stationclient.StoredRecord;
+import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// What a release has stored must stay readable: never change the literals, only add new ones.
+class MqttStoredFormatsTest {
+    private static final String MESSAGE = """
+            {"topic":"a/b","qos":1,"retain":true,"expiresAtMillis":7,"payload":"aGk=","properties":{"utf8":true,
+            "contentType":"t","responseTopic":null,"correlationData":"AQ==","user":[{"name":"k","value":"v"}]}}""";
+
+    private static final ApplicationMessage EXPECTED = new ApplicationMessage(
+            "a/b", 1, true, new MessageProperties(true, "t", null, new byte[] {1}, List.of(new Header("k", "v"))), 7, bytes("hi"));
+
+    @Test
+    void aSession() {
+        String json = """
+                {"version":1,"id":"s","clientId":"Dev 1","user":"u","addedLater":1,"stations":{"4":"plant"},
+                "presence":{"state":"DISCONNECTED","process":"p","connection":"c","sinceMillis":5,"expirySeconds":60},
+                "will":{"message":%s,"delaySeconds":2,"expirySeconds":3},
+                "subscriptions":[{"filter":{"shareName":"","pattern":"plant/+"},"qos":2,"noLocal":true,
+                "retainAsPublished":false,"identifier":9,"sinceMillis":6,"starts":{"4":[10,11]}}]}""".formatted(MESSAGE);
+
+        assertThat(SessionRecord.parse(new StoredRecord("k", 1, bytes(json))))
+                .usingRecursiveComparison()
+                .isEqualTo(new SessionRecord(
+                        1,
+                        "s",
+                        "Dev 1",
+                        "u",
+                        new SessionRecord.Presence(SessionRecord.State.DISCONNECTED, "p", "c", 5, 60),
+                        new Will(EXPECTED, 2, 3),
+                        List.of(new MqttSubscription(
+                                TopicFilter.parse("plant/+"), 2, true, false, 9, 6, Map.of(4L, List.of(10L, 11L)))),
+                        Map.of(4L, "plant")));
+    }
+
+    @Test
+    void aLaterVersionIsRefused() {
+        assertThatThrownBy(() -> SessionRecord.parse(new StoredRecord("k", 1, bytes("{\"version\":2}"))))
+                .hasMessage("record k has version 2, but this node reads 1");
+    }
+
+    @Test
+    void qos2State() {
+        String json = """
+                {"version":1,"session":"s","generations":[3],"incoming":{"9":{"generation":2,"stored":true}},"outgoing":
+                {"5":{"position":{"stationId":4,"station":"plant","partition":1,"sequence":8},"released":true}}}""";
+
+        Qos2State.Image image = RecordJson.read("k", bytes(json), Qos2State.Image.class);
+        assertThat(image.generations()).containsExactly(3);
+        assertThat(image.incoming()).isEqualTo(Map.of(9, new Qos2State.Incoming(2, true)));
+        assertThat(image.outgoing())
+                .isEqualTo(Map.of(5, new Qos2State.Outgoing(new MessagePosition(4, "plant", 1, 8), true)));
+    }
+
+    @Test
+    void aRetainedMessage() {
+        byte[] json = bytes("""
+                {"version":1,"position":{"stationId":4,"station":"a","partition":1,"sequence":8},"message":%s}"""
+                .formatted(MESSAGE.replace("aGk=", "")));
+        byte[] value = ByteBuffer.allocate(json.length + 6).putInt(json.length).put(json).put(bytes("hi")).array();
+
+        assertThat(RetainedMessages.Retained.parse(new StoredRecord("a/b", 1, value)))
+                .usingRecursiveComparison()
+                .isEqualTo(new RetainedMessages.Retained(1, new MessagePosition(4, "a", 1, 8), EXPECTED));
+    }
+
+    @Test
+    void theHeaderOfAMessage() {
+        byte[] encoded = HexFormat.of().parseHex("010d" + "0101" + "03000174" + "09000101" + "2600016b000176");
+
+        assertThat(EXPECTED.toPublication(new TopicAddress("a", Optional.of("b")), "", false).properties())
+                .isEqualTo(encoded);
+        assertThat(stored(encoded)).usingRecursiveComparison().isEqualTo(EXPECTED);
+        assertThat(stored(Arrays.copyOf(encoded, encoded.length - 1)).properties()).isEqualTo(MessageProperties.NONE);
+    }
+
+    private static ApplicationMessage stored(byte[] encoded) {
+        byte[] headers = HeaderBlock.of(List.of(
+                new Header("sm-mqtt", Base64.getEncoder().encodeToString(encoded)), new Header("sm-expires", "7")));
+        return ApplicationMessage.of(new StationMessage("a", 1, 1, 1, "a$1.final.b", headers, bytes("hi")), true);
+    }
+
+    @Test
+    void groupNames() {
+        assertThat(MqttNames.session("Dev 1")).isEqualTo("mqtt-dev-1.fee0a3adf7895d182ccd671fe28046e4");
+        assertThat(MqttNames.filteredGroup(TopicFilter.parse("$share/g/a/+"))).isEqualTo("g.5941cc06ec79be7c9f340a48016c6dd8");
+    }
+}
