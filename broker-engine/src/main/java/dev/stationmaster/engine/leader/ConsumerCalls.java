@@ -190,9 +190,12 @@ final class ConsumerCalls {
         if (most > 0 && !draft.direct && stream.consumers().size() >= most) {
             throw new ApiRefusal(JetStreamErrors.MAXIMUM_CONSUMERS_LIMIT_REACHED);
         }
-        List<ConsumerConfig> others =
-                stream.consumers().stream().map(ConsumerDelivery::config).toList();
-        ConsumerRules.checkAlone(draft, config, others);
+        // Only a work queue needs the list, and a station may have thousands of consumers.
+        if (config.retention() == StreamConfig.Retention.WORK_QUEUE) {
+            List<ConsumerConfig> others =
+                    stream.consumers().stream().map(ConsumerDelivery::config).toList();
+            ConsumerRules.checkAlone(draft, config, others);
+        }
         ConsumerConfig wanted = draft.build();
         if (wanted.ephemeral()) {
             ConsumerDelivery desk = stream.openEphemeral(wanted);
