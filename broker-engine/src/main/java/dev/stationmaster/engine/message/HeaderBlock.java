@@ -89,7 +89,9 @@ public final class HeaderBlock {
     public static byte[] append(byte[] block, List<Header> headers) {
         StringBuilder text = new StringBuilder(64);
         for (Header header : headers) {
-            text.append(HeaderText.singleLine(header.name() + ": " + header.value()))
+            text.append(HeaderText.singleLine(header.name()))
+                    .append(": ")
+                    .append(HeaderText.singleLine(header.value()))
                     .append("\r\n");
         }
         return appendLines(block, text);

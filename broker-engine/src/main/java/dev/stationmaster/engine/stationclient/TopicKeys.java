@@ -55,7 +55,11 @@ final class TopicKeys {
     }
 
     private static String escape(String text, IntPredicate isSafe) {
-        if (text.chars().allMatch(isSafe)) {
+        int safeChars = 0;
+        while (safeChars < text.length() && isSafe.test(text.charAt(safeChars))) {
+            safeChars++;
+        }
+        if (safeChars == text.length()) {
             return text;
         }
         StringBuilder escaped = new StringBuilder();
