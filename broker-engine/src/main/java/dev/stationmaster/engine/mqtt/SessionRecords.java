@@ -130,7 +130,7 @@ final class SessionRecords {
     /// Fails with `CONFLICT` if the record has another revision.
     CompletableFuture<Revised> put(String name, SessionRecord record, long expectedRevision) {
         byte[] json = RecordJson.write(record);
-        if (json.length > stations.payloadBytesMax()) {
+        if (record.presence().state() == State.CONNECTED && json.length > stations.payloadBytesMax()) {
             return CompletableFuture.failedFuture(new StationException(
                     Kind.LIMIT,
                     "session state of " + json.length + " bytes exceeds the limit of " + stations.payloadBytesMax()
@@ -169,6 +169,10 @@ final class SessionRecords {
                     }
                     return;
                 } catch (StationException e) {
+                    if (e.kind() == Kind.INVALID) {
+                        LOG.warn("Failed to record the end of {}: {}", name, e.getMessage());
+                        return;
+                    }
                     LOG.debug("Failed to record the end of {}; will retry: {}", name, e.getMessage());
                     BlockingCalls.backOff(RELEASE_BACKOFF_MILLIS);
                 }

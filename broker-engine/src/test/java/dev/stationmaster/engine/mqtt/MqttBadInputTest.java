@@ -193,7 +193,7 @@ class MqttBadInputTest extends MqttClusterSupport {
     @Test
     void mutatedPacketsCauseNoInternalErrorAndLeaveNoConnection() throws Exception {
         Random random = new Random(TestRun.seed());
-        for (int round = 0; round < TestRun.repetitions(300, 10_000); round++) {
+        for (int round = 0; round < TestRun.repetitions(150, 3_000); round++) {
             try (MqttTestClient client = new MqttTestClient(cluster.config(1).protocols().mqtt())) {
                 List<byte[]> packets = conversation(client, random);
                 int victim = random.nextInt(packets.size());

@@ -284,6 +284,22 @@ class MqttSessionsTest extends MqttClusterSupport {
 
     @Test
     @LongRunOnly
+    void aStoppingNodeDisconnectsItsClientsAndTheirWillsArePublished() throws Exception {
+        MqttTestClient watcher = connect(1, v5(""));
+        watcher.subscribe("plant/stopped", 1);
+        MqttTestClient client = connect(3, withWill("stopped", "plant/stopped"));
+        cluster.stop(3);
+        try {
+            assertThat(client.awaitClose()).isEqualTo(0x8b);
+            assertThat(watcher.take(1)).containsExactly("stopped");
+        } finally {
+            cluster.start(3);
+            eventually().until(() -> cluster.services(3).unavailableReason("test").isEmpty());
+        }
+    }
+
+    @Test
+    @LongRunOnly
     void sessionsAndRetainedMessagesSurviveARestartOfAllNodes() throws Exception {
         MqttTestClient client = connect(1, persistent("survivor"));
         client.subscribe("plant/survivor", 1);
