@@ -64,14 +64,15 @@ final class IncomingPublishes {
                     ReasonCode.RECEIVE_MAXIMUM_EXCEEDED,
                     "more than " + unreleasedMax + " publishes of QoS 2 await their PUBREL");
         }
-        int responseType =
-                switch (message.qos()) {
-                    case 0 -> NO_RESPONSE;
-                    case 1 -> PacketWriter.PUBACK;
-                    default -> PacketWriter.PUBREC;
-                };
-        Pending entry =
-                enqueue(responseType, packetId, message.payload().length + message.properties().size());
+        int responseType = switch (message.qos()) {
+            case 0 -> NO_RESPONSE;
+            case 1 -> PacketWriter.PUBACK;
+            default -> PacketWriter.PUBREC;
+        };
+        Pending entry = enqueue(
+                responseType,
+                packetId,
+                message.payload().length + message.properties().size());
         connection.counters().onMessageReceived(entry.bytes);
         String problem = TopicNames.problem(message.topic());
         if (!problem.isEmpty()) {

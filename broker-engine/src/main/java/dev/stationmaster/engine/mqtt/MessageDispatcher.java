@@ -129,7 +129,8 @@ final class MessageDispatcher {
     ///
     /// @return false if the message is not for this client
     private boolean dispatch(Station station, StationMessage stored, @Nullable Delivery delivery) {
-        ApplicationMessage message = ApplicationMessage.of(stored, scope.writer().isV5());
+        ApplicationMessage message =
+                ApplicationMessage.of(stored, scope.writer().isV5());
         int qos = -1;
         boolean retain = false;
         List<Integer> identifiers = List.of();
@@ -157,7 +158,8 @@ final class MessageDispatcher {
 
     private void dispatchShared(TopicFilter filter, StationMessage stored, Delivery delivery) {
         MqttSubscription subscription = subscriptions.get(filter.text());
-        ApplicationMessage message = ApplicationMessage.of(stored, scope.writer().isV5());
+        ApplicationMessage message =
+                ApplicationMessage.of(stored, scope.writer().isV5());
         if (subscription == null) {
             delivery.retry();
         } else if (!isDeliverable(message.topic())) {

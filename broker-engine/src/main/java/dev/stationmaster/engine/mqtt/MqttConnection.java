@@ -117,12 +117,12 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
     }
 
     private static MqttException decodingError(Throwable cause) {
-        ReasonCode code =
-                switch (cause) {
-                    // The decoder rejects client IDs only for MQTT 3.1.
-                    case MqttUnacceptableProtocolVersionException _, MqttIdentifierRejectedException _ -> ReasonCode.UNSUPPORTED_PROTOCOL_VERSION;
-                    default -> ReasonCode.MALFORMED_PACKET;
-                };
+        ReasonCode code = switch (cause) {
+            // The decoder rejects client IDs only for MQTT 3.1.
+            case MqttUnacceptableProtocolVersionException _, MqttIdentifierRejectedException _ ->
+                ReasonCode.UNSUPPORTED_PROTOCOL_VERSION;
+            default -> ReasonCode.MALFORMED_PACKET;
+        };
         return new MqttException(code, "invalid packet: " + cause.getMessage());
     }
 
@@ -144,7 +144,8 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         long limit = (long) services.packetBytesMax() + BACKLOG_BYTES_MAX;
         if (queuedBytes > limit) {
             fail(new MqttException(
-                    ReasonCode.QUOTA_EXCEEDED, "packets waiting to be handled exceed the limit of " + limit + " bytes"));
+                    ReasonCode.QUOTA_EXCEEDED,
+                    "packets waiting to be handled exceed the limit of " + limit + " bytes"));
         }
         drain();
     }
@@ -290,12 +291,11 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void close(ClosedReason reason, String error) {
-        ReasonCode code =
-                switch (reason) {
-                    case SERVER_SHUTDOWN -> ReasonCode.SERVER_SHUTTING_DOWN;
-                    case AUTHENTICATION_REVOKED -> ReasonCode.NOT_AUTHORIZED;
-                    default -> ReasonCode.ADMINISTRATIVE_ACTION;
-                };
+        ReasonCode code = switch (reason) {
+            case SERVER_SHUTDOWN -> ReasonCode.SERVER_SHUTTING_DOWN;
+            case AUTHENTICATION_REVOKED -> ReasonCode.NOT_AUTHORIZED;
+            default -> ReasonCode.ADMINISTRATIVE_ACTION;
+        };
         close(code, error.isEmpty() ? reason.text() : error, reason);
     }
 

@@ -21,10 +21,11 @@ final class MqttLogin {
         }
         String user = Objects.requireNonNullElse(credentials.userName(), "");
         byte[] password = Objects.requireNonNullElse(credentials.passwordInBytes(), new byte[0]);
-        CompletableFuture<Optional<ClientIdentity>> verdict =
-                user.isEmpty() && password.length == 0 && !services.anonymousUser().isEmpty()
-                        ? CompletableFuture.completedFuture(connection.loginWithoutPassword(services.anonymousUser()))
-                        : connection.login(user, new String(password, StandardCharsets.UTF_8));
+        CompletableFuture<Optional<ClientIdentity>> verdict = user.isEmpty()
+                        && password.length == 0
+                        && !services.anonymousUser().isEmpty()
+                ? CompletableFuture.completedFuture(connection.loginWithoutPassword(services.anonymousUser()))
+                : connection.login(user, new String(password, StandardCharsets.UTF_8));
         return verdict.thenApply(identity -> identity.orElseThrow(() -> new MqttException(
                 ReasonCode.BAD_USER_NAME_OR_PASSWORD,
                 user.isEmpty() ? "a user name and a password are required" : "wrong user name or password")));

@@ -46,8 +46,8 @@ final class MqttNames {
     }
 
     private static String hashed(String readable, String identity) {
-        String legal = ILLEGAL.matcher(readable.toLowerCase(Locale.ROOT))
-                .replaceAll(match -> match.start() == 0 ? "x" : "-");
+        String legal =
+                ILLEGAL.matcher(readable.toLowerCase(Locale.ROOT)).replaceAll(match -> match.start() == 0 ? "x" : "-");
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(identity.getBytes(StandardCharsets.UTF_8));
             return legal.substring(0, Math.min(legal.length(), READABLE_CHARS_MAX)) + "."

@@ -14,7 +14,8 @@ public final class MqttServer implements ChannelServer {
     public MqttServer(ProtocolContext context, String anonymousUser) {
         StationServices stations = context.stations();
         ClientIdRegistry clients = new ClientIdRegistry(stations);
-        RetainedMessages retained = new RetainedMessages(stations.table(RetainedMessages.TABLE), MqttLimits.RETAINED_MESSAGES);
+        RetainedMessages retained =
+                new RetainedMessages(stations.table(RetainedMessages.TABLE), MqttLimits.RETAINED_MESSAGES);
         SessionIndex index = new SessionIndex(clients);
         SessionRecords sessions = new SessionRecords(stations, index, new WillPublisher(stations, retained));
         stations.table(SessionRecords.TABLE).view().observe(index);

@@ -62,7 +62,8 @@ final class MqttSession implements ClientIdRegistry.Holder {
     /// Writes the CONNACK, or fails.
     CompletableFuture<Void> open() {
         Will will = request.will();
-        String station = will == null ? "" : client.locate(will.message().topic()).station();
+        String station =
+                will == null ? "" : client.locate(will.message().topic()).station();
         if (will != null && !client.mayWrite(station)) {
             throw new MqttException(
                     ReasonCode.NOT_AUTHORIZED, "user " + user() + " may not write a will to station " + station);
@@ -88,8 +89,8 @@ final class MqttSession implements ClientIdRegistry.Holder {
             return;
         }
         SessionRecords.Revised persistent = session.isResumed() || expirySeconds > 0 ? session.stored() : null;
-        Qos2State qos2 =
-                new Qos2State(scope, persistent == null ? "" : persistent.record().id(), session.packets());
+        Qos2State qos2 = new Qos2State(
+                scope, persistent == null ? "" : persistent.record().id(), session.packets());
         MessageDispatcher dispatcher = new MessageDispatcher(scope, qos2, request.receiveMaximum());
         SessionSubscriptions subscriptions = new SessionSubscriptions(scope, dispatcher, persistent);
         parts = new Parts(new IncomingPublishes(scope, qos2), dispatcher, subscriptions, qos2);
@@ -119,15 +120,16 @@ final class MqttSession implements ClientIdRegistry.Holder {
             case PUBCOMP -> outgoing.handleComplete(packetId(packet));
             case PINGREQ -> scope.writer().pingResponse();
             case SUBSCRIBE -> {
-                SubscribeRequest subscribe =
-                        SubscribeRequest.of((MqttSubscribeMessage) packet, scope.writer().isV5());
+                SubscribeRequest subscribe = SubscribeRequest.of(
+                        (MqttSubscribeMessage) packet, scope.writer().isV5());
                 // A subscription starts after what its client has published before.
                 connection.pauseUntil(open.incoming()
                         .drained()
                         .thenCompose(_ -> open.subscriptions().subscribe(subscribe)));
             }
             case UNSUBSCRIBE -> {
-                List<String> filters = ((MqttUnsubscribeMessage) packet).payload().topics();
+                List<String> filters =
+                        ((MqttUnsubscribeMessage) packet).payload().topics();
                 SubscribeRequest.checkFilters(filters);
                 connection.pauseUntil(open.subscriptions().unsubscribe(packetId(packet), filters));
             }

@@ -110,8 +110,8 @@ final class OutgoingPublishes {
             inFlight.put(packetId, new InFlight(options.qos(), delivery));
         }
         boolean mustSave = options.qos() == 2 && qos2.isDurable();
-        boolean isDuplicate =
-                earlierId != null || (options.qos() == 1 && position != null && delivery != null && delivery.count() > 1);
+        boolean isDuplicate = earlierId != null
+                || (options.qos() == 1 && position != null && delivery != null && delivery.count() > 1);
         if (!mustSave && queue.isEmpty()) {
             write(message, options, packetId, isDuplicate, delivery);
             return true;

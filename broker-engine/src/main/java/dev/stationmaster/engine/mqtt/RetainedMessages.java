@@ -38,14 +38,18 @@ final class RetainedMessages {
 
         static Retained parse(StoredRecord stored) {
             byte[] value = stored.value();
-            int length = value.length < Integer.BYTES ? -1 : ByteBuffer.wrap(value).getInt();
+            int length =
+                    value.length < Integer.BYTES ? -1 : ByteBuffer.wrap(value).getInt();
             if (length < 0 || length > value.length - Integer.BYTES) {
                 throw new StationException(Kind.INVALID, "retained message " + stored.key() + " is not readable");
             }
             int end = Integer.BYTES + length;
-            Retained head = RecordJson.read(stored.key(), Arrays.copyOfRange(value, Integer.BYTES, end), Retained.class);
+            Retained head =
+                    RecordJson.read(stored.key(), Arrays.copyOfRange(value, Integer.BYTES, end), Retained.class);
             return new Retained(
-                    head.version, head.position, head.message.withPayload(Arrays.copyOfRange(value, end, value.length)));
+                    head.version,
+                    head.position,
+                    head.message.withPayload(Arrays.copyOfRange(value, end, value.length)));
         }
     }
 

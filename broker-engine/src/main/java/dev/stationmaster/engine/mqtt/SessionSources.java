@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.mqtt;
 
-import dev.stationmaster.engine.mqtt.SourcePlan.Key;
 import dev.stationmaster.engine.mqtt.SourcePlan.Source;
 import dev.stationmaster.engine.stationclient.Credit;
 import dev.stationmaster.engine.stationclient.Delivery;
@@ -36,13 +35,14 @@ final class SessionSources {
     private final boolean isPersistent;
     private final Credit credit;
     private final Runnable onLost;
-    private final Map<Key, Open> open = new HashMap<>();
+    private final Map<SourcePlan.Key, Open> open = new HashMap<>();
 
     /// The names, by ID, of the stations on which the session has, or is about to have, its own group.
     private final Map<Long, String> groupStations;
 
     private static final class Open {
         Source source;
+
         @Nullable
         TopicListener listener;
 
@@ -78,7 +78,7 @@ final class SessionSources {
         return SourcePlan.of(client, this::exists, filters);
     }
 
-    private boolean exists(Key key) {
+    private boolean exists(SourcePlan.Key key) {
         return open.containsKey(key) || (key.sharedGroup().isEmpty() && groupStations.containsKey(key.stationId()));
     }
 
@@ -96,13 +96,13 @@ final class SessionSources {
     /// @param isCatchUp whether the subscriptions are older than the new sources, which then start at the first message
     CompletableFuture<Void> apply(SourcePlan plan, boolean isCatchUp) {
         List<CompletableFuture<?>> changes = new ArrayList<>();
-        for (Key key : List.copyOf(open.keySet())) {
+        for (SourcePlan.Key key : List.copyOf(open.keySet())) {
             if (!plan.sources().containsKey(key)) {
                 Optional.ofNullable(open.remove(key)).ifPresent(this::close);
             }
         }
         Map.copyOf(groupStations).forEach((id, station) -> {
-            if (!plan.sources().containsKey(new Key(id, ""))) {
+            if (!plan.sources().containsKey(new SourcePlan.Key(id, ""))) {
                 changes.add(deleteGroup(id, station));
             }
         });
@@ -131,7 +131,8 @@ final class SessionSources {
         String station = source.station().name();
         if (!isPersistent && !source.isShared()) {
             List<KeyFilter> keys = List.copyOf(source.keys());
-            Runnable onAvailable = () -> dispatcher.onAvailable(source.station(), Objects.requireNonNull(opened.listener));
+            Runnable onAvailable =
+                    () -> dispatcher.onAvailable(source.station(), Objects.requireNonNull(opened.listener));
             return (fromStart
                             ? client.listenFromStart(station, keys, onAvailable)
                             : client.listen(station, keys, onAvailable))

@@ -37,15 +37,13 @@ final class SessionSweeper {
         Map<String, SessionRecord.Presence> due = new HashMap<>();
         index.summaries().forEach((name, summary) -> {
             SessionRecord.Presence presence = summary.presence();
-            boolean isDue =
-                    switch (presence.state()) {
-                        case CONNECTED -> lostProcesses.computeIfAbsent(presence.process(), liveness::isLost);
-                        case DISCONNECTED ->
-                            presence.isExpired(now)
-                                    || (summary.willDelaySeconds() >= 0
-                                            && presence.hasLasted(summary.willDelaySeconds(), now));
-                        case ENDING -> presence.hasLasted(SessionRecords.ENDING_SECONDS_MAX, now);
-                    };
+            boolean isDue = switch (presence.state()) {
+                case CONNECTED -> lostProcesses.computeIfAbsent(presence.process(), liveness::isLost);
+                case DISCONNECTED ->
+                    presence.isExpired(now)
+                            || (summary.willDelaySeconds() >= 0 && presence.hasLasted(summary.willDelaySeconds(), now));
+                case ENDING -> presence.hasLasted(SessionRecords.ENDING_SECONDS_MAX, now);
+            };
             if (isDue && !inProgress.contains(name)) {
                 due.put(name, presence);
             }

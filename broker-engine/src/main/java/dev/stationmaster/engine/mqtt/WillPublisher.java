@@ -41,7 +41,8 @@ final class WillPublisher {
     }
 
     private void publish(StationClient client, ApplicationMessage message, String id) {
-        TopicAddress address = await(CompletableFuture.supplyAsync(() -> client.locate(message.topic()), client.executor()));
+        TopicAddress address =
+                await(CompletableFuture.supplyAsync(() -> client.locate(message.topic()), client.executor()));
         if (client.station(address.station()).isEmpty()) {
             await(client.admin().declareTopicStation());
         }

@@ -59,7 +59,8 @@ public final class MqttSessions {
         builder.command().replaceAll(option -> option.startsWith("-Xmx") ? "-Xmx384m" : option);
         Process node = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try {
-            Iterator<String> output = node.inputReader(StandardCharsets.UTF_8).lines().iterator();
+            Iterator<String> output =
+                    node.inputReader(StandardCharsets.UTF_8).lines().iterator();
             String line = output.next();
             while (!line.startsWith("port ")) {
                 line = output.next();
@@ -81,7 +82,12 @@ public final class MqttSessions {
             sessions[i] = connect(port, "device-" + i, false);
             sessions[i].subscribe(STATION + "/" + i + "/commands");
         });
-        System.out.printf(Locale.ROOT, "%d sessions connected and subscribed in %.1f s (node CPU %.1f s)%n", count, connecting.seconds(), connecting.cpuSeconds());
+        System.out.printf(
+                Locale.ROOT,
+                "%d sessions connected and subscribed in %.1f s (node CPU %.1f s)%n",
+                count,
+                connecting.seconds(),
+                connecting.cpuSeconds());
         System.out.printf(Locale.ROOT, "heap after a full collection: %d MB%n", heapMegabytes(node));
 
         // The compilers are still busy at first.
@@ -94,14 +100,24 @@ public final class MqttSessions {
             Phase delivering = new Phase(node);
             publisher.publish(count, 1000, new byte[128], i -> RawMqttClient.string(STATION + "/" + i + "/commands"));
             forEach(count, 1, i -> sessions[i].receive(1));
-            System.out.printf(Locale.ROOT, "one message to each: %.0f messages/s (node CPU %.1f s)%n", count / delivering.seconds(), delivering.cpuSeconds());
+            System.out.printf(
+                    Locale.ROOT,
+                    "one message to each: %.0f messages/s (node CPU %.1f s)%n",
+                    count / delivering.seconds(),
+                    delivering.cpuSeconds());
         }
         System.out.printf(Locale.ROOT, "heap after the messages: %d MB%n", heapMegabytes(node));
     }
 
     private static RawMqttClient connect(int port, String clientId, boolean isClean) throws IOException {
         return new RawMqttClient(
-                "127.0.0.1", port, clientId, isClean, ProtocolCluster.ROOT, ProtocolCluster.PASSWORD, isClean ? 65_536 : 512);
+                "127.0.0.1",
+                port,
+                clientId,
+                isClean,
+                ProtocolCluster.ROOT,
+                ProtocolCluster.PASSWORD,
+                isClean ? 65_536 : 512);
     }
 
     private static void forEach(int count, int concurrency, SessionStep step) throws Exception {
@@ -138,14 +154,19 @@ public final class MqttSessions {
 
     private static long heapMegabytes(Process node) throws Exception {
         jcmd(node, "GC.run");
-        return USED_KILOBYTES.matcher(jcmd(node, "GC.heap_info")).results()
+        return USED_KILOBYTES
+                        .matcher(jcmd(node, "GC.heap_info"))
+                        .results()
                         .mapToLong(generation -> Long.parseLong(generation.group(1)))
-                        .sum() / 1024;
+                        .sum()
+                / 1024;
     }
 
     private static String jcmd(Process node, String command) throws Exception {
         String program = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process jcmd = new ProcessBuilder(program, Long.toString(node.pid()), command).redirectErrorStream(true).start();
+        Process jcmd = new ProcessBuilder(program, Long.toString(node.pid()), command)
+                .redirectErrorStream(true)
+                .start();
         String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (jcmd.waitFor() != 0) {
             throw new IOException("jcmd " + command + " failed: " + output);

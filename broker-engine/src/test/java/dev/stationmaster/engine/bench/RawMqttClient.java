@@ -26,7 +26,8 @@ final class RawMqttClient implements AutoCloseable {
     private byte[] body = new byte[256];
 
     /// @param user `""` for none
-    RawMqttClient(String host, int port, String clientId, boolean isClean, String user, String password, int bufferBytes)
+    RawMqttClient(
+            String host, int port, String clientId, boolean isClean, String user, String password, int bufferBytes)
             throws IOException {
         socket = new Socket(host, port);
         socket.setTcpNoDelay(true);
@@ -48,7 +49,10 @@ final class RawMqttClient implements AutoCloseable {
 
     static byte[] string(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(2 + bytes.length).putShort((short) bytes.length).put(bytes).array();
+        return ByteBuffer.allocate(2 + bytes.length)
+                .putShort((short) bytes.length)
+                .put(bytes)
+                .array();
     }
 
     /// With QoS 1.

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.slf4j.LoggerFactory;
 
-/// Opens clients on a test class's cluster, closes them after each test, and fails a test that caused an internal error.
+/// Opens clients on a test class's cluster, closes them after each test, and fails a test that caused an internal
+/// error.
 abstract class MqttClusterSupport {
     private final List<MqttTestClient> clients = new ArrayList<>();
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -64,6 +65,8 @@ abstract class MqttClusterSupport {
     }
 
     static ConditionFactory eventually() {
-        return await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).atMost(MqttTestClient.TIMEOUT);
+        return await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(10))
+                .atMost(MqttTestClient.TIMEOUT);
     }
 }

@@ -67,11 +67,13 @@ class MqttMessagingTest extends MqttClusterSupport {
     @CsvSource({"false, true", "true, true", "true, false"})
     void aMessageArrivesWithTheLowerQos(boolean isV5, boolean isClean) throws Exception {
         String id = "qos-" + isV5 + "-" + isClean;
-        MqttTestClient client = connect(isV5 ? v5(id).properties(numbers(PropertyIds.SESSION_EXPIRY, isClean ? 0 : 60)) : v3(id));
+        MqttTestClient client =
+                connect(isV5 ? v5(id).properties(numbers(PropertyIds.SESSION_EXPIRY, isClean ? 0 : 60)) : v3(id));
         for (int granted = 0; granted <= 2; granted++) {
             assertThat(client.subscribe(id + "/" + granted, granted)).isEqualTo(granted);
             for (int qos = 0; qos <= 2; qos++) {
-                assertThat(client.publish(message(id + "/" + granted, "m" + qos, qos))).isZero();
+                assertThat(client.publish(message(id + "/" + granted, "m" + qos, qos)))
+                        .isZero();
                 Received received = client.receive();
                 assertThat(received.text()).isEqualTo("m" + qos);
                 assertThat(received.qos()).isEqualTo(Math.min(granted, qos));
@@ -85,16 +87,20 @@ class MqttMessagingTest extends MqttClusterSupport {
         MqttTestClient subscriber = connect(v3(""));
         subscriber.subscribe("ordered/+", 1);
         MqttTestClient publisher = connect(v3(""));
-        List<String> texts = IntStream.rangeClosed(1, 3000).mapToObj(Integer::toString).toList();
+        List<String> texts =
+                IntStream.rangeClosed(1, 3000).mapToObj(Integer::toString).toList();
         ByteArrayOutputStream packets = new ByteArrayOutputStream();
         for (String text : texts) {
-            packets.write(publisher.encode(message("ordered/a", text, 1).messageId(Integer.parseInt(text)).build()));
+            packets.write(publisher.encode(message("ordered/a", text, 1)
+                    .messageId(Integer.parseInt(text))
+                    .build()));
         }
         publisher.send(packets.toByteArray());
 
         for (int id = 1; id <= texts.size(); id++) {
             MqttMessage ack = publisher.next(MqttMessageType.PUBACK);
-            assertThat(((MqttMessageIdVariableHeader) ack.variableHeader()).messageId()).isEqualTo(id);
+            assertThat(((MqttMessageIdVariableHeader) ack.variableHeader()).messageId())
+                    .isEqualTo(id);
         }
         assertThat(subscriber.take(texts.size())).isEqualTo(texts);
     }
@@ -137,7 +143,8 @@ class MqttMessagingTest extends MqttClusterSupport {
                         "replies/1",
                         new byte[] {0, -1},
                         List.of(new Header("unit", "°C"), new Header("Nats-Rollup", "all\r\n"))));
-        assertThat(PropertyIds.number(received.properties(), PropertyIds.MESSAGE_EXPIRY, 0)).isBetween(1L, 600L);
+        assertThat(PropertyIds.number(received.properties(), PropertyIds.MESSAGE_EXPIRY, 0))
+                .isBetween(1L, 600L);
 
         client.publish(message("typed", "22", 1).properties(contentType()));
         MessageInfo stored = cluster.nats().jetStreamManagement().getMessage("typed$1", 2);
@@ -219,15 +226,17 @@ class MqttMessagingTest extends MqttClusterSupport {
         retained.admit(first).join();
         retained.update(first, new MessagePosition(1, "mqtt", 1, 1)).join();
 
-        eventually().untilAsserted(() -> assertThatThrownBy(() -> retained.admit(second).join())
-                .hasMessageContaining("the limit of 1 retained messages is reached"));
+        eventually()
+                .untilAsserted(
+                        () -> assertThatThrownBy(() -> retained.admit(second).join())
+                                .hasMessageContaining("the limit of 1 retained messages is reached"));
         assertThat(retained.admit(first).join()).isTrue();
     }
 
     @Test
     void deliveriesStopAtTheReceiveMaximumAndSkipWhatIsTooLarge() throws Exception {
-        MqttTestClient client =
-                connect(v5("").properties(numbers(PropertyIds.RECEIVE_MAXIMUM, 2, PropertyIds.MAXIMUM_PACKET_SIZE, 100)));
+        MqttTestClient client = connect(
+                v5("").properties(numbers(PropertyIds.RECEIVE_MAXIMUM, 2, PropertyIds.MAXIMUM_PACKET_SIZE, 100)));
         MqttTestClient witness = connect(v5(""));
         client.subscribe("window", 1);
         witness.subscribe("window", 0);
@@ -276,7 +285,8 @@ class MqttMessagingTest extends MqttClusterSupport {
             eventually().until(() -> cluster.deadLetters("jobs").size() == 1);
 
             cluster.resend(cluster.deadLetters("jobs").getFirst());
-            StationTestClient.Received resent = client.receive(MqttTestClient.TIMEOUT).orElseThrow();
+            StationTestClient.Received resent =
+                    client.receive(MqttTestClient.TIMEOUT).orElseThrow();
             assertThat(resent.payload()).isEqualTo(bytes("bad"));
             resent.ack();
             eventually().until(() -> cluster.deadLetters("jobs").isEmpty());
@@ -290,7 +300,8 @@ class MqttMessagingTest extends MqttClusterSupport {
         cluster.createStation("strict", 1, "message_age_sec", "{\"type\":\"object\"}");
         MqttTestClient modern = connect(v5(""));
         modern.subscribe("strict/#", 1);
-        assertThat(connect(v3("")).publish(message("strict/a", "1", 1).retained(true))).isZero();
+        assertThat(connect(v3("")).publish(message("strict/a", "1", 1).retained(true)))
+                .isZero();
         assertThat(cluster.deadLetters("strict")).hasSize(1);
         assertThat(modern.publish(message("strict/a", "2", 2))).isEqualTo(0x99);
         assertThat(modern.publish(message("strict/a", "", 1).retained(true))).isZero();
@@ -302,26 +313,39 @@ class MqttMessagingTest extends MqttClusterSupport {
     /// The result is a reason code in hexadecimal.
     @ParameterizedTest
     @CsvSource({
-        "writer, publish, guarded/a, 0", "reader, publish, guarded/a, 87", "topics, publish, guarded/a, 87",
-        "topics, publish, other/a, 0", "writer, publish, other/a, 87",
-        "writer, retain, guarded/a, 0", "reader, retain, guarded/a, 87",
-        "writer, will, guarded/a, 0", "reader, will, guarded/a, 87",
-        "reader, subscribe, guarded/#, 1", "writer, subscribe, guarded/#, 87", "topics, subscribe, guarded/#, 87",
-        "topics, subscribe, other/#, 1", "reader, subscribe, other/#, 87",
-        "reader, subscribe, +/a, 1", "writer, subscribe, +/a, 87",
-        "reader, persist, guarded/#, 1", "writer, persist, guarded/#, 87",
-        "reader, subscribe, $share/g/guarded/#, 1", "writer, subscribe, $share/g/guarded/#, 87"
+        "writer, publish, guarded/a, 0",
+        "reader, publish, guarded/a, 87",
+        "topics, publish, guarded/a, 87",
+        "topics, publish, other/a, 0",
+        "writer, publish, other/a, 87",
+        "writer, retain, guarded/a, 0",
+        "reader, retain, guarded/a, 87",
+        "writer, will, guarded/a, 0",
+        "reader, will, guarded/a, 87",
+        "reader, subscribe, guarded/#, 1",
+        "writer, subscribe, guarded/#, 87",
+        "topics, subscribe, guarded/#, 87",
+        "topics, subscribe, other/#, 1",
+        "reader, subscribe, other/#, 87",
+        "reader, subscribe, +/a, 1",
+        "writer, subscribe, +/a, 87",
+        "reader, persist, guarded/#, 1",
+        "writer, persist, guarded/#, 87",
+        "reader, subscribe, $share/g/guarded/#, 1",
+        "writer, subscribe, $share/g/guarded/#, 87"
     })
     void eachRequestNeedsItsRight(String user, String request, String topic, String expected) throws Exception {
         MqttMessageBuilders.ConnectBuilder connect = v5("").username(user);
-        int code =
-                switch (request) {
-                    case "publish" -> connect(connect).publish(message(topic, "x", 1));
-                    case "retain" -> connect(connect).publish(message(topic, "x", 1).retained(true));
-                    case "will" -> code(open(1).connect(connect.willFlag(true).willTopic(topic).willMessage(bytes("x"))));
-                    case "persist" -> connect(connect.properties(numbers(PropertyIds.SESSION_EXPIRY, 60))).subscribe(topic, 1);
-                    default -> connect(connect).subscribe(topic, 1);
-                };
+        int code = switch (request) {
+            case "publish" -> connect(connect).publish(message(topic, "x", 1));
+            case "retain" -> connect(connect).publish(message(topic, "x", 1).retained(true));
+            case "will" ->
+                code(open(1).connect(connect.willFlag(true).willTopic(topic).willMessage(bytes("x"))));
+            case "persist" ->
+                connect(connect.properties(numbers(PropertyIds.SESSION_EXPIRY, 60)))
+                        .subscribe(topic, 1);
+            default -> connect(connect).subscribe(topic, 1);
+        };
 
         assertThat(Integer.toHexString(code)).isEqualTo(expected);
     }
@@ -359,12 +383,26 @@ class MqttMessagingTest extends MqttClusterSupport {
     }
 
     @Test
+    void refusalsAreCounted() throws Exception {
+        connect(v5("").username("reader")).publish(message("guarded", "x", 1));
+        URI page = URI.create("http://127.0.0.1:" + cluster.config(1).ports().monitor() + "/metrics");
+
+        eventually().untilAsserted(() -> {
+            try (InputStream in = page.toURL().openStream()) {
+                assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                        .containsPattern("memphis_protocol_refusals.*\"mqtt\".*\"permission\".*} [1-9]");
+            }
+        });
+    }
+
+    @Test
     void connzShowsTheClient() throws Exception {
         connect(v5("listed")).subscribe("listed/+", 0);
         URI page = URI.create("http://127.0.0.1:" + cluster.config(1).ports().monitor() + "/connz?subs=1");
 
         try (InputStream in = page.toURL().openStream()) {
-            assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).contains("\"listed\"", "listed/+", "\"mqtt\"");
+            assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .contains("\"listed\"", "listed/+", "\"mqtt\"");
         }
     }
 }

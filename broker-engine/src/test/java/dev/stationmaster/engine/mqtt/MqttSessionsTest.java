@@ -61,7 +61,8 @@ class MqttSessionsTest extends MqttClusterSupport {
 
     private MqttTestClient resume(int node, String clientId) throws IOException {
         MqttTestClient client = open(node);
-        assertThat(client.connect(persistent(clientId)).variableHeader().isSessionPresent()).isTrue();
+        assertThat(client.connect(persistent(clientId)).variableHeader().isSessionPresent())
+                .isTrue();
         return client;
     }
 
@@ -94,14 +95,15 @@ class MqttSessionsTest extends MqttClusterSupport {
         assertThat(second.take(1)).containsExactly("offline");
         eventually().until(() -> cluster.lag("plant", 1, "mqtt-backlog") == 0);
 
-        assertThat(open(3).connect(v3("backlog")).variableHeader().isSessionPresent()).isFalse();
+        assertThat(open(3).connect(v3("backlog")).variableHeader().isSessionPresent())
+                .isFalse();
         assertThat(groups()).doesNotContain("mqtt-backlog");
     }
 
     @Test
     void aFilterStartsWhenItIsSubscribedEvenIfItsGroupIsBehind() throws Exception {
-        MqttTestClient client =
-                connect(1, v5("behind").properties(numbers(PropertyIds.SESSION_EXPIRY, 60, PropertyIds.RECEIVE_MAXIMUM, 1)));
+        MqttTestClient client = connect(
+                1, v5("behind").properties(numbers(PropertyIds.SESSION_EXPIRY, 60, PropertyIds.RECEIVE_MAXIMUM, 1)));
         client.subscribe("plant/behind/a", 1);
         client.publish("plant/behind/a", "a1");
         client.publish("plant/behind/b", "too early");
@@ -123,7 +125,11 @@ class MqttSessionsTest extends MqttClusterSupport {
         MqttTestClient publisher = connect(1, v5(""));
         publisher.publish("later/a", "in mqtt");
         cluster.createStation("later", 2);
-        eventually().until(() -> cluster.services(1).openDetached("", "test", "test").station("later").isPresent());
+        eventually()
+                .until(() -> cluster.services(1)
+                        .openDetached("", "test", "test")
+                        .station("later")
+                        .isPresent());
         publisher.publish("later/a", "in its station");
 
         assertThat(resume(2, "Follower 1").take(2)).containsExactlyInAnyOrder("in mqtt", "in its station");
@@ -145,9 +151,17 @@ class MqttSessionsTest extends MqttClusterSupport {
     @Test
     void aConnectionClosesWhenAnotherNodeHasEndedItsSession() throws Exception {
         MqttTestClient client = connect(2, v5("fenced").properties(numbers(PropertyIds.SESSION_EXPIRY, 60)));
-        long revision = cluster.services(2).table(SessionRecords.TABLE).get("mqtt-fenced").join().orElseThrow().revision();
+        long revision = cluster.services(2)
+                .table(SessionRecords.TABLE)
+                .get("mqtt-fenced")
+                .join()
+                .orElseThrow()
+                .revision();
         cluster.services(2).table(SessionRecords.TABLE).view().reached(revision).join();
-        cluster.services(2).table(SessionRecords.TABLE).delete("mqtt-fenced", revision).join();
+        cluster.services(2)
+                .table(SessionRecords.TABLE)
+                .delete("mqtt-fenced", revision)
+                .join();
 
         assertThat(client.awaitClose()).isEqualTo(0x8e);
     }
@@ -206,7 +220,9 @@ class MqttSessionsTest extends MqttClusterSupport {
         second.next(MqttMessageType.PUBREL);
 
         MqttTestClient third = resume(3, "exact");
-        assertThat(((MqttMessageIdVariableHeader) third.next(MqttMessageType.PUBREL).variableHeader()).messageId())
+        assertThat(((MqttMessageIdVariableHeader)
+                                third.next(MqttMessageType.PUBREL).variableHeader())
+                        .messageId())
                 .isEqualTo(id);
         third.reply(MqttMessageType.PUBCOMP, id, 0);
         third.publish(message("plant/exact", "two", 2));
@@ -237,9 +253,11 @@ class MqttSessionsTest extends MqttClusterSupport {
         watcher.subscribe("plant/wills", 1);
         connect(1, withWill("polite", "plant/wills")).disconnect();
         connect(2, v5("polite"));
-        connect(1, withWill("back", "plant/wills")
-                        .properties(numbers(PropertyIds.SESSION_EXPIRY, 600))
-                        .willProperties(numbers(PropertyIds.WILL_DELAY, 600)))
+        connect(
+                        1,
+                        withWill("back", "plant/wills")
+                                .properties(numbers(PropertyIds.SESSION_EXPIRY, 600))
+                                .willProperties(numbers(PropertyIds.WILL_DELAY, 600)))
                 .close();
         resume(2, "back").disconnect();
         connect(1, v5("back"));
@@ -256,15 +274,19 @@ class MqttSessionsTest extends MqttClusterSupport {
     void aSessionExpiresWithItsGroupAndThenPublishesItsDelayedWill() throws Exception {
         MqttTestClient watcher = connect(3, v5(""));
         watcher.subscribe("plant/expired", 1);
-        MqttTestClient client = connect(1, withWill("brief", "plant/expired")
-                .properties(numbers(PropertyIds.SESSION_EXPIRY, 1))
-                .willProperties(numbers(PropertyIds.WILL_DELAY, 600)));
+        MqttTestClient client = connect(
+                1,
+                withWill("brief", "plant/expired")
+                        .properties(numbers(PropertyIds.SESSION_EXPIRY, 1))
+                        .willProperties(numbers(PropertyIds.WILL_DELAY, 600)));
         client.subscribe("plant/brief", 1);
         assertThat(groups()).contains("mqtt-brief");
         client.close();
 
         assertThat(watcher.take(1)).containsExactly("brief");
-        eventually().until(() -> !groups().contains("mqtt-brief") && sessions().get("mqtt-brief").join().isEmpty());
+        eventually()
+                .until(() -> !groups().contains("mqtt-brief")
+                        && sessions().get("mqtt-brief").join().isEmpty());
     }
 
     @Test
@@ -272,11 +294,15 @@ class MqttSessionsTest extends MqttClusterSupport {
     void theWillOfALostNodeIsPublishedAndItsSessionKept() throws Exception {
         MqttTestClient watcher = connect(3, v5(""));
         watcher.subscribe("plant/lost", 1);
-        Will will = new Will(new ApplicationMessage("plant/lost", 1, false, MessageProperties.NONE, 0, bytes("lost")), 0, 0);
+        Will will = new Will(
+                new ApplicationMessage("plant/lost", 1, false, MessageProperties.NONE, 0, bytes("lost")), 0, 0);
         SessionRecord.Presence presence = new SessionRecord.Presence(
                 SessionRecord.State.CONNECTED, "no-such-process", "c1", System.currentTimeMillis(), 600);
-        SessionRecord record = new SessionRecord(1, "s1", "lost", ProtocolCluster.ROOT, presence, will, List.of(), Map.of());
-        sessions().put("mqtt-lost", RecordJson.write(record), RecordTable.ABSENT).join();
+        SessionRecord record =
+                new SessionRecord(1, "s1", "lost", ProtocolCluster.ROOT, presence, will, List.of(), Map.of());
+        sessions()
+                .put("mqtt-lost", RecordJson.write(record), RecordTable.ABSENT)
+                .join();
 
         assertThat(watcher.take(1)).containsExactly("lost");
         resume(2, "lost");
@@ -294,7 +320,8 @@ class MqttSessionsTest extends MqttClusterSupport {
             assertThat(watcher.take(1)).containsExactly("stopped");
         } finally {
             cluster.start(3);
-            eventually().until(() -> cluster.services(3).unavailableReason("test").isEmpty());
+            eventually()
+                    .until(() -> cluster.services(3).unavailableReason("test").isEmpty());
         }
     }
 

@@ -25,7 +25,12 @@ class MqttStoredFormatsTest {
             "contentType":"t","responseTopic":null,"correlationData":"AQ==","user":[{"name":"k","value":"v"}]}}""";
 
     private static final ApplicationMessage EXPECTED = new ApplicationMessage(
-            "a/b", 1, true, new MessageProperties(true, "t", null, new byte[] {1}, List.of(new Header("k", "v"))), 7, bytes("hi"));
+            "a/b",
+            1,
+            true,
+            new MessageProperties(true, "t", null, new byte[] {1}, List.of(new Header("k", "v"))),
+            7,
+            bytes("hi"));
 
     @Test
     void aSession() {
@@ -72,9 +77,12 @@ class MqttStoredFormatsTest {
     @Test
     void aRetainedMessage() {
         byte[] json = bytes("""
-                {"version":1,"position":{"stationId":4,"station":"a","partition":1,"sequence":8},"message":%s}"""
-                .formatted(MESSAGE.replace("aGk=", "")));
-        byte[] value = ByteBuffer.allocate(json.length + 6).putInt(json.length).put(json).put(bytes("hi")).array();
+                {"version":1,"position":{"stationId":4,"station":"a","partition":1,"sequence":8},"message":%s}""".formatted(MESSAGE.replace("aGk=", "")));
+        byte[] value = ByteBuffer.allocate(json.length + 6)
+                .putInt(json.length)
+                .put(json)
+                .put(bytes("hi"))
+                .array();
 
         assertThat(RetainedMessages.Retained.parse(new StoredRecord("a/b", 1, value)))
                 .usingRecursiveComparison()
@@ -85,10 +93,12 @@ class MqttStoredFormatsTest {
     void theHeaderOfAMessage() {
         byte[] encoded = HexFormat.of().parseHex("010d" + "0101" + "03000174" + "09000101" + "2600016b000176");
 
-        assertThat(EXPECTED.toPublication(new TopicAddress("a", Optional.of("b")), "", false).properties())
+        assertThat(EXPECTED.toPublication(new TopicAddress("a", Optional.of("b")), "", false)
+                        .properties())
                 .isEqualTo(encoded);
         assertThat(stored(encoded)).usingRecursiveComparison().isEqualTo(EXPECTED);
-        assertThat(stored(Arrays.copyOf(encoded, encoded.length - 1)).properties()).isEqualTo(MessageProperties.NONE);
+        assertThat(stored(Arrays.copyOf(encoded, encoded.length - 1)).properties())
+                .isEqualTo(MessageProperties.NONE);
     }
 
     private static ApplicationMessage stored(byte[] encoded) {
@@ -100,6 +110,7 @@ class MqttStoredFormatsTest {
     @Test
     void groupNames() {
         assertThat(MqttNames.session("Dev 1")).isEqualTo("mqtt-dev-1.fee0a3adf7895d182ccd671fe28046e4");
-        assertThat(MqttNames.filteredGroup(TopicFilter.parse("$share/g/a/+"))).isEqualTo("g.5941cc06ec79be7c9f340a48016c6dd8");
+        assertThat(MqttNames.filteredGroup(TopicFilter.parse("$share/g/a/+")))
+                .isEqualTo("g.5941cc06ec79be7c9f340a48016c6dd8");
     }
 }

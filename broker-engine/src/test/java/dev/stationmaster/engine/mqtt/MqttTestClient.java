@@ -26,6 +26,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -57,7 +58,7 @@ final class MqttTestClient implements AutoCloseable {
     }
 
     MqttTestClient(int port) throws IOException {
-        this(new Socket("127.0.0.1", port));
+        this(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
     MqttTestClient(Socket socket) throws IOException {
@@ -272,7 +273,8 @@ final class MqttTestClient implements AutoCloseable {
         }
         MqttMessage packet = codec.readInbound();
         if (packet.decoderResult().isFailure()) {
-            throw new AssertionError("the server sent an invalid packet", packet.decoderResult().cause());
+            throw new AssertionError(
+                    "the server sent an invalid packet", packet.decoderResult().cause());
         }
         return packet;
     }

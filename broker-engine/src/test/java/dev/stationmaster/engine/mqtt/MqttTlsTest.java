@@ -9,6 +9,7 @@ import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,10 @@ class MqttTlsTest {
 
     @Test
     void theTlsPortServesClientsWithCredentialsAndNoClearText(@TempDir Path folder) throws Exception {
-        TlsFiles files = new TlsFiles(FILES.resolve("server.pem").toString(), FILES.resolve("server.key").toString(), "");
+        TlsFiles files = new TlsFiles(
+                FILES.resolve("server.pem").toString(),
+                FILES.resolve("server.key").toString(),
+                "");
         NodeConfig.Tls tls = new NodeConfig.Tls("127.0.0.1", "localhost", files);
         try (ProtocolCluster cluster = ProtocolCluster.start(folder, 1, Optional.of(tls), "")) {
             int port = cluster.config(1).protocols().mqtt();
@@ -38,12 +42,15 @@ class MqttTlsTest {
                 assertThat(client.receive().payload()).hasSize(100_000);
             }
             try (MqttTestClient anonymous = secure(port)) {
-                assertThat(code(anonymous.connect(v5("").username(null).password((byte[]) null)))).isEqualTo(0x86);
+                assertThat(code(anonymous.connect(v5("").username(null).password((byte[]) null))))
+                        .isEqualTo(0x86);
             }
-            try (Socket clear = new Socket("127.0.0.1", port)) {
+            try (Socket clear = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 clear.setSoTimeout((int) MqttTestClient.TIMEOUT.toMillis());
                 clear.getOutputStream().write(HexFormat.of().parseHex("100c00044d515454040200000000"));
-                assertThat(clear.getInputStream().read()).as("the first byte of a CONNACK").isNotEqualTo(0x20);
+                assertThat(clear.getInputStream().read())
+                        .as("the first byte of a CONNACK")
+                        .isNotEqualTo(0x20);
             }
         }
     }
@@ -52,7 +59,8 @@ class MqttTlsTest {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         try (InputStream in = Files.newInputStream(FILES.resolve("ca.pem"))) {
-            trusted.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            trusted.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);

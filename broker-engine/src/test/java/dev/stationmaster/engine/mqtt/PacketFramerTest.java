@@ -54,7 +54,8 @@ class PacketFramerTest implements PacketFramer.Observer {
                     Unpooled.wrappedBuffer(input, 0, cut), Unpooled.wrappedBuffer(input, cut, input.length - cut));
 
             assertThat(sizes).containsExactly(2, 203, 3, 2);
-            assertThat(ByteBufUtil.getBytes(Unpooled.wrappedBuffer(channel.inboundMessages().toArray(ByteBuf[]::new))))
+            assertThat(ByteBufUtil.getBytes(
+                            Unpooled.wrappedBuffer(channel.inboundMessages().toArray(ByteBuf[]::new))))
                     .isEqualTo(input);
             channel.finishAndReleaseAll();
         }

@@ -14,17 +14,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TopicFilterTest {
     @ParameterizedTest
     @CsvSource({
-        "a/b, a/b, true", "a/b, a/bc, false", "a/b, a, false", "a, a/b, false", "a, a/, false",
-        "a/+, a/b, true", "a/+, a/, true", "a/+, a, false", "a/+, a/b/c, false", "+/+, /a, true", "+, /a, false",
-        "a/#, a, true", "a/#, a/b/c, true", "a/#, ab, false", "a/+/#, a, false", "a/+/#, a/b, true",
-        "'#', /, true", "'#', $SYS/a, false", "+/a, $SYS/a, false", "a//b, a//b, true", "$share/g/a/+, a/b, true"
+        "a/b, a/b, true",
+        "a/b, a/bc, false",
+        "a/b, a, false",
+        "a, a/b, false",
+        "a, a/, false",
+        "a/+, a/b, true",
+        "a/+, a/, true",
+        "a/+, a, false",
+        "a/+, a/b/c, false",
+        "+/+, /a, true",
+        "+, /a, false",
+        "a/#, a, true",
+        "a/#, a/b/c, true",
+        "a/#, ab, false",
+        "a/+/#, a, false",
+        "a/+/#, a/b, true",
+        "'#', /, true",
+        "'#', $SYS/a, false",
+        "+/a, $SYS/a, false",
+        "a//b, a//b, true",
+        "$share/g/a/+, a/b, true"
     })
     void matches(String filter, String topic, boolean expected) {
         assertThat(TopicFilter.parse(filter).matches(topic)).isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a#", "#/a", "a/b+", "$share//a", "$share/g/", "$share/+/a", "$share/g/+/a", "$queue/a"})
+    @ValueSource(
+            strings = {"", "a#", "#/a", "a/b+", "$share//a", "$share/g/", "$share/+/a", "$share/g/+/a", "$queue/a"})
     void refuses(String filter) {
         assertThatThrownBy(() -> TopicFilter.parse(filter)).isInstanceOf(MqttException.class);
     }
@@ -38,6 +56,7 @@ class TopicFilterTest {
 
         assertThat(names).doesNotHaveDuplicates().startsWith("mqtt-a").allMatch(name -> name.length() <= 100);
         assertThat(Stream.concat(names.stream(), Stream.of(MqttNames.wholeStationGroup("_"))))
-                .allMatch(name -> StationAdministration.nameProblem("Group", name).isEmpty());
+                .allMatch(
+                        name -> StationAdministration.nameProblem("Group", name).isEmpty());
     }
 }
