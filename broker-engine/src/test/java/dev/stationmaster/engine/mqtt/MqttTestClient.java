@@ -251,6 +251,11 @@ final class MqttTestClient implements AutoCloseable {
         return next(type, TIMEOUT);
     }
 
+    MqttMessage nextOfAnyType() throws IOException {
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
+        return skipped.isEmpty() ? read() : skipped.removeFirst();
+    }
+
     private MqttMessage next(MqttMessageType type, Duration timeout) throws IOException {
         socket.setSoTimeout((int) Math.max(1, timeout.toMillis()));
         for (int i = 0; ; i++) {
