@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.stationclient;
 
-import dev.stationmaster.testing.IntegrationTest;
 import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
 import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 import static dev.stationmaster.engine.stationclient.BlockingClient.bytes;
@@ -14,6 +13,7 @@ import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.BlockingClient.Received;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.metadata.DeadLetter;
+import dev.stationmaster.testing.IntegrationTest;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
 import java.nio.file.Path;
@@ -253,6 +253,25 @@ class StationClientTest {
 
         assertThat(first.<Optional<GroupInfo>>await(client -> client.admin().describeGroup("kept", "g")))
                 .isPresent();
+    }
+
+    @Test
+    void aListenerChangesItsFiltersWithoutAGap() throws Exception {
+        cluster.createStation("refiltered", 1);
+        TopicListener listener =
+                second.await(client -> client.listen("refiltered", List.of(KeyFilter.of("a")), () -> {}));
+        first.publish("refiltered/a", "1");
+        second.run(() -> listener.setFilters(List.of(KeyFilter.of("a"), KeyFilter.of("b"))));
+        first.publish("refiltered/c", "other");
+        first.publish("refiltered/b", "2");
+        first.publish("refiltered/a", "3");
+
+        List<String> heard = new ArrayList<>();
+        await().atMost(ProtocolCluster.TIMEOUT).until(() -> {
+            second.on(listener::poll).map(BlockingClient::text).ifPresent(heard::add);
+            return heard.size() == 3;
+        });
+        assertThat(heard).containsExactly("1", "2", "3");
     }
 
     @Test
