@@ -178,7 +178,8 @@ public final class DeliveryState {
         return pending.containsKey(sequence) || givenUp.containsKey(sequence);
     }
 
-    int waitingAgain() {
+    /// Ack-pending messages that no client holds: they wait for their next delivery.
+    public int waitingAgain() {
         return again.size();
     }
 

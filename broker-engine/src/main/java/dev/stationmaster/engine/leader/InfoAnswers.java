@@ -167,6 +167,10 @@ final class InfoAnswers {
         json.put("num_redelivered", state.redelivered());
         json.put("num_waiting", desk.waiting());
         json.put("num_pending", desk.undelivered());
+        // Other consumers report exactly the fields of nats-server.
+        if (desk.config().isKept()) {
+            json.put("sm_num_returned", state.waitingAgain());
+        }
         cluster(json, desk.context.group(), desk.config().replicas() != 1);
         if (desk instanceof PushDelivery push && push.isActive()) {
             json.put("push_bound", true);

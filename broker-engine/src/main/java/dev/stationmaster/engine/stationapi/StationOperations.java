@@ -50,7 +50,9 @@ public final class StationOperations {
     /// A consumer group's durables, added up over its partitions.
     ///
     /// @param waitingPulls requests of members that wait for messages
-    public record GroupState(ConsumerConfig config, long undelivered, long unacknowledged, int waitingPulls) {}
+    /// @param returned of the unacknowledged messages, those that wait for redelivery; 0 unless the group is kept
+    public record GroupState(
+            ConsumerConfig config, long undelivered, long unacknowledged, int waitingPulls, long returned) {}
 
     public StationOperations(Router router, GroupClient groups, StationApi.Rooms services) {
         this.stations =
@@ -121,6 +123,7 @@ public final class StationOperations {
         long undelivered = 0;
         long unacknowledged = 0;
         int waiting = 0;
+        long returned = 0;
         for (RequestBody info : callAll(station, "CONSUMER.INFO.", "." + PartitionNames.internal(group))) {
             if (GroupDurables.isGone(GroupDurables.errorCode(info))) {
                 return Optional.empty();
@@ -130,10 +133,11 @@ public final class StationOperations {
             undelivered += info.number("num_pending", 0);
             unacknowledged += info.number("num_ack_pending", 0);
             waiting += info.count("num_waiting", 0);
+            returned += info.number("sm_num_returned", 0);
         }
         return config == null
                 ? Optional.empty()
-                : Optional.of(new GroupState(config, undelivered, unacknowledged, waiting));
+                : Optional.of(new GroupState(config, undelivered, unacknowledged, waiting, returned));
     }
 
     /// Deletes the group with its members' rows and its dead letters. Does nothing if it does not exist.

@@ -4,4 +4,5 @@ package dev.stationmaster.engine.stationclient;
 ///
 /// @param deliveriesMax -1 for no limit
 /// @param waitingMembers requests of members that wait for messages; a member without credit has none
-public record GroupInfo(long undelivered, long unacknowledged, int deliveriesMax, int waitingMembers) {}
+/// @param returned of the unacknowledged messages, those that wait for redelivery; 0 unless the group is kept
+public record GroupInfo(long undelivered, long unacknowledged, int deliveriesMax, int waitingMembers, long returned) {}

@@ -129,7 +129,8 @@ public final class StationAdministration {
                             state.undelivered(),
                             state.unacknowledged(),
                             state.config().maxDeliver(),
-                            state.waitingPulls()));
+                            state.waitingPulls(),
+                            state.returned()));
         });
     }
 
