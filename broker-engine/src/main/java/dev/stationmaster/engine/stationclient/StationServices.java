@@ -92,6 +92,10 @@ public final class StationServices implements AutoCloseable {
         return liveness;
     }
 
+    public ReplyInboxes newReplyInboxes() {
+        return new ReplyInboxes(backend.router());
+    }
+
     /// The services' thread. Tasks must not block.
     public ScheduledExecutorService scheduler() {
         return thread;
