@@ -104,6 +104,12 @@ final class Interest {
         return false;
     }
 
+    int memberCount(String queue) {
+        Group group = group(queue);
+        return group.local().length
+                + Arrays.stream(group.remote()).mapToInt(RemoteMembers::count).sum();
+    }
+
     private Group group(String queue) {
         for (Group group : groups) {
             if (group.queue().equals(queue)) {

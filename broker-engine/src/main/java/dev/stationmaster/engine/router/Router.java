@@ -24,6 +24,11 @@ public interface Router {
     /// Whether a member of this queue group, here or on another node, would: any interest when `queue` is `""`.
     boolean hasInterest(String subject, String queue);
 
+    /// The members of a queue group with exactly this pattern, on all nodes. By default 1 if there are any.
+    default int memberCount(String pattern, String queue) {
+        return hasInterest(pattern, queue) ? 1 : 0;
+    }
+
     /// Whether anybody, here or on another node, listens to these very tokens or to a pattern that begins with them.
     boolean hasPatternUnder(String tokens);
 

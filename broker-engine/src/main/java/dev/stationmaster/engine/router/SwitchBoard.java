@@ -125,6 +125,14 @@ public final class SwitchBoard implements Router, RemoteRoutes {
     }
 
     @Override
+    public int memberCount(String pattern, String queue) {
+        synchronized (changes) {
+            Interest there = interest.get(pattern);
+            return there == null ? 0 : there.memberCount(queue);
+        }
+    }
+
+    @Override
     public boolean hasPatternUnder(String tokens) {
         return interest.hasUnder(tokens);
     }

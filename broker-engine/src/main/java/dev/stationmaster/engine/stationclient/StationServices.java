@@ -92,6 +92,10 @@ public final class StationServices implements AutoCloseable {
         return liveness;
     }
 
+    public Presence presence() {
+        return new Presence(backend.router());
+    }
+
     public ReplyInboxes newReplyInboxes() {
         return new ReplyInboxes(backend.router());
     }
