@@ -11,7 +11,11 @@ import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -24,7 +28,9 @@ final class PublishPipeline {
     private static final long IN_FLIGHT_BYTES_MAX = 16L << 20;
     private static final int KEY_BYTES_MAX = 4096;
     private static final long DEAD_LETTER_WAIT_SECONDS = 10;
+    private static final long ROUTER_WAIT_SECONDS = 5;
 
+    private final StationServices services;
     private final StationBackend backend;
     private final ClientIdentity identity;
     private final String producer;
@@ -32,6 +38,11 @@ final class PublishPipeline {
     private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>(1);
     private final AtomicBoolean isDrainQueued = new AtomicBoolean();
     private long inFlightBytes;
+    private int inFlightCopies;
+
+    /// The publishes that wait for the topic router, in order; null if none does.
+    private @Nullable List<Held> held;
+
     private @Nullable Runnable onWritable;
     private boolean awaitsIngest;
 
@@ -42,13 +53,39 @@ final class PublishPipeline {
         /// Written once by any thread.
         volatile @Nullable PublishResult result;
 
+        /// Those of the topic router.
+        List<InFlight> copies = List.of();
+
         InFlight(int bytes, Consumer<PublishResult> callback) {
             this.bytes = bytes;
             this.callback = callback;
         }
+
+        /// Null while it or a copy is in flight. A copy for a queue that was just deleted is not missed.
+        @Nullable
+        PublishResult combinedResult() {
+            PublishResult combined = result;
+            for (int i = 0; i < copies.size() && combined != null; i++) {
+                PublishResult copy = copies.get(i).result;
+                boolean isSettled = copy instanceof PublishResult.Stored
+                        || (copy instanceof PublishResult.Refused refused && refused.kind() == Kind.NOT_FOUND);
+                if (copy == null || (!isSettled && combined instanceof PublishResult.Stored)) {
+                    combined = copy;
+                }
+            }
+            return combined;
+        }
     }
 
-    PublishPipeline(StationBackend backend, ClientIdentity identity, String producer, Executor executor) {
+    private record Held(InFlight publish, Publication publication) {}
+
+    PublishPipeline(
+            StationServices services,
+            StationBackend backend,
+            ClientIdentity identity,
+            String producer,
+            Executor executor) {
+        this.services = services;
         this.backend = backend;
         this.identity = identity;
         this.producer = producer;
@@ -56,22 +93,75 @@ final class PublishPipeline {
     }
 
     void publish(Publication publication, Consumer<PublishResult> callback) {
-        InFlight publish = new InFlight(publication.payload().length + publication.properties().length, callback);
-        inFlight.addLast(publish);
-        inFlightBytes += publish.bytes;
-        StationRef station = backend.station(publication.station());
-        if (!backend.access().mayWrite(identity, publication.station())) {
-            String reason = "user " + identity.user() + " may not write to station " + publication.station();
-            complete(publish, new PublishResult.Refused(Kind.NOT_ALLOWED, reason));
-        } else if (station == null) {
-            String reason = "station " + publication.station() + " does not exist";
-            complete(publish, new PublishResult.Refused(Kind.NOT_FOUND, reason));
+        InFlight publish = enqueue(publication, callback);
+        CompletableFuture<TopicRouter> router = publication.isTopicKey() ? services.topicRouter(identity.lang()) : null;
+        if (held != null) {
+            held.add(new Held(publish, publication));
+        } else if (router == null || router.state() == Future.State.SUCCESS) {
+            start(publish, publication, router == null ? null : router.resultNow());
         } else {
-            send(publish, publication, station);
+            List<Held> waiting = new ArrayList<>(List.of(new Held(publish, publication)));
+            held = waiting;
+            router.copy()
+                    .orTimeout(ROUTER_WAIT_SECONDS, TimeUnit.SECONDS)
+                    .whenCompleteAsync((loaded, _) -> release(waiting, loaded), executor);
         }
     }
 
-    private void send(InFlight publish, Publication publication, StationRef station) {
+    void publishCopy(Publication publication, Consumer<PublishResult> callback) {
+        trySend(enqueue(publication, callback), publication);
+    }
+
+    private InFlight enqueue(Publication publication, Consumer<PublishResult> callback) {
+        InFlight publish = new InFlight(publication.payload().length + publication.properties().length, callback);
+        inFlight.addLast(publish);
+        inFlightBytes += publish.bytes;
+        return publish;
+    }
+
+    private void release(List<Held> waiting, @Nullable TopicRouter router) {
+        held = null;
+        for (Held next : waiting) {
+            if (router == null) {
+                String reason = "this node has not loaded the bindings of topics yet";
+                complete(next.publish(), new PublishResult.Refused(Kind.UNAVAILABLE, reason));
+            } else {
+                start(next.publish(), next.publication(), next.publication().isTopicKey() ? router : null);
+            }
+        }
+    }
+
+    private void start(InFlight publish, Publication publication, @Nullable TopicRouter router) {
+        if (!backend.access().mayWrite(identity, publication.station())) {
+            String reason = "user " + identity.user() + " may not write to station " + publication.station();
+            complete(publish, new PublishResult.Refused(Kind.NOT_ALLOWED, reason));
+        } else if (trySend(publish, publication) && router != null) {
+            sendCopies(publish, router.copiesOf(publication));
+        }
+    }
+
+    private void sendCopies(InFlight original, List<Publication> copies) {
+        if (copies.isEmpty()) {
+            return;
+        }
+        original.copies = new ArrayList<>(copies.size());
+        for (Publication publication : copies) {
+            InFlight copy = new InFlight(original.bytes, original.callback);
+            original.copies.add(copy);
+            inFlightCopies++;
+            inFlightBytes += copy.bytes;
+            trySend(copy, publication);
+        }
+    }
+
+    /// @return false if this node refused it
+    private boolean trySend(InFlight publish, Publication publication) {
+        StationRef station = backend.station(publication.station());
+        if (station == null) {
+            String reason = "station " + publication.station() + " does not exist";
+            complete(publish, new PublishResult.Refused(Kind.NOT_FOUND, reason));
+            return false;
+        }
         String key = publication.key().orElse(null);
         int partitions = station.partitions().size();
         StreamRef partition = station.partitions()
@@ -90,11 +180,14 @@ final class PublishPipeline {
         String tooLarge = sizeProblem(message);
         if (!tooLarge.isEmpty()) {
             complete(publish, new PublishResult.Refused(Kind.TOO_LARGE, tooLarge));
-        } else if (station.settings().schema().isEmpty()
-                || isValid(publish, publication, station, partition, message)) {
-            backend.ingest()
-                    .append(partition, message, identity, outcome -> complete(publish, resultOf(outcome, partition)));
+            return false;
         }
+        if (!station.settings().schema().isEmpty() && !isValid(publish, publication, station, partition, message)) {
+            return false;
+        }
+        backend.ingest()
+                .append(partition, message, identity, outcome -> complete(publish, resultOf(outcome, partition)));
+        return true;
     }
 
     private String sizeProblem(Message message) {
@@ -174,12 +267,13 @@ final class PublishPipeline {
     private void drain() {
         isDrainQueued.set(false);
         for (InFlight first = inFlight.peekFirst(); first != null; first = inFlight.peekFirst()) {
-            PublishResult result = first.result;
+            PublishResult result = first.combinedResult();
             if (result == null) {
                 break;
             }
             inFlight.removeFirst();
-            inFlightBytes -= first.bytes;
+            inFlightCopies -= first.copies.size();
+            inFlightBytes -= first.bytes * (1L + first.copies.size());
             first.callback.accept(result);
         }
         maybeResume();
@@ -190,7 +284,7 @@ final class PublishPipeline {
     }
 
     private boolean hasRoom() {
-        return inFlight.size() < IN_FLIGHT_MAX && inFlightBytes < IN_FLIGHT_BYTES_MAX;
+        return inFlight.size() + inFlightCopies < IN_FLIGHT_MAX && inFlightBytes < IN_FLIGHT_BYTES_MAX;
     }
 
     void whenWritable(Runnable resume) {

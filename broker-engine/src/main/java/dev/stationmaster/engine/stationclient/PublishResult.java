@@ -8,7 +8,7 @@ public sealed interface PublishResult {
     /// @param isDuplicate whether an earlier message with its ID has this sequence
     record Stored(int partition, long sequence, boolean isDuplicate) implements PublishResult {}
 
-    /// Certainly not stored.
+    /// Certainly not stored. If a [TopicRouter]'s copy was refused, the original and other copies may be stored.
     ///
     /// @param isDeadLetter whether its dead letter was awaited and written
     record Refused(StationException.Kind kind, String reason, boolean isDeadLetter) implements PublishResult {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Confined to the executor that it was opened with. No call blocks. Callbacks run and futures complete on that
 /// executor, never inside the call; futures fail with a [StationException]. Station names are exact.
+/// Any thread may ask for rights, stations and topics, and use [#admin].
 public final class StationClient {
     private static final Pattern UNUSUAL = Pattern.compile("[^a-z0-9_.-]");
     private static final int NAME_CHARS_MAX = 100;
@@ -59,7 +60,7 @@ public final class StationClient {
         this.name = UNUSUAL.matcher(shortened.toLowerCase(Locale.ROOT)).replaceAll("-");
         this.scheduler = scheduler;
         this.executor = StationServices.lenient(scheduler);
-        this.publishes = new PublishPipeline(backend, identity, this.name, executor);
+        this.publishes = new PublishPipeline(services, backend, identity, this.name, executor);
         this.pump = new DeliveryPump(executor);
         this.admin = new StationAdministration(backend, identity, executor);
     }
@@ -125,8 +126,16 @@ public final class StationClient {
 
     /// Checks the right, the size and the schema, and stores the message. Results are reported in the order of the
     /// calls, also after [#close], and each within about 5 s. Creates no station.
+    ///
+    /// A message with a topic key counts as stored only when the copies of the node's [TopicRouter] are stored too.
     public void publish(Publication publication, Consumer<PublishResult> onResult) {
         publishes.publish(publication, onResult);
+    }
+
+    /// As [#publish] without checking the right: for a copy that another user, who may write to the station, has asked
+    /// for with a binding.
+    public void publishCopy(Publication publication, Consumer<PublishResult> onResult) {
+        publishes.publishCopy(publication, onResult);
     }
 
     /// False while 1,024 publishes or 16 MiB are in flight, or the node is congested: stop reading the socket.

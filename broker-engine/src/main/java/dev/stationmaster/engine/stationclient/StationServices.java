@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,6 +20,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// What the [StationClient]s of one node share. It has one thread, for listeners, record views and work without a
 /// connection. Thread-safe.
@@ -43,6 +46,9 @@ public final class StationServices implements AutoCloseable {
     private final Map<String, RecordTable> tables = new ConcurrentHashMap<>();
     private final Set<Runnable> stationWatchers = ConcurrentHashMap.newKeySet();
 
+    /// Set before the first client is opened.
+    private volatile @Nullable TopicRouting topicRouting;
+
     // Confined to the thread.
     private final Map<Long, PartitionTail> tails = new HashMap<>();
     private long directoryVersion;
@@ -58,6 +64,20 @@ public final class StationServices implements AutoCloseable {
 
     public void start() {
         thread.scheduleWithFixedDelay(this::pollStations, 0, STATIONS_POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /// Sets the router for publishes to topics. It is loaded only once its table exists; publishes wait for that.
+    ///
+    /// @param protocol whose clients do their own routing
+    public void routeTopics(String protocol, String table, Supplier<CompletableFuture<TopicRouter>> loader) {
+        topicRouting = new TopicRouting(protocol, table(table), loader);
+    }
+
+    /// Null if a publish with this protocol has no copies.
+    @Nullable
+    CompletableFuture<TopicRouter> topicRouter(String protocol) {
+        TopicRouting routing = topicRouting;
+        return routing == null ? null : routing.routerFor(protocol);
     }
 
     /// Why a login must be refused for now; `""` if it need not.
