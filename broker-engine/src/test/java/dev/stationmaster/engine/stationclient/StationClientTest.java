@@ -371,6 +371,25 @@ class StationClientTest {
     }
 
     @Test
+    void presenceAndReplyInboxesReachOtherNodes() {
+        Presence there = cluster.services(2).presence();
+        Runnable leave = cluster.services(1).presence().enter("a.b/*");
+        cluster.services(1).presence().enter("a.b/*");
+        there.enter("a.b/*");
+        await().atMost(TIMEOUT).until(() -> there.count("a.b/*") == 3);
+        leave.run();
+        await().atMost(TIMEOUT).until(() -> there.count("a.b/*") == 2);
+
+        CompletableFuture<byte[]> reply = new CompletableFuture<>();
+        ReplyInboxes.Inbox inbox = cluster.services(1).newReplyInboxes().open(reply::complete);
+        ReplyInboxes sender = cluster.services(2).newReplyInboxes();
+        await().atMost(TIMEOUT).until(() -> sender.isOpen(inbox.id()));
+        assertThat(sender.send("*", bytes("guess"))).isFalse();
+        assertThat(sender.send(inbox.id(), bytes("hello"))).isTrue();
+        assertThat(get(reply)).isEqualTo(bytes("hello"));
+    }
+
+    @Test
     void onlyAnUnreachableProcessIsLost() {
         NodeLiveness liveness = cluster.services(1).liveness();
         await().atMost(TIMEOUT)
