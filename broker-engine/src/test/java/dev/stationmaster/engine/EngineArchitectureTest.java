@@ -185,6 +185,17 @@ class EngineArchitectureTest {
     }
 
     @Test
+    void oneClassUsesTheInternalsOfTheRabbitMqClient() {
+        noClasses()
+                .that(not(fullName(ROOT + ".amqp.MethodCodec")))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("com.rabbitmq.client.impl..")
+                .because("that API may change with any release, and its readers must not see unchecked input")
+                .check(engine);
+    }
+
+    @Test
     void ratisLivesBehindItsPort() {
         noClasses()
                 .that(not(resideInAPackage(ROOT + ".replication.ratis..")))

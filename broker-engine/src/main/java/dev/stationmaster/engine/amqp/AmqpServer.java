@@ -2,16 +2,60 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.protocolserver.ChannelServer;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
+import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.StationClient;
+import dev.stationmaster.engine.stationclient.StationServices;
+import dev.stationmaster.engine.stationclient.TopicRouter;
 import io.netty.channel.Channel;
+import java.util.concurrent.CompletableFuture;
 
+/// A node's AMQP 0-9-1 server. Thread-safe.
 public final class AmqpServer implements ChannelServer {
-    public AmqpServer(ProtocolContext context) {}
+    /// The record table of exchanges, queues and bindings.
+    public static final String TABLE = "amqp_topology";
 
-    @Override
-    public void accept(Channel channel) {
-        channel.close();
+    static final String PROTOCOL = "amqp";
+
+    private final AmqpServices services;
+    private final Sweeper sweeper;
+    private final CompletableFuture<Void> loaded;
+
+    /// Starts to load the topology.
+    public AmqpServer(ProtocolContext context) {
+        StationServices stations = context.stations();
+        StationClient node = stations.openDetached("", PROTOCOL, PROTOCOL);
+        RecordTable table = stations.table(TABLE);
+        Topology topology = new Topology();
+        TopologyStore store = new TopologyStore(table, topology);
+        this.services = new AmqpServices(
+                context,
+                node,
+                topology,
+                store,
+                new MessageRouter(topology, stations, node),
+                new QueueLifecycle(topology, store, node, stations),
+                new QueueUsage(stations),
+                stations.newReplyInboxes());
+        this.sweeper = new Sweeper(services);
+        table.view().observe(topology);
+        this.loaded = table.view().loaded();
     }
 
     @Override
-    public void sweep() {}
+    public void accept(Channel channel) {
+        channel.pipeline().addLast(new AmqpConnection(services, loaded, channel));
+    }
+
+    @Override
+    public synchronized void sweep() {
+        if (loaded.isDone()) {
+            sweeper.sweep();
+        }
+    }
+
+    /// Copies what other protocols publish to a topic into the queues that are bound to `amq.topic`. Completes when
+    /// this node knows the bindings.
+    public CompletableFuture<TopicRouter> topicRouter() {
+        return loaded.thenApply(_ -> services.router());
+    }
 }

@@ -135,9 +135,14 @@ final class ProtocolPart implements AutoCloseable {
         }
         if (stations == null) {
             stations = new StationServices(backend);
+            stations.routeTopics(AMQP, AmqpServer.TABLE, () -> ((AmqpServer) server(AMQP)).topicRouter());
             stations.start();
         }
         return stations;
+    }
+
+    ReassemblyBudget reassembly() {
+        return reassembly;
     }
 
     /// The bound ports by protocol.

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.TestTimeouts;
+import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
@@ -143,6 +144,10 @@ public final class ProtocolCluster implements AutoCloseable {
 
     public StationServices services(int node) {
         return nodes.get(node).protocols().stations();
+    }
+
+    public ReassemblyBudget reassembly(int node) {
+        return nodes.get(node).protocols().reassembly();
     }
 
     public MetadataStores stores() {

@@ -1,0 +1,213 @@
+package dev.stationmaster.engine.amqp;
+
+import dev.stationmaster.engine.amqp.ContentAssembler.Content;
+import dev.stationmaster.engine.amqp.MessageProperties.Property;
+import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.stationclient.Publication;
+import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Checks, routes and stores the messages that a channel publishes. Confined to the event loop.
+final class ChannelPublisher {
+    /// Messages without a copy also wait for their turn to be confirmed, and the station client does not count them.
+    private static final int IN_FLIGHT_MAX = 4096;
+
+    private static final Pattern MILLIS = Pattern.compile("\\d{1,12}");
+    private static final String CC = "CC";
+    private static final String BCC = "BCC";
+
+    private final ConnectionScope scope;
+    private final AmqpChannel channel;
+    private final Confirms confirms;
+    private final DirectReplies replies;
+    private final MessageRouter router;
+    private final Rights rights;
+
+    ChannelPublisher(ConnectionScope scope, AmqpChannel channel, Confirms confirms, DirectReplies replies) {
+        this.scope = scope;
+        this.channel = channel;
+        this.confirms = confirms;
+        this.replies = replies;
+        this.router = scope.services().router();
+        this.rights = new Rights(scope.client());
+    }
+
+    /// @return completes when the next frame may be handled
+    CompletableFuture<Void> publish(Content content) {
+        Envelope sent = content.envelope();
+        scope.counters()
+                .onMessageReceived(content.body().length + sent.properties().encoded().length);
+        if (sent.exchange().isEmpty()) {
+            publishToQueues(content);
+        } else {
+            Exchange exchange = exchange(sent.exchange());
+            Optional<TopicAddress> topic = exchange.name().equals(Exchange.TOPICS)
+                    ? MessageMapping.topicOf(sent.routingKey()).map(scope.client()::locate)
+                    : Optional.empty();
+            topic.ifPresent(address -> rights.requireWrite(Rights.STATION, address.station()));
+            if (topic.isPresent()
+                    && scope.client().station(topic.get().station()).isEmpty()) {
+                return scope.client()
+                        .admin()
+                        .declareTopicStation()
+                        .thenRun(() -> publishToExchange(content, exchange, topic));
+            }
+            publishToExchange(content, exchange, topic);
+        }
+        return confirms.size() < IN_FLIGHT_MAX ? AmqpChannel.DONE : confirms.drained();
+    }
+
+    private Exchange exchange(String name) {
+        rights.requireWrite(Rights.EXCHANGE, name);
+        Exchange exchange =
+                scope.services().topology().exchange(name).orElseThrow(() -> AmqpException.notFound("exchange", name));
+        if (exchange.isInternal()) {
+            throw new AmqpException(ReplyCode.ACCESS_REFUSED, "cannot publish to internal exchange '" + name + "'");
+        }
+        return exchange;
+    }
+
+    private void publishToQueues(Content content) {
+        List<Queue> queues = new ArrayList<>(1);
+        List<String> replyAddresses = new ArrayList<>(0);
+        for (String name : routingKeys(content.envelope())) {
+            if (DirectReplies.isAddress(name)) {
+                replyAddresses.add(name);
+                continue;
+            }
+            Optional<Queue> queue = router.destination(name);
+            rights.requireWrite(
+                    Rights.STATION,
+                    queue.isPresent()
+                            ? queue.get().station()
+                            : router.addressOf(name).station());
+            queue.ifPresent(queues::add);
+        }
+        Envelope envelope = prepare(content.envelope());
+        boolean isReplied = false;
+        for (String address : replyAddresses) {
+            isReplied |= replies.send(address, envelope, content.body());
+        }
+        if (queues.isEmpty() && !isReplied) {
+            onUnroutable(content);
+        }
+        store(envelope, content.body(), queues, Optional.empty());
+    }
+
+    private void publishToExchange(Content content, Exchange exchange, Optional<TopicAddress> topic) {
+        Envelope envelope = prepare(content.envelope());
+        Collection<Queue> queues = router.route(
+                exchange,
+                routingKeys(content.envelope()),
+                envelope.properties().headers(),
+                topic.map(TopicAddress::station).orElse(""));
+        if (queues.isEmpty() && topic.isEmpty()) {
+            onUnroutable(content);
+        }
+        store(envelope, content.body(), queues, topic);
+    }
+
+    /// With those in the headers `CC` and `BCC`, RabbitMQ's sender-selected distribution.
+    private static List<String> routingKeys(Envelope envelope) {
+        FieldTable headers = envelope.properties().headers();
+        if (headers.get(CC).isEmpty() && headers.get(BCC).isEmpty()) {
+            return List.of(envelope.routingKey());
+        }
+        Stream<String> further = Stream.concat(headers.get(CC).stream(), headers.get(BCC).stream())
+                .flatMap(keys -> keys.array().stream())
+                .flatMap(key -> key.text().stream())
+                .filter(WireFormat::isShort);
+        return Stream.concat(Stream.of(envelope.routingKey()), further)
+                .distinct()
+                .toList();
+    }
+
+    /// The envelope as consumers get it.
+    private Envelope prepare(Envelope sent) {
+        MessageProperties properties = sent.properties();
+        String user = scope.client().identity().user();
+        if (properties.has(Property.USER_ID)
+                && !properties.text(Property.USER_ID).equals(Optional.of(user))) {
+            throw AmqpException.precondition("the property user_id is '"
+                    + properties.text(Property.USER_ID).orElse("") + "', but the connection's user is '" + user + "'");
+        }
+        if (properties.text(Property.REPLY_TO).orElse("").equals(DirectReplies.QUEUE)) {
+            properties = properties.withText(Property.REPLY_TO, replies.address());
+        }
+        if (properties.headers().get(BCC).isPresent()) {
+            properties = properties.withHeaders(properties.headers().without(BCC));
+        }
+        return sent.with(properties);
+    }
+
+    private void onUnroutable(Content content) {
+        if (content.isMandatory() && channel.isOpen()) {
+            scope.out().returnUnroutable(channel.number(), content.envelope(), content.body());
+        }
+    }
+
+    private void store(Envelope envelope, byte[] body, Collection<Queue> queues, Optional<TopicAddress> topic) {
+        long expiresAtMillis = expiryOf(envelope.properties(), queues);
+        List<Header> headers = MessageMapping.plainHeaders(envelope.properties());
+        byte[] stored = envelope.encode();
+        Confirms.InFlight message = confirms.begin();
+        if (topic.isPresent()) {
+            String station = topic.get().station();
+            scope.client()
+                    .publish(
+                            new Publication(
+                                    station,
+                                    topic.get().key(),
+                                    true,
+                                    headers,
+                                    stored,
+                                    body,
+                                    "",
+                                    expiresAtMillis,
+                                    false),
+                            message.expect(
+                                    Queue.undeclared(station, new QueueAddress(station, QueueAddress.GROUP, false))));
+        }
+        for (Queue queue : queues) {
+            scope.client()
+                    .publishCopy(
+                            new Publication(
+                                    queue.station(),
+                                    Optional.empty(),
+                                    false,
+                                    headers,
+                                    stored,
+                                    body,
+                                    "",
+                                    expiresAtMillis,
+                                    false),
+                            message.expect(queue));
+        }
+        message.seal();
+    }
+
+    private static long expiryOf(MessageProperties properties, Collection<Queue> queues) {
+        if (!properties.has(Property.EXPIRATION)) {
+            return 0;
+        }
+        String millis = properties.text(Property.EXPIRATION).orElse("");
+        if (!MILLIS.matcher(millis).matches()) {
+            throw AmqpException.precondition(
+                    "the property expiration must be a number of milliseconds, but is '" + millis + "'");
+        }
+        for (Queue queue : queues) {
+            if (queue.hasDeadLetterExchange()) {
+                throw AmqpException.unsupported(
+                        "the property expiration combined with the x-dead-letter-exchange of queue '" + queue.name()
+                                + "'");
+            }
+        }
+        return System.currentTimeMillis() + Math.max(Long.parseLong(millis), QueueArguments.TTL_MILLIS_MIN);
+    }
+}

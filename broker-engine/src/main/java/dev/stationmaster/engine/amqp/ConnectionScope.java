@@ -1,0 +1,55 @@
+package dev.stationmaster.engine.amqp;
+
+import dev.stationmaster.engine.session.ProtocolConnection;
+import dev.stationmaster.engine.stationclient.StationClient;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// What the channels of one logged-in connection share. Confined to its event loop.
+record ConnectionScope(
+        AmqpServices services,
+        StationClient client,
+        ProtocolConnection counters,
+        FrameWriter out,
+        PublishGate gate,
+        QueueDeclarations queues,
+        ExchangeDeclarations exchanges,
+        Set<QueueMember> members,
+        boolean wantsCancelNotice) {
+
+    static ConnectionScope of(
+            AmqpServices services,
+            StationClient client,
+            ProtocolConnection counters,
+            FrameWriter out,
+            PublishGate gate,
+            Handshake.Result handshake) {
+        QueueDeclarations queues = new QueueDeclarations(services, client);
+        ExchangeDeclarations exchanges = new ExchangeDeclarations(services, client, queues);
+        return new ConnectionScope(
+                services,
+                client,
+                counters,
+                out,
+                gate,
+                queues,
+                exchanges,
+                new LinkedHashSet<>(),
+                handshake.wantsCancelNotice());
+    }
+
+    /// Runs a declaration, and completes on the event loop.
+    <T> CompletableFuture<T> call(Supplier<T> operation) {
+        return Blocking.call(operation, client.executor());
+    }
+
+    CompletableFuture<Void> run(Runnable operation) {
+        return call(() -> {
+                    operation.run();
+                    return true;
+                })
+                .thenRun(() -> {});
+    }
+}

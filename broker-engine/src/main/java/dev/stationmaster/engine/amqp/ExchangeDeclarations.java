@@ -1,0 +1,169 @@
+package dev.stationmaster.engine.amqp;
+
+import com.rabbitmq.client.AMQP;
+import dev.stationmaster.engine.stationclient.StationClient;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// One connection's requests about exchanges and bindings, with its user's rights. Thread-safe; the methods block.
+final class ExchangeDeclarations {
+    static final int EXCHANGES_MAX = 2000;
+    static final int BINDINGS_MAX = 20_000;
+    static final int BINDING_ARGUMENT_BYTES_MAX = 1024;
+
+    private static final int ATTEMPTS_MAX = 100;
+
+    private final AmqpServices services;
+    private final Topology topology;
+    private final QueueDeclarations queues;
+    private final Rights rights;
+    private final String user;
+
+    ExchangeDeclarations(AmqpServices services, StationClient client, QueueDeclarations queues) {
+        this.services = services;
+        this.topology = services.topology();
+        this.queues = queues;
+        this.rights = new Rights(client);
+        this.user = client.identity().user();
+    }
+
+    void declare(AMQP.Exchange.Declare request, FieldTable arguments) {
+        String name = request.getExchange();
+        requireNotDefault(name);
+        rights.requireEither(Rights.EXCHANGE, name);
+        if (request.getPassive()) {
+            existing(name);
+            return;
+        }
+        QueueArguments.refuseUnknown(arguments, Set.of(), "exchange");
+        if (arguments.get("alternate-exchange").isPresent()) {
+            throw AmqpException.unsupported("exchange argument 'alternate-exchange'");
+        }
+        Exchange wanted = new Exchange(
+                name,
+                Exchange.Type.of(request.getType()),
+                request.getDurable(),
+                request.getAutoDelete(),
+                request.getInternal());
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            Optional<Exchange> current = topology.exchange(name);
+            if (current.isPresent()) {
+                QueueDeclarations.requireEquivalent("exchange", name, settingsOf(wanted), settingsOf(current.get()));
+                return;
+            }
+            Rights.requireUnreserved("exchange", name);
+            rights.requireWrite(Rights.EXCHANGE, name);
+            requireBelow(topology.exchangeCount(), EXCHANGES_MAX, "exchanges");
+            if (services.store().tryCreate(wanted)) {
+                return;
+            }
+        }
+        throw Blocking.unavailable("exchange '" + name + "' keeps being changed by other clients");
+    }
+
+    private static Map<String, Object> settingsOf(Exchange exchange) {
+        return new TreeMap<>(Map.of(
+                "type", "'" + exchange.type().wireName() + "'",
+                "durable", exchange.isDurable(),
+                "auto_delete", exchange.isAutoDelete(),
+                "internal", exchange.isInternal()));
+    }
+
+    /// Like RabbitMQ, succeeds if the exchange does not exist.
+    void delete(AMQP.Exchange.Delete request) {
+        String name = request.getExchange();
+        requireNotDefault(name);
+        Rights.requireUnreserved("exchange", name);
+        rights.requireWrite(Rights.EXCHANGE, name);
+        if (request.getIfUnused() && topology.bindingsFrom(name).isPresent()) {
+            throw AmqpException.precondition("exchange '" + name + "' is in use: it has bindings");
+        }
+        services.store().deleteExchange(name);
+    }
+
+    Binding toQueue(String source, String queue, String key, FieldTable arguments) {
+        return new Binding(source, queue, false, key, arguments.normalized(), user);
+    }
+
+    Binding toExchange(String source, String destination, String key, FieldTable arguments) {
+        return new Binding(source, destination, true, key, arguments.normalized(), user);
+    }
+
+    void bind(Binding binding) {
+        requireRights(binding);
+        Exchange source = existing(binding.source());
+        if (binding.isToExchange()) {
+            existing(binding.destination());
+        } else if (queues.existing(binding.destination()).address().isGroupOnly()) {
+            throw AmqpException.precondition(
+                    "queue '" + binding.destination() + "' is a consumer group of a station and cannot be bound");
+        }
+        checkArguments(source, binding.arguments());
+        Optional<Binding> current = topology.binding(TopologyFormat.keyOf(binding));
+        if (current.isEmpty()) {
+            requireBelow(topology.bindings().size(), BINDINGS_MAX, "bindings");
+        }
+        // The first user stays, so that one with fewer rights cannot stop the copies of a topic.
+        if (current.isEmpty()
+                || !services.router().rightsOf(current.get().user()).mayRead(binding.source())) {
+            services.store().put(binding);
+        }
+    }
+
+    private static void checkArguments(Exchange source, FieldTable arguments) {
+        int bytes = arguments.encode().length;
+        if (bytes > BINDING_ARGUMENT_BYTES_MAX) {
+            throw AmqpException.tooLarge(
+                    ReplyCode.PRECONDITION_FAILED, "a binding's argument table", bytes, BINDING_ARGUMENT_BYTES_MAX);
+        }
+        FieldValue mode = arguments.fields().get(Binding.MATCH);
+        if (source.type() == Exchange.Type.HEADERS
+                && mode != null
+                && !Binding.MATCH_MODES.contains(mode.text().orElse(""))) {
+            throw AmqpException.precondition("x-match must be all, any, all-with-x or any-with-x, but is " + mode);
+        }
+    }
+
+    /// Like RabbitMQ, succeeds if the binding does not exist.
+    void unbind(Binding binding) {
+        requireRights(binding);
+        if (!binding.isToExchange()) {
+            topology.queue(binding.destination()).ifPresent(queues::requireUnlocked);
+        }
+        services.store()
+                .delete(topology.binding(TopologyFormat.keyOf(binding)).stream().toList());
+    }
+
+    private void requireRights(Binding binding) {
+        requireNotDefault(binding.source());
+        rights.requireRead(Rights.EXCHANGE, binding.source());
+        if (binding.isToExchange()) {
+            requireNotDefault(binding.destination());
+            rights.requireWrite(Rights.EXCHANGE, binding.destination());
+        } else {
+            rights.requireWrite(
+                    Rights.STATION,
+                    services.router().addressOf(binding.destination()).station());
+        }
+    }
+
+    private Exchange existing(String name) {
+        return topology.exchange(name).orElseThrow(() -> AmqpException.notFound("exchange", name));
+    }
+
+    private static void requireNotDefault(String name) {
+        if (name.isEmpty()) {
+            throw new AmqpException(
+                    ReplyCode.ACCESS_REFUSED, "the default exchange cannot be declared, deleted or bound");
+        }
+    }
+
+    private static void requireBelow(int count, int limit, String things) {
+        if (count >= limit) {
+            throw AmqpException.limit(
+                    ReplyCode.PRECONDITION_FAILED, "the limit of " + limit + " " + things + " is reached");
+        }
+    }
+}

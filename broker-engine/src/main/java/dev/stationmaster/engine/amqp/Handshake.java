@@ -1,0 +1,196 @@
+package dev.stationmaster.engine.amqp;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Method;
+import dev.stationmaster.engine.message.ClientIdentity;
+import dev.stationmaster.engine.session.ProtocolConnection;
+import dev.stationmaster.engine.stationclient.StationServices;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The exchange from `connection.start` to `connection.open-ok`. Confined to the event loop.
+final class Handshake {
+    static final int CHANNELS_MAX = 2047;
+    static final int HEARTBEAT_SECONDS = 60;
+
+    private static final int LOAD_SECONDS_MAX = 8;
+    private static final String CANCEL_NOTICE = "consumer_cancel_notify";
+    private static final String BLOCKED_NOTICE = "connection.blocked";
+    private static final List<String> CAPABILITIES = List.of(
+            "publisher_confirms",
+            "exchange_exchange_bindings",
+            "basic.nack",
+            CANCEL_NOTICE,
+            BLOCKED_NOTICE,
+            "authentication_failure_close",
+            "per_consumer_qos",
+            "direct_reply_to");
+
+    private final StationServices stations;
+    private final ProtocolConnection connection;
+    private final FrameWriter out;
+    private final CompletableFuture<Void> topologyLoaded;
+    private final Executor executor;
+    private FieldTable clientProperties = FieldTable.EMPTY;
+    private @Nullable ClientIdentity identity;
+    private @Nullable Tuning tuning;
+
+    /// @param heartbeatSeconds 0 for none
+    record Tuning(int channelsMax, int frameBytesMax, int heartbeatSeconds) {}
+
+    /// @param name the client's name for the connection; may be `""`
+    record Result(
+            ClientIdentity identity,
+            String name,
+            Tuning tuning,
+            boolean wantsCancelNotice,
+            boolean wantsBlockedNotice) {}
+
+    private record Login(String user, String password) {}
+
+    Handshake(
+            StationServices stations,
+            ProtocolConnection connection,
+            FrameWriter out,
+            CompletableFuture<Void> topologyLoaded,
+            Executor executor) {
+        this.stations = stations;
+        this.connection = connection;
+        this.out = out;
+        this.topologyLoaded = topologyLoaded;
+        this.executor = executor;
+    }
+
+    void start() {
+        Map<String, Object> capabilities = new HashMap<>();
+        CAPABILITIES.forEach(name -> capabilities.put(name, true));
+        out.method(
+                0,
+                new AMQP.Connection.Start.Builder()
+                        .versionMajor(0)
+                        .versionMinor(9)
+                        .serverProperties(
+                                Map.of("product", "Stationmaster", "platform", "Java", "capabilities", capabilities))
+                        .mechanisms("PLAIN AMQPLAIN")
+                        .locales("en_US")
+                        .build());
+    }
+
+    /// @param onOpen runs when the connection is open
+    /// @return completes when the next frame may be handled
+    CompletableFuture<Void> handle(MethodCodec.Request request, Consumer<Result> onOpen) {
+        ClientIdentity user = identity;
+        Tuning tuned = tuning;
+        Method method = request.method();
+        if (user == null && method instanceof AMQP.Connection.StartOk startOk) {
+            clientProperties = request.table();
+            return login(loginOf(startOk));
+        }
+        if (user != null && tuned == null && method instanceof AMQP.Connection.TuneOk tuneOk) {
+            tuning = tuningOf(tuneOk);
+            return AmqpChannel.DONE;
+        }
+        if (user != null && tuned != null && method instanceof AMQP.Connection.Open open) {
+            if (!open.getVirtualHost().equals("/")) {
+                throw new AmqpException(
+                        ReplyCode.NOT_ALLOWED,
+                        "virtual host '" + open.getVirtualHost() + "' does not exist; the only one is '/'");
+            }
+            Result result =
+                    new Result(user, clientName(), tuned, hasCapability(CANCEL_NOTICE), hasCapability(BLOCKED_NOTICE));
+            return topologyLoaded
+                    .copy()
+                    .orTimeout(LOAD_SECONDS_MAX, TimeUnit.SECONDS)
+                    .handleAsync(
+                            (_, failure) -> {
+                                if (failure != null) {
+                                    throw new AmqpException(
+                                            ReplyCode.CONNECTION_FORCED,
+                                            "this node has not loaded the queues and exchanges yet");
+                                }
+                                onOpen.accept(result);
+                                return null;
+                            },
+                            executor);
+        }
+        throw new AmqpException(
+                ReplyCode.COMMAND_INVALID, method.protocolMethodName() + " is out of order in the handshake");
+    }
+
+    private static Login loginOf(AMQP.Connection.StartOk request) {
+        byte[] response = request.getResponse().getBytes();
+        return switch (request.getMechanism()) {
+            case "PLAIN" -> {
+                String[] parts = new String(response, StandardCharsets.UTF_8).split("\0", 3);
+                if (parts.length != 3) {
+                    throw AmqpException.syntax("the response for PLAIN must have three parts");
+                }
+                yield new Login(parts[1], parts[2]);
+            }
+            case "AMQPLAIN" -> {
+                FieldTable fields = FieldTable.parse(response);
+                yield new Login(
+                        fields.text("LOGIN").orElse(""), fields.text("PASSWORD").orElse(""));
+            }
+            default ->
+                throw new AmqpException(
+                        ReplyCode.COMMAND_INVALID,
+                        "unknown login mechanism '" + request.getMechanism() + "'; expected PLAIN or AMQPLAIN");
+        };
+    }
+
+    private CompletableFuture<Void> login(Login login) {
+        String unavailable = stations.unavailableReason("AMQP");
+        if (!unavailable.isEmpty()) {
+            throw new AmqpException(ReplyCode.CONNECTION_FORCED, unavailable);
+        }
+        connection.describe(clientName(), "0-9-1");
+        return connection.login(login.user(), login.password()).thenAccept(granted -> {
+            identity = granted.orElseThrow(
+                    () -> new AmqpException(ReplyCode.ACCESS_REFUSED, "the user name or password is wrong"));
+            out.method(
+                    0,
+                    new AMQP.Connection.Tune.Builder()
+                            .channelMax(CHANNELS_MAX)
+                            .frameMax(Frame.BYTES_MAX)
+                            .heartbeat(HEARTBEAT_SECONDS)
+                            .build());
+        });
+    }
+
+    /// With 0, the client sets no limit of its own.
+    private static Tuning tuningOf(AMQP.Connection.TuneOk request) {
+        int channels = request.getChannelMax() == 0 ? CHANNELS_MAX : request.getChannelMax();
+        int frameBytes = request.getFrameMax() == 0 ? Frame.BYTES_MAX : request.getFrameMax();
+        if (channels > CHANNELS_MAX) {
+            throw AmqpException.limit(
+                    ReplyCode.NOT_ALLOWED, "channel_max " + channels + " exceeds the limit of " + CHANNELS_MAX);
+        }
+        if (frameBytes < Frame.BYTES_MIN || frameBytes > Frame.BYTES_MAX) {
+            throw AmqpException.limit(
+                    ReplyCode.NOT_ALLOWED,
+                    "frame_max must be from " + Frame.BYTES_MIN + " to " + Frame.BYTES_MAX + ", but is "
+                            + Integer.toUnsignedString(frameBytes));
+        }
+        return new Tuning(channels, frameBytes, request.getHeartbeat());
+    }
+
+    private String clientName() {
+        return WireFormat.shortened(clientProperties.text("connection_name").orElse(""));
+    }
+
+    private boolean hasCapability(String name) {
+        return clientProperties
+                .get("capabilities")
+                .flatMap(table -> table.table().get(name))
+                .filter(FieldValue::isTrue)
+                .isPresent();
+    }
+}

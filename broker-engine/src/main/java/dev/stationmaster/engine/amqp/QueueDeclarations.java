@@ -1,0 +1,265 @@
+package dev.stationmaster.engine.amqp;
+
+import com.rabbitmq.client.AMQP;
+import dev.stationmaster.engine.stationclient.GroupInfo;
+import dev.stationmaster.engine.stationclient.StationClient;
+import dev.stationmaster.engine.stationclient.StationException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/// One connection's requests about queues, with its user's rights. Thread-safe; the methods block unless they say
+/// otherwise.
+final class QueueDeclarations {
+    static final int QUEUES_MAX = 2000;
+
+    private static final String GENERATED_PREFIX = "amq.gen-";
+    private static final int ATTEMPTS_MAX = 100;
+
+    private final AmqpServices services;
+    private final StationClient client;
+    private final Rights rights;
+    private final String connection;
+
+    /// By name.
+    private final Map<String, QueueSettings> exclusive = new ConcurrentHashMap<>();
+
+    /// Also set by a declaration that failed, which may have taken effect.
+    private volatile boolean mayHaveExclusiveQueues;
+
+    record Status(String name, long messages, int consumers) {}
+
+    QueueDeclarations(AmqpServices services, StationClient client) {
+        this.services = services;
+        this.client = client;
+        this.rights = new Rights(client);
+        this.connection = client.identity().connectionId();
+    }
+
+    /// @param requestedName `""` to have one generated
+    Status declare(String requestedName, QueueSettings settings) {
+        String name = requestedName.isEmpty() ? GENERATED_PREFIX + UUID.randomUUID() : requestedName;
+        rights.requireEither(Rights.STATION, services.router().addressOf(name).station());
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            Optional<Queue> existing = services.queues().awaitStable(name);
+            if (existing.isPresent()) {
+                return redeclare(existing.get(), settings);
+            }
+            Rights.requireUnreserved("queue", requestedName);
+            QueueAddress address = services.router().addressOf(name);
+            if (client.station(address.station()).isEmpty()) {
+                rights.requireWrite(Rights.STATION, address.station());
+            } else if (!client.mayRead(address.station())) {
+                // A producer must not add a group to a station, nor change how that is consumed.
+                return statusOf(Queue.undeclared(name, address));
+            }
+            checkCreation(address, settings.arguments());
+            if (settings.isExclusive()) {
+                mayHaveExclusiveQueues = true;
+            }
+            Optional<Queue> created = services.queues().tryCreate(name, address, settings, client);
+            if (created.isPresent()) {
+                if (settings.isExclusive()) {
+                    exclusive.put(name, settings);
+                }
+                return created.get().stationId() == Queue.NOT_OWNED ? statusOf(created.get()) : new Status(name, 0, 0);
+            }
+        }
+        throw contended(name);
+    }
+
+    private void checkCreation(QueueAddress address, QueueArguments arguments) {
+        if (services.topology().queues().size() >= QUEUES_MAX) {
+            throw AmqpException.limit(
+                    ReplyCode.PRECONDITION_FAILED, "the limit of " + QUEUES_MAX + " queues is reached");
+        }
+        arguments.deadLetterExchange().ifPresent(exchange -> {
+            rights.requireRead(Rights.STATION, address.station());
+            if (!exchange.isEmpty()) {
+                rights.requireWrite(Rights.EXCHANGE, exchange);
+            } else {
+                arguments
+                        .deadLetterRoutingKey()
+                        .ifPresent(key -> rights.requireWrite(
+                                Rights.STATION, services.router().addressOf(key).station()));
+            }
+        });
+    }
+
+    private Status redeclare(Queue queue, QueueSettings settings) {
+        requireUnlocked(queue);
+        if (settings.isExclusive() && !queue.settings().isExclusive()) {
+            throw new AmqpException(
+                    ReplyCode.RESOURCE_LOCKED, "queue '" + queue.name() + "' exists and is not exclusive");
+        }
+        requireEquivalent(
+                "queue", queue.name(), settings.byName(), queue.settings().byName());
+        services.usage().markUsed(queue);
+        Optional<GroupInfo> group = describe(queue);
+        if (group.isEmpty() && client.mayRead(queue.station())) {
+            services.queues().declareGroup(queue, client);
+            group = describe(queue);
+        }
+        return statusOf(queue, group);
+    }
+
+    static void requireEquivalent(String kind, String name, Map<String, Object> received, Map<String, Object> current) {
+        received.forEach((setting, value) -> {
+            if (!value.equals(current.get(setting))) {
+                throw AmqpException.precondition("inequivalent arg '" + setting + "' for " + kind + " '" + name
+                        + "': received " + value + " but current is " + current.get(setting));
+            }
+        });
+    }
+
+    /// A passive declaration.
+    Status inspect(String name) {
+        rights.requireEither(Rights.STATION, services.router().addressOf(name).station());
+        Queue queue = existing(name);
+        services.usage().markUsed(queue);
+        return statusOf(queue);
+    }
+
+    /// The queue to consume from; its group is created if it is missing.
+    Queue open(String name) {
+        rights.requireRead(Rights.STATION, services.router().addressOf(name).station());
+        Queue queue = existing(name);
+        if (describe(queue).isEmpty()) {
+            services.queues().declareGroup(queue, client);
+        }
+        return queue;
+    }
+
+    /// @return how many messages were removed
+    long purge(String name) {
+        rights.requireEither(Rights.STATION, services.router().addressOf(name).station());
+        Queue queue = existing(name);
+        if (requireRightToClear(queue)) {
+            return Blocking.await(client.admin().purgeStation(queue.station()));
+        }
+        return describe(queue).isEmpty() ? 0 : Blocking.await(client.admin().skipToEnd(queue.station(), queue.group()));
+    }
+
+    /// Like RabbitMQ, succeeds if the queue does not exist.
+    ///
+    /// @return how many messages it had
+    long delete(AMQP.Queue.Delete request, String name) {
+        rights.requireEither(Rights.STATION, services.router().addressOf(name).station());
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            Queue queue = find(name).orElse(null);
+            if (queue == null) {
+                return 0;
+            }
+            requireRightToClear(queue);
+            Status status = statusOf(queue);
+            if (request.getIfUnused() && status.consumers() > 0) {
+                throw AmqpException.precondition(
+                        "queue '" + name + "' is in use by " + status.consumers() + " consumers");
+            }
+            if (request.getIfEmpty() && status.messages() > 0) {
+                throw AmqpException.precondition(
+                        "queue '" + name + "' is not empty: it has " + status.messages() + " messages");
+            }
+            if (services.queues().tryDelete(queue, client)) {
+                exclusive.remove(name);
+                return status.messages();
+            }
+        }
+        throw contended(name);
+    }
+
+    /// @return whether the request acts on the station, not only on the group
+    private boolean requireRightToClear(Queue queue) {
+        boolean isOwned = client.station(queue.station()).filter(queue::owns).isPresent();
+        if (isOwned) {
+            rights.requireWrite(Rights.STATION, queue.station());
+        } else {
+            rights.requireRead(Rights.STATION, queue.station());
+        }
+        return isOwned;
+    }
+
+    /// @throws AmqpException if it does not exist or is another connection's
+    Queue existing(String name) {
+        return find(name).orElseThrow(() -> AmqpException.notFound("queue", name));
+    }
+
+    Optional<Queue> find(String name) {
+        Optional<Queue> queue =
+                services.queues().awaitStable(name).or(() -> services.router().queue(name));
+        queue.ifPresent(this::requireUnlocked);
+        return queue;
+    }
+
+    /// Does not block.
+    void requireUnlocked(Queue queue) {
+        if (queue.settings().isExclusive() && !queue.isExclusiveTo(connection)) {
+            throw new AmqpException(
+                    ReplyCode.RESOURCE_LOCKED, "queue '" + queue.name() + "' is exclusive to another connection");
+        }
+    }
+
+    /// Deletes an auto-delete queue that has lost its last consumer.
+    void deleteIfUnused(String name) {
+        services.queues().deleteIf(name, this::isUnused);
+        // Forgets an exclusive queue that its own connection caused to be deleted.
+        if (services.topology().queue(name).filter(Queue::isReady).isEmpty()) {
+            exclusive.remove(name);
+        }
+    }
+
+    private boolean isUnused(Queue queue) {
+        return queue.state() == Queue.State.CONSUMED && services.usage().consumerCount(queue) == 0;
+    }
+
+    /// Does not block.
+    boolean mayHaveExclusiveQueues() {
+        return mayHaveExclusiveQueues;
+    }
+
+    /// An exclusive queue that the cluster has deleted although its connection is open, because it took this node for
+    /// lost or the station was deleted. Queues that can expire are left out. Does not block.
+    Optional<String> lostExclusiveQueue() {
+        for (Map.Entry<String, QueueSettings> declared : List.copyOf(exclusive.entrySet())) {
+            String name = declared.getKey();
+            if (services.topology()
+                    .queue(name)
+                    .filter(queue -> queue.isExclusiveTo(connection))
+                    .isEmpty()) {
+                exclusive.remove(name);
+                if (declared.getValue().arguments().expiresMillis() < 0) {
+                    return Optional.of(name);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    void deleteExclusiveQueues() {
+        Predicate<Queue> isOwn = queue -> queue.isExclusiveTo(connection);
+        services.topology().queues().stream()
+                .filter(isOwn)
+                .toList()
+                .forEach(queue -> services.queues().deleteEventually(queue.name(), isOwn));
+    }
+
+    private Status statusOf(Queue queue) {
+        return statusOf(queue, describe(queue));
+    }
+
+    private Status statusOf(Queue queue, Optional<GroupInfo> group) {
+        long messages = group.map(info -> info.undelivered() + info.returned()).orElse(0L);
+        return new Status(queue.name(), messages, services.usage().consumerCount(queue));
+    }
+
+    private Optional<GroupInfo> describe(Queue queue) {
+        return Blocking.await(client.admin().describeGroup(queue.station(), queue.group()));
+    }
+
+    private static StationException contended(String name) {
+        return Blocking.unavailable("queue '" + name + "' keeps being changed by other clients");
+    }
+}

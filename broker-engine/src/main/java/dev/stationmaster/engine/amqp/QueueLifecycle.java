@@ -1,0 +1,166 @@
+package dev.stationmaster.engine.amqp;
+
+import dev.stationmaster.engine.stationclient.Station;
+import dev.stationmaster.engine.stationclient.StationClient;
+import dev.stationmaster.engine.stationclient.StationException;
+import dev.stationmaster.engine.stationclient.StationServices;
+import dev.stationmaster.engine.stationclient.TopicAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates and deletes queues with their stations and groups. The caller checks the rights. Thread-safe; the methods
+/// block.
+final class QueueLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(QueueLifecycle.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final long RETRY_SECONDS = 10;
+
+    private final Topology topology;
+    private final TopologyStore store;
+    private final StationClient node;
+    private final StationServices stations;
+    private final String process;
+
+    /// @param node has all rights
+    QueueLifecycle(Topology topology, TopologyStore store, StationClient node, StationServices stations) {
+        this.topology = topology;
+        this.store = store;
+        this.node = node;
+        this.stations = stations;
+        this.process = stations.liveness().id();
+    }
+
+    /// The declared queue of that name. Waits while it is being created or deleted, or its station is missing: either
+    /// this node has not heard of the station yet, or the sweep is about to remove the queue.
+    Optional<Queue> awaitStable(String name) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Blocking.TIMEOUT_SECONDS);
+        while (true) {
+            Optional<Queue> queue = topology.queue(name);
+            if (queue.isEmpty()
+                    || (queue.get().isReady()
+                            && node.station(queue.get().station()).isPresent())) {
+                return queue;
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw Blocking.unavailable("queue '" + name + "' is still being created or deleted");
+            }
+            Blocking.sleep(POLL_INTERVAL);
+        }
+    }
+
+    /// @return empty if another client was faster
+    Optional<Queue> tryCreate(String name, QueueAddress address, QueueSettings settings, StationClient client) {
+        if (address.station().equals(TopicAddress.DEFAULT_STATION)) {
+            Blocking.await(client.admin().declareTopicStation());
+        }
+        Queue.Declarer declarer =
+                new Queue.Declarer(client.identity().user(), client.identity().connectionId(), process);
+        long stationId = client.station(address.station()).isPresent() ? Queue.NOT_OWNED : Queue.BEING_CREATED;
+        return store.tryPut(new Queue(name, address, settings, declarer, Queue.State.CREATING, stationId, 0))
+                .flatMap(claimed -> complete(claimed, client));
+    }
+
+    private Optional<Queue> complete(Queue claimed, StationClient client) {
+        long stationId = Queue.NOT_OWNED;
+        try {
+            if (claimed.stationId() == Queue.BEING_CREATED
+                    && Blocking.await(client.admin()
+                            .declareStation(
+                                    claimed.station(), claimed.settings().stationSpec()))) {
+                stationId = client.station(claimed.station()).map(Station::id).orElse(Queue.NOT_OWNED);
+            }
+            declareGroup(claimed, client);
+        } catch (StationException e) {
+            abandon(claimed, stationId);
+            throw e;
+        }
+        return store.tryPut(claimed.with(Queue.State.READY, stationId));
+    }
+
+    /// Undoes a failed creation. What existed before it stays.
+    private void abandon(Queue claimed, long stationId) {
+        if (stationId == Queue.NOT_OWNED) {
+            store.delete(claimed);
+        } else {
+            tryDelete(claimed, node);
+        }
+    }
+
+    /// A producer without the right to read also creates the group of its own queue.
+    void declareGroup(Queue queue, StationClient client) {
+        StationClient creator = client.mayRead(queue.station()) ? client : node;
+        Blocking.await(
+                creator.admin().declareGroup(queue.station(), queue.settings().groupSpec(queue.group())));
+    }
+
+    /// Records that an auto-delete queue has had a consumer.
+    void markConsumed(Queue queue) {
+        if (queue.settings().isAutoDelete() && queue.state() == Queue.State.READY) {
+            store.tryPut(queue.with(Queue.State.CONSUMED, queue.stationId()));
+        }
+    }
+
+    /// Deletes the queue's bindings, and its station if AMQP created that, or else its group.
+    ///
+    /// @return false if the queue's record has changed
+    boolean tryDelete(Queue queue, StationClient client) {
+        if (queue.state() == Queue.State.CREATING && queue.stationId() == Queue.NOT_OWNED) {
+            // The group and the bindings may be older than the unfinished declaration.
+            store.delete(queue);
+            return true;
+        }
+        Optional<Queue> marked = queue.isDeclared() ? store.tryPut(queue.deletingOn(process)) : Optional.of(queue);
+        if (marked.isEmpty()) {
+            return false;
+        }
+        store.delete(store.bindingsWhere(binding -> binding.leadsToQueue(queue.name())));
+        if (client.station(queue.station()).filter(queue::owns).isPresent()) {
+            Blocking.await(client.admin().deleteStation(queue.station()));
+            awaitGone(queue);
+        } else if (queue.stationId() == Queue.NOT_OWNED) {
+            Blocking.await(client.admin().deleteGroup(queue.station(), queue.group()));
+        }
+        if (queue.isDeclared()) {
+            store.delete(marked.get());
+        }
+        return true;
+    }
+
+    /// Otherwise the next declaration would take the deleted station for an existing one.
+    private void awaitGone(Queue queue) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Blocking.TIMEOUT_SECONDS);
+        while (node.station(queue.station()).filter(queue::owns).isPresent() && System.nanoTime() - deadline < 0) {
+            Blocking.sleep(POLL_INTERVAL);
+        }
+    }
+
+    /// Deletes a queue with the node's rights if the condition holds.
+    ///
+    /// @return false if that failed
+    boolean deleteIf(String name, Predicate<Queue> condition) {
+        try {
+            Optional<Queue> queue = topology.queue(name).filter(condition);
+            while (queue.isPresent() && !tryDelete(queue.get(), node)) {
+                Blocking.sleep(POLL_INTERVAL);
+                queue = topology.queue(name).filter(condition);
+            }
+            return true;
+        } catch (StationException e) {
+            LOG.warn("Failed to delete AMQP queue {}; will retry: {}", name, e.getMessage());
+            return false;
+        }
+    }
+
+    /// As [#deleteIf], and after a failure tries again in the background: for what the sweep would not notice.
+    void deleteEventually(String name, Predicate<Queue> condition) {
+        if (!deleteIf(name, condition)) {
+            Runnable retry =
+                    () -> Thread.ofVirtual().name("amqp-deletion").start(() -> deleteEventually(name, condition));
+            stations.scheduler().schedule(retry, RETRY_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package dev.stationmaster.engine.amqp;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Locale;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The stored form of exchanges, queues and bindings: JSON with a `version`, under the key `<kind>/<SHA-256 of its
+/// identity>`. Readers ignore unknown fields.
+final class TopologyFormat {
+    static final String EXCHANGE = "exchange/";
+    static final String QUEUE = "queue/";
+    static final String BINDING = "binding/";
+
+    private static final int VERSION = 1;
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private TopologyFormat() {}
+
+    static String exchangeKey(String name) {
+        return EXCHANGE + hash(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static String queueKey(String name) {
+        return QUEUE + hash(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static String keyOf(Binding binding) {
+        ByteBuf identity = Unpooled.buffer().writeBoolean(binding.isToExchange());
+        WireFormat.writeShortString(identity, binding.source());
+        WireFormat.writeShortString(identity, binding.destination());
+        WireFormat.writeShortString(identity, binding.key());
+        return BINDING
+                + hash(ByteBufUtil.getBytes(
+                        identity.writeBytes(binding.arguments().encode())));
+    }
+
+    static String hash(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256", e);
+        }
+    }
+
+    static byte[] encode(Exchange exchange) {
+        return JSON.writeValueAsBytes(versioned()
+                .put("name", exchange.name())
+                .put("type", exchange.type().wireName())
+                .put("durable", exchange.isDurable())
+                .put("auto_delete", exchange.isAutoDelete())
+                .put("internal", exchange.isInternal()));
+    }
+
+    static Exchange decodeExchange(byte[] stored) {
+        JsonNode json = parse(stored);
+        return new Exchange(
+                json.required("name").asString(),
+                Exchange.Type.of(json.required("type").asString()),
+                json.path("durable").asBoolean(false),
+                json.path("auto_delete").asBoolean(false),
+                json.path("internal").asBoolean(false));
+    }
+
+    static byte[] encode(Binding binding) {
+        return JSON.writeValueAsBytes(versioned()
+                .put("source", binding.source())
+                .put("destination", binding.destination())
+                .put("to_exchange", binding.isToExchange())
+                .put("key", binding.key())
+                .put(
+                        "arguments",
+                        Base64.getEncoder().encodeToString(binding.arguments().encode()))
+                .put("user", binding.user()));
+    }
+
+    static Binding decodeBinding(byte[] stored) {
+        JsonNode json = parse(stored);
+        return new Binding(
+                json.required("source").asString(),
+                json.required("destination").asString(),
+                json.path("to_exchange").asBoolean(false),
+                json.required("key").asString(),
+                FieldTable.parse(
+                        Base64.getDecoder().decode(json.path("arguments").asString(""))),
+                json.required("user").asString());
+    }
+
+    static byte[] encode(Queue queue) {
+        QueueArguments arguments = queue.settings().arguments();
+        ObjectNode json = versioned()
+                .put("name", queue.name())
+                .put("station", queue.station())
+                .put("group", queue.group())
+                .put("group_only", queue.address().isGroupOnly())
+                .put("station_id", queue.stationId())
+                .put("state", queue.state().name().toLowerCase(Locale.ROOT))
+                .put("user", queue.declarer().user())
+                .put("connection", queue.declarer().connection())
+                .put("process", queue.declarer().process())
+                .put("durable", queue.settings().isDurable())
+                .put("exclusive", queue.settings().isExclusive())
+                .put("auto_delete", queue.settings().isAutoDelete())
+                .put("message_ttl_ms", arguments.messageTtlMillis())
+                .put("expires_ms", arguments.expiresMillis())
+                .put("max_length", arguments.lengthMax())
+                .put("delivery_limit", arguments.deliveryLimit());
+        arguments.deadLetterExchange().ifPresent(name -> json.put("dead_letter_exchange", name));
+        arguments.deadLetterRoutingKey().ifPresent(key -> json.put("dead_letter_routing_key", key));
+        return JSON.writeValueAsBytes(json);
+    }
+
+    static Queue decodeQueue(byte[] stored, long revision) {
+        JsonNode json = parse(stored);
+        QueueArguments arguments = new QueueArguments(
+                json.path("message_ttl_ms").asLong(-1),
+                json.path("expires_ms").asLong(-1),
+                json.path("max_length").asLong(-1),
+                json.path("delivery_limit").asLong(-1),
+                json.optional("dead_letter_exchange").map(JsonNode::asString),
+                json.optional("dead_letter_routing_key").map(JsonNode::asString));
+        return new Queue(
+                json.required("name").asString(),
+                new QueueAddress(
+                        json.required("station").asString(),
+                        json.required("group").asString(),
+                        json.path("group_only").asBoolean(false)),
+                new QueueSettings(
+                        json.path("durable").asBoolean(false),
+                        json.path("exclusive").asBoolean(false),
+                        json.path("auto_delete").asBoolean(false),
+                        arguments),
+                new Queue.Declarer(
+                        json.required("user").asString(),
+                        json.required("connection").asString(),
+                        json.required("process").asString()),
+                Queue.State.valueOf(json.required("state").asString().toUpperCase(Locale.ROOT)),
+                json.path("station_id").asLong(Queue.NOT_OWNED),
+                revision);
+    }
+
+    private static ObjectNode versioned() {
+        return JSON.createObjectNode().put("version", VERSION);
+    }
+
+    private static JsonNode parse(byte[] stored) {
+        JsonNode json = JSON.readTree(stored);
+        if (json.path("version").asInt(0) != VERSION) {
+            throw new IllegalArgumentException(
+                    "The record has version " + json.path("version") + ", but this build reads version " + VERSION);
+        }
+        return json;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.stationmaster.engine.amqp;
+
+import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.StationException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Writes exchanges, queues and bindings. A write returns when the [Topology] of every reachable node has it.
+/// Thread-safe; the methods block.
+final class TopologyStore {
+    private static final int DELETIONS_IN_FLIGHT_MAX = 256;
+
+    private final RecordTable table;
+    private final Topology topology;
+
+    TopologyStore(RecordTable table, Topology topology) {
+        this.table = table;
+        this.topology = topology;
+    }
+
+    /// @return false if it exists; the topology then has it
+    boolean tryCreate(Exchange exchange) {
+        String key = TopologyFormat.exchangeKey(exchange.name());
+        return tryWrite(key, table.put(key, TopologyFormat.encode(exchange), RecordTable.ABSENT))
+                .isPresent();
+    }
+
+    /// Replaces the record that has the queue's revision, or creates one if that is 0.
+    ///
+    /// @return the queue with its new revision; empty if the record has changed, which the topology then shows
+    Optional<Queue> tryPut(Queue queue) {
+        String key = TopologyFormat.queueKey(queue.name());
+        return tryWrite(key, table.put(key, TopologyFormat.encode(queue), queue.revision()))
+                .map(queue::withRevision);
+    }
+
+    /// Does nothing if the record has changed.
+    void delete(Queue queue) {
+        String key = TopologyFormat.queueKey(queue.name());
+        tryWrite(key, table.delete(key, queue.revision()));
+    }
+
+    private Optional<Long> tryWrite(String key, CompletableFuture<Long> write) {
+        try {
+            return Optional.of(awaitEverywhere(write));
+        } catch (StationException e) {
+            if (e.kind() != StationException.Kind.CONFLICT) {
+                throw e;
+            }
+            Blocking.await(table.get(key))
+                    .ifPresent(winner -> Blocking.await(table.view().reached(winner.revision())));
+            return Optional.empty();
+        }
+    }
+
+    void put(Binding binding) {
+        awaitEverywhere(table.put(TopologyFormat.keyOf(binding), TopologyFormat.encode(binding), RecordTable.ANY));
+    }
+
+    /// With the bindings from and to it.
+    void deleteExchange(String name) {
+        delete(bindingsWhere(binding -> binding.touchesExchange(name)));
+        if (topology.exchange(name).isPresent()) {
+            awaitEverywhere(table.delete(TopologyFormat.exchangeKey(name), RecordTable.ANY));
+        }
+    }
+
+    List<Binding> bindingsWhere(Predicate<Binding> condition) {
+        return topology.bindings().stream().filter(condition).toList();
+    }
+
+    /// Also deletes the auto-delete exchanges that lose their last binding, and so on along the bindings to those.
+    void delete(List<Binding> bindings) {
+        for (List<Binding> next = bindings; !next.isEmpty(); ) {
+            deleteRecords(next.stream().map(TopologyFormat::keyOf).toList());
+            Set<String> unused = next.stream()
+                    .map(Binding::source)
+                    .filter(source -> topology.exchange(source)
+                                    .filter(Exchange::isAutoDelete)
+                                    .isPresent()
+                            && topology.bindingsFrom(source).isEmpty())
+                    .collect(Collectors.toSet());
+            deleteRecords(unused.stream().map(TopologyFormat::exchangeKey).toList());
+            next = bindingsWhere(binding -> binding.isToExchange() && unused.contains(binding.destination()));
+        }
+    }
+
+    private void deleteRecords(List<String> keys) {
+        for (int from = 0; from < keys.size(); from += DELETIONS_IN_FLIGHT_MAX) {
+            awaitEverywhere(keys.subList(from, Math.min(keys.size(), from + DELETIONS_IN_FLIGHT_MAX)).stream()
+                    .map(key -> table.delete(key, RecordTable.ANY))
+                    .reduce(
+                            CompletableFuture.completedFuture(0L),
+                            (first, second) -> first.thenCombine(second, Math::max)));
+        }
+    }
+
+    private long awaitEverywhere(CompletableFuture<Long> write) {
+        long revision = Blocking.await(write);
+        Blocking.await(table.view().reachedEverywhere(revision));
+        return revision;
+    }
+}
