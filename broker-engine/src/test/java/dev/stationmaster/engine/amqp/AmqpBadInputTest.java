@@ -11,6 +11,7 @@ import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import dev.stationmaster.engine.boot.ProtocolCluster;

@@ -4,6 +4,7 @@ import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
 import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.stationmaster.engine.boot.ProtocolCluster;
@@ -46,16 +47,18 @@ class AmqpRecoveryTest {
             Clients.declare(channel, "durable");
             Clients.declare(channel, "unfinished");
             channel.queueDeclare("auto-delete", false, false, true, null);
+            channel.queueDeclare("consumed-once", false, false, true, null);
             deprived.createChannel().queueDeclare("exclusive", false, true, false, null);
 
             assignToLostProcess("durable", Queue.State.READY);
             assignToLostProcess("unfinished", Queue.State.DELETING);
             assignToLostProcess("auto-delete", Queue.State.READY);
+            assignToLostProcess("consumed-once", Queue.State.CONSUMED);
             assignToLostProcess("exclusive", Queue.State.READY);
 
             await().atMost(TIMEOUT)
-                    .until(() ->
-                            Stream.of("unfinished", "auto-delete", "exclusive").noneMatch(AmqpRecoveryTest::exists));
+                    .until(() -> Stream.of("unfinished", "auto-delete", "consumed-once", "exclusive")
+                            .noneMatch(AmqpRecoveryTest::exists));
             assertThat(List.of("alive", "durable")).allMatch(AmqpRecoveryTest::exists);
             await().atMost(TIMEOUT).until(() -> !deprived.isOpen());
             assertThat(Clients.replyOf(deprived.getCloseReason()))

@@ -13,12 +13,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.AuthenticationFailureException;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.DefaultConsumer;
+import com.rabbitmq.client.Method;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.boot.StationTestClient;
 import dev.stationmaster.engine.stationclient.Publication;
@@ -339,6 +341,23 @@ class AmqpRefusalsTest {
     private static byte[] blocked(String reason) {
         return FrameClient.method(
                 0, new AMQP.Connection.Blocked.Builder().reason(reason).build());
+    }
+
+    @Test
+    void amqplainLogsIn() throws Exception {
+        FieldTable login =
+                FieldTable.EMPTY.with("LOGIN", FieldValue.of(ROOT)).with("PASSWORD", FieldValue.of(PASSWORD));
+        Method startOk = new AMQP.Connection.StartOk.Builder()
+                .clientProperties(Map.of())
+                .mechanism("AMQPLAIN")
+                .response(Clients.text(login.encode()))
+                .build();
+        try (FrameClient client = new FrameClient(port())) {
+            client.send(FrameClient.PROTOCOL_HEADER, FrameClient.method(0, startOk));
+            client.read();
+
+            assertThat(client.read().methodId()).isEqualTo(FrameClient.CONNECTION_TUNE);
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.stationmaster.engine.amqp.Clients.bytes;
 import static dev.stationmaster.engine.amqp.Clients.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.stationmaster.engine.amqp.MessageProperties.Property;
 import java.util.Arrays;
 import java.util.Optional;

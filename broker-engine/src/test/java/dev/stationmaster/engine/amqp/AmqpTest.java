@@ -11,6 +11,7 @@ import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
 import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;

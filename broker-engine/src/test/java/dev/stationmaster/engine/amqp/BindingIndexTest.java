@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.stationmaster.testing.TestRun;
 import io.netty.buffer.Unpooled;
 import java.util.HashSet;

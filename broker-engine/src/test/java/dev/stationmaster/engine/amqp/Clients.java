@@ -3,6 +3,7 @@ package dev.stationmaster.engine.amqp;
 import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;

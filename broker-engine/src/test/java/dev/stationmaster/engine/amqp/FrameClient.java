@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Method;
 import dev.stationmaster.engine.boot.ProtocolCluster;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 /// A client that sends any bytes and reads whole frames.
 final class FrameClient implements AutoCloseable {
     static final byte[] PROTOCOL_HEADER = {'A', 'M', 'Q', 'P', 0, 0, 9, 1};
-    static final int CONNECTION_OPEN_OK = 10 << 16 | 41;
+    static final int CONNECTION_TUNE = 10 << 16 | 30;
     static final int CHANNEL_OPEN_OK = 20 << 16 | 11;
 
     private final Socket socket = new Socket();

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.stationclient;
 
-import dev.stationmaster.testing.IntegrationTest;
 import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
 import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 import static dev.stationmaster.engine.stationclient.BlockingClient.bytes;
@@ -14,6 +13,7 @@ import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.BlockingClient.Received;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.metadata.DeadLetter;
+import dev.stationmaster.testing.IntegrationTest;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
 import java.nio.file.Path;
