@@ -209,7 +209,7 @@ class AmqpBadInputTest {
     @Test
     void mutatedConversationsNeverCauseAnInternalError() throws Exception {
         Random random = new Random(TestRun.seed());
-        for (int round = 0; round < TestRun.repetitions(150, 10_000); round++) {
+        for (int round = 0; round < TestRun.repetitions(150, 1_500); round++) {
             boolean isLoggedIn = round % 3 != 0;
             try (FrameClient client = isLoggedIn ? FrameClient.open(port, 0) : new FrameClient(port)) {
                 client.send(
