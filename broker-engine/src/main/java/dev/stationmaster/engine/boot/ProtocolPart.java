@@ -140,6 +140,7 @@ final class ProtocolPart implements AutoCloseable {
         }
         if (stations == null) {
             stations = new StationServices(backend);
+            stations.routeTopics(AMQP, AmqpServer.TABLE, () -> ((AmqpServer) server(AMQP)).topicRouter());
             stations.start();
         }
         return stations;
