@@ -55,7 +55,7 @@ for (const column of Object.keys(USERS)) {
 }
 const [head, , ...rows] = readFileSync(new URL("../../../../docs/nats-permissions.md", import.meta.url), "utf8")
   .split("\n")
-  .filter((line) => line.startsWith("|"))
+  .filter((line) => line.startsWith("|") && !/^\| (MQTT|AMQP|gRPC) /.test(line))
   .map((line) => line.split("|").slice(1, -1).map((cell) => cell.replaceAll("`", "").trim()));
 assert.deepEqual(head.slice(2), Object.keys(USERS));
 

@@ -156,8 +156,11 @@ public final class ProtocolCluster implements AutoCloseable {
 
     /// Adds a user with patterns of what they may read and write, and waits until every node has them.
     public void addUser(String name, List<String> read, List<String> write) {
-        Permissions role = new Permissions(read, write, List.of(), List.of());
-        stores.users().create(User.create(name, User.UserType.APPLICATION, HASH).withPermissions(Optional.of(role)));
+        addUser(name, User.UserType.APPLICATION, Optional.of(new Permissions(read, write, List.of(), List.of())));
+    }
+
+    public void addUser(String name, User.UserType type, Optional<Permissions> role) {
+        stores.users().create(User.create(name, type, HASH).withPermissions(role));
         await().atMost(TIMEOUT)
                 .until(() -> nodes.values().stream()
                         .allMatch(node -> node.directory().user(name) != null));
