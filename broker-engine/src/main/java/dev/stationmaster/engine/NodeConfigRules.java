@@ -1,5 +1,7 @@
 package dev.stationmaster.engine;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.engine.input.HostNames;
 import dev.stationmaster.engine.input.InvalidInputException;
@@ -29,6 +31,7 @@ final class NodeConfigRules {
         config.tls().ifPresent(tls -> HostNames.check("tls.host", tls.host()));
         checkMembers(config.members());
         checkPorts(config);
+        checkProtocols(config);
         checkPeerTls(config);
     }
 
@@ -63,6 +66,30 @@ final class NodeConfigRules {
                 ports.cluster() == own.clusterPort() && ports.link() == own.linkPort(),
                 "ports.cluster and ports.link are " + ports.cluster() + " and " + ports.link() + ", but members lists "
                         + own.clusterPort() + " and " + own.linkPort() + " for node " + own.node());
+    }
+
+    private static void checkProtocols(NodeConfig config) {
+        NodeConfig.Ports ports = config.ports();
+        Map<Integer, String> fields = new HashMap<>();
+        fields.put(ports.client(), "ports.client");
+        fields.put(ports.websocket(), "ports.websocket");
+        fields.put(ports.monitor(), "ports.monitor");
+        fields.put(ports.cluster(), "ports.cluster");
+        fields.put(ports.link(), "ports.link");
+        checkProtocolPort("protocols.mqtt", config.protocols().mqtt(), fields);
+        checkProtocolPort("protocols.amqp", config.protocols().amqp(), fields);
+        checkProtocolPort("protocols.grpc", config.protocols().grpc(), fields);
+    }
+
+    /// @param fields the field that uses each port so far
+    private static void checkProtocolPort(String field, int port, Map<Integer, String> fields) {
+        if (port != -1) {
+            require(
+                    port >= 1 && port <= PORT_MAX,
+                    field + " must be between 1 and " + PORT_MAX + ", or -1 for off, but is " + port);
+            String other = fields.put(port, field);
+            require(other == null, field + " and " + other + " are both " + port);
+        }
     }
 
     private static void checkPeerTls(NodeConfig config) {

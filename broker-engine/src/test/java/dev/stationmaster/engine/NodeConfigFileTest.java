@@ -17,6 +17,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 class NodeConfigFileTest {
+    private static final String EARLIER = """
+            {"node": 1, "serverName": "memphis-0", "clusterName": "stationmaster-1a", "secret": "s",
+             "directory": "node-1", "host": "127.0.0.1",
+             "ports": {"client": 6666, "websocket": 7770, "monitor": 8222, "cluster": 6222, "link": 7222},
+             "members": [{"node": 1, "diskId": "aa", "host": "127.0.0.1", "clientPort": 6666, "clusterPort": 6222,
+                          "linkPort": 7222}],
+             "sync": "ALWAYS", "syncIntervalMillis": 1000, "maxPayload": 8388608,
+             "access": {"clusterUsers": true, "internalUser": "$sm", "internalPassword": "p", "token": "", "users": []},
+             "metadata": {"jdbcUrl": "jdbc:postgresql://127.0.0.1:5432/sm", "user": "sm", "password": "x"},
+             "allowedOrigins": [], "tls": null}""";
+
     @TempDir
     Path folder;
 
@@ -31,22 +42,26 @@ class NodeConfigFileTest {
 
     @Test
     void theFileOfAnEarlierSupervisorIsRead() throws Exception {
-        String json = """
-                {"node": 1, "serverName": "memphis-0", "clusterName": "stationmaster-1a", "secret": "s",
-                 "directory": "node-1", "host": "127.0.0.1",
-                 "ports": {"client": 6666, "websocket": 7770, "monitor": 8222, "cluster": 6222, "link": 7222},
-                 "members": [{"node": 1, "diskId": "aa", "host": "127.0.0.1", "clientPort": 6666, "clusterPort": 6222,
-                              "linkPort": 7222}],
-                 "sync": "ALWAYS", "syncIntervalMillis": 1000, "maxPayload": 8388608,
-                 "access": {"clusterUsers": true, "internalUser": "$sm", "internalPassword": "p", "token": "", "users": []},
-                 "metadata": {"jdbcUrl": "jdbc:postgresql://127.0.0.1:5432/sm", "user": "sm", "password": "x"},
-                 "allowedOrigins": [], "tls": null}""";
-        Path file = Files.writeString(folder.resolve("node-1.json"), json);
+        Path file = Files.writeString(folder.resolve("node-1.json"), EARLIER);
         assertThat(NodeConfigFile.readService(file).config()).isEqualTo(NodeConfigFile.read(file));
 
-        Files.writeString(file, json.replace("127.0.0.1", "192.0.2.1"));
+        Files.writeString(file, EARLIER.replace("127.0.0.1", "192.0.2.1"));
         assertThat(NodeConfigFile.read(file).peerHost()).isEqualTo("192.0.2.1");
         assertThatThrownBy(() -> NodeConfigFile.readService(file)).hasMessageContaining("peerTls is required");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0     | 5672 | protocols.mqtt must be between 1 and 65535, or -1 for off, but is 0
+            -1    | 70000 | protocols.amqp must be between 1 and 65535, or -1 for off, but is 70000
+            1883  | 1883 | protocols.amqp and protocols.mqtt are both 1883
+            6666  | -1   | protocols.mqtt and ports.client are both 6666
+            """)
+    void invalidProtocolPortsAreNamed(int mqtt, int amqp, String problem) throws Exception {
+        String protocols = "\"protocols\": {\"mqtt\": %d, \"amqp\": %d}".formatted(mqtt, amqp);
+        Path file = Files.writeString(folder.resolve("node-1.json"), EARLIER.replace("\"tls\": null", protocols));
+
+        assertThatThrownBy(() -> NodeConfigFile.readService(file)).hasMessageEndingWith(problem);
     }
 
     @Test

@@ -22,6 +22,11 @@ public record StationsReply(
         return name.startsWith(STREAM);
     }
 
+    /// Whether it is a stream with the state of a protocol server, by its name in a reply.
+    public static boolean isInternal(String name) {
+        return name.startsWith(STREAM + INTERNAL_STREAM);
+    }
+
     /// The name as answers have it: clients write those of stations as they like.
     public static String nameOf(String asked) {
         return isStream(asked) ? asked : asked.toLowerCase(Locale.ROOT);

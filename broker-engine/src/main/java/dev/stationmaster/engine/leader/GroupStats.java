@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.leader;
 
+import java.util.List;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.DeliveryState;
 import dev.stationmaster.engine.delivery.Reader;
@@ -14,6 +15,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Numbers of a group for the product's own statistics; counters run since this node leads. Confined to the group loop.
 final class GroupStats {
+    /// Bounds the reply, because an MQTT session may have hundreds.
+    private static final int FILTERS_MAX = 16;
+
     private static final long MILLI = 1_000_000;
     private static final long LATELY_NANOS = 60_000_000_000L;
 
@@ -86,9 +90,17 @@ final class GroupStats {
             if (consumer.undelivered() > 0 || consumer.state().ackPending() > 0) {
                 addReaderAcks(figures.putArray("readerAcks"), consumer);
             }
+            addFilters(figures, consumer.config().filters(), partition.config().name());
             consumers.add(figures);
         }
         return json;
+    }
+
+    /// Adds nothing for a group that reads its whole partition.
+    private static void addFilters(ObjectNode figures, List<String> filters, String stream) {
+        if (!filters.isEmpty() && !filters.equals(List.of(stream + ".final"))) {
+            filters.stream().limit(FILTERS_MAX).forEach(figures.put("filterCount", filters.size()).putArray("filters")::add);
+        }
     }
 
     private static ObjectNode consumer(ConsumerDelivery desk) {

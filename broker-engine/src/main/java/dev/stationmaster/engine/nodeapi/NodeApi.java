@@ -115,6 +115,10 @@ public final class NodeApi {
         own.put("id", config.node()).put("name", config.serverName());
         own.put("client", clientHost() + ":" + config.ports().client());
         own.put("websocket", clientHost() + ":" + config.ports().websocket());
+        own.putObject("protocols")
+                .put("mqtt", clientAddress(config.protocols().mqtt()))
+                .put("amqp", clientAddress(config.protocols().amqp()))
+                .put("grpc", clientAddress(config.protocols().grpc()));
         own.put("monitor", config.host() + ":" + config.ports().monitor());
         own.put("cluster", peerAddress(config.ports().cluster()));
         own.put("link", peerAddress(config.ports().link()));
@@ -152,6 +156,11 @@ public final class NodeApi {
                 .map(config::advertisedHost)
                 .findFirst()
                 .orElse(config.clientHost());
+    }
+
+    /// `""` for a protocol that is not served.
+    private String clientAddress(int port) {
+        return port < 0 ? "" : clientHost() + ":" + port;
     }
 
     private String peerAddress(int port) {
