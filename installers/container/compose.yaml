@@ -7,6 +7,8 @@
 #   docker compose run --rm --no-TTY --entrypoint cat init /var/lib/stationmaster/cluster/clients/ca.pem >ca.pem
 #   stationmaster status --api https://localhost:9000 --tls-ca ca.pem --password …
 # Clients outside Docker cannot resolve the nodes' names: give them localhost:6666, localhost:6676 and localhost:6686.
+# MQTT is on 1883, 1893 and 1903, and AMQP on 5672, 5682 and 5692, all with TLS. If another broker has one of these
+# ports, remove it from `ports` below.
 name: stationmaster
 
 x-service: &service
@@ -57,7 +59,7 @@ services:
   node1:
     <<: *service
     command: node run --config /etc/stationmaster/node.json --data /var/lib/stationmaster
-    ports: ["127.0.0.1:6666:6666", "127.0.0.1:7770:7770"]
+    ports: ["127.0.0.1:6666:6666", "127.0.0.1:7770:7770", "127.0.0.1:1883:1883", "127.0.0.1:5672:5672"]
     volumes:
       - node1:/var/lib/stationmaster
       - <<: *config
@@ -67,7 +69,7 @@ services:
   node2:
     <<: *service
     command: node run --config /etc/stationmaster/node.json --data /var/lib/stationmaster
-    ports: ["127.0.0.1:6676:6666", "127.0.0.1:7780:7770"]
+    ports: ["127.0.0.1:6676:6666", "127.0.0.1:7780:7770", "127.0.0.1:1893:1883", "127.0.0.1:5682:5672"]
     volumes:
       - node2:/var/lib/stationmaster
       - <<: *config
@@ -77,7 +79,7 @@ services:
   node3:
     <<: *service
     command: node run --config /etc/stationmaster/node.json --data /var/lib/stationmaster
-    ports: ["127.0.0.1:6686:6666", "127.0.0.1:7790:7770"]
+    ports: ["127.0.0.1:6686:6666", "127.0.0.1:7790:7770", "127.0.0.1:1903:1883", "127.0.0.1:5692:5672"]
     volumes:
       - node3:/var/lib/stationmaster
       - <<: *config

@@ -59,7 +59,8 @@ function next({ nodes, partitions }) {
 }
 
 const ports = list => html`<td class="mono ports">${list.join(' ') || '–'}</td>`;
-const portsOf = node => [node.client, node.websocket, node.monitor].filter(Boolean).map(address => address.split(':').at(-1));
+const portsOf = node => [node.client, node.websocket, ...Object.values(node.protocols ?? {}), node.monitor]
+  .filter(Boolean).map(address => address.split(':').at(-1));
 
 const start = node => attempt(async () => {
   await post(`nodes/${node.id}/start`);

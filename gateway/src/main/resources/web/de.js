@@ -160,6 +160,7 @@ export const de = {
 
   group: {
     settings: ({ ackWaitMillis, maxDeliver }) => `Ack-Wartezeit: ${span(ackWaitMillis)}. Maximale Zustellungen: ${maxDeliver > 0 ? count(maxDeliver) : 'unbegrenzt'}.`,
+    filters: subjects => `Empfängt nur die Subjects ${subjects}`,
     acksPerSecond: 'Acks / s',
     catchUp: 'Zeit zum Aufholen',
     notAtThisRate: 'nicht bei dieser Rate',

@@ -146,6 +146,7 @@ export const en = {
 
   group: {
     settings: ({ ackWaitMillis, maxDeliver }) => `Ack wait: ${span(ackWaitMillis)}. Max deliveries: ${maxDeliver > 0 ? count(maxDeliver) : 'unlimited'}.`,
+    filters: subjects => `Receives only the subjects ${subjects}`,
     acksPerSecond: 'acks / s',
     catchUp: 'time to catch up',
     notAtThisRate: 'not at this rate',

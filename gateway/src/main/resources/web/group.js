@@ -4,7 +4,7 @@ import { messageAddress, stationAddress } from './addresses.js';
 import { ROOT, get, now, part } from './api.js';
 import { lagChart } from './chart.js';
 import { UNKNOWN, count, rate, span } from './figures.js';
-import { head, mark, missingBanner, shownName } from './parts.js';
+import { head, mark, missingBanner, shownName, via } from './parts.js';
 import { t } from './texts.js';
 
 const HISTORY_SECONDS = 900;
@@ -39,9 +39,12 @@ function partitionTable({ partitions, missing }) {
     [...known, ...silent].toSorted((one, other) => one[0] - other[0]), t.unknown);
 }
 
+const filters = ({ filters: listed = [], filterCount = 0 }) => (filterCount === 0 ? ''
+  : ` ${t.group.filters(listed.join(', ') + (filterCount > listed.length ? ', …' : ''))}`);
+
 function memberTable({ members, missing }) {
   const rows = members.map(member => [
-    html`${member.names || member.client || t.group.unnamed}${member.active ? nothing : html` <span class="muted small">${t.group.disconnected}</span>`}`,
+    html`${member.names || member.client || t.group.unnamed}${member.names ? via([member.client]) : nothing}${member.active ? nothing : html` <span class="muted small">${t.group.disconnected}</span>`}`,
     count(member.inHand), span(member.ackMillis), age(member.lastPullMillis),
   ]);
   return table(t.group.members, [t.group.member, t.group.unacknowledged, t.group.ackTime, t.group.lastPull], rows,
@@ -63,7 +66,7 @@ function view(figures, _place, width) {
   const lag = `${isPartial ? '≥\u00a0' : ''}${count(summary.lag)}`;
   const crumb = html`<span class="crumb"><a class="crumb" href="${ROOT}/groups">${t.places.groups}</a> ·
     <a class="crumb" href=${stationAddress(summary.station)}>${shownName(summary.station)}</a></span>`;
-  return html`${head(`${summary.group} · ${t.diagnosis(summary.diagnosis, now())}`, t.group.settings(settings), nothing, crumb)}
+  return html`${head(`${summary.group} · ${t.diagnosis(summary.diagnosis, now())}`, t.group.settings(settings) + filters(settings), nothing, crumb)}
     ${missingBanner(missing.map(partition => `${shownName(summary.station)}/${partition}`))}
     ${summary.deadLetters ? html`<ul class="card wants"><li>${mark('bad')}<span><b>${t.station.deadLetters(summary.deadLetters)}</b></span>
       <a href="${ROOT}/dead-letters?station=${part(summary.station)}">${t.look}</a></li></ul>` : nothing}

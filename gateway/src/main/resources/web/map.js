@@ -2,7 +2,7 @@
 import { html, nothing, svg } from './lit-html.js';
 import { now } from './api.js';
 import { count, rate, span } from './figures.js';
-import { cut, groupColour } from './parts.js';
+import { cut, groupColour, via } from './parts.js';
 import { t } from './texts.js';
 
 const ENDS_MAX = 5;
@@ -30,15 +30,16 @@ const senders = view => some(view.producers
   .toSorted((one, other) => (other.perSecond ?? 0) - (one.perSecond ?? 0) || other.lastSeenMillis - one.lastSeenMillis)
   .map(producer => ({
     name: producer.name,
-    what: producer.perSecond ? t.station.perSecond(rate(producer.perSecond)) : producer.perSecond === null && producer.active ? t.unknown
-      : t.station.idle(span(now() - producer.lastSeenMillis)),
+    what: (producer.perSecond ? t.station.perSecond(rate(producer.perSecond)) : producer.perSecond === null && producer.active ? t.unknown
+      : t.station.idle(span(now() - producer.lastSeenMillis))) + via([producer.lang]),
     tone: producer.perSecond ? 'accent' : 'idle',
     rate: producer.perSecond,
   })), view.missing.length > 0 ? t.unknown : t.station.noProducers, '');
 
 const readers = view => some(view.groups.map((group, at) => ({
   name: group.name,
-  what: group.members === null ? t.unknown : group.members === 0 ? t.station.nobody : t.station.members(group.members),
+  what: group.members === null ? t.unknown : group.members === 0 ? t.station.nobody
+    : t.station.members(group.members) + via(group.protocols ?? []),
   tone: groupColour(at),
   rate: group.members === 0 ? 0 : Math.max(group.outPerSecond ?? 0, 0.1),
   lag: count(group.lag),

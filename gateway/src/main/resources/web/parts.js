@@ -29,6 +29,11 @@ export const head = (title, say, /** @type {unknown} */ act = nothing, /** @type
 
 export const banner = text => html`<p class="card pad banner" role="status">${mark('warn')}${text}</p>`;
 
+const PROTOCOLS = new Map([['mqtt', 'MQTT'], ['amqp', 'AMQP'], ['grpc', 'gRPC']]);
+
+/** The names of the protocols among these clients, to append to a text; nothing for NATS clients. */
+export const via = clients => clients.filter(id => PROTOCOLS.has(id)).map(id => ` · ${PROTOCOLS.get(id)}`).join('');
+
 const NAMED_MAX = 4;
 
 /** Names the partitions that did not respond, if there are any. */

@@ -10,14 +10,16 @@ import java.util.stream.Stream;
 
 /// Allocates ports for servers that tests start. Thread-safe.
 ///
-/// Ports lie between 1100 and 4399. That is below the standard ports of a cluster, the range of `--ports auto` and every
-/// system's ephemeral range, so nothing else takes a port between its allocation and its use, or while a server
-/// restarts. A JVM reserves a block of ports by listening on the block's first port until it exits, which keeps test
-/// JVMs that run side by side apart. No port is returned twice.
+/// Ports lie between 1100 and 4399, without those of MQTT. That is below the other standard ports of a cluster, the
+/// range of `--ports auto` and every system's ephemeral range, so nothing else takes a port between its allocation and
+/// its use, or while a server restarts. A JVM reserves a block of ports by listening on the block's first port until it
+/// exits, which keeps test JVMs that run side by side apart. No port is returned twice.
 public final class TestPorts {
     private static final int FIRST_PORT = 1_100;
     private static final int BLOCK_SIZE = 20;
     private static final int BLOCK_COUNT = 165;
+    private static final int MQTT_FIRST_PORT = 1_883;
+    private static final int MQTT_LAST_PORT = 1_923;
 
     /// Referenced so that the sockets stay open.
     private static final List<ServerSocket> reservations = new ArrayList<>();
@@ -50,7 +52,8 @@ public final class TestPorts {
         long start = ProcessHandle.current().pid();
         for (int i = 0; i < BLOCK_COUNT; i++) {
             int first = FIRST_PORT + (int) ((start + i) % BLOCK_COUNT) * BLOCK_SIZE;
-            Optional<ServerSocket> reservation = tryListen(first);
+            boolean hasMqttPort = first + BLOCK_SIZE > MQTT_FIRST_PORT && first <= MQTT_LAST_PORT;
+            Optional<ServerSocket> reservation = hasMqttPort ? Optional.empty() : tryListen(first);
             if (reservation.isPresent()) {
                 reservations.add(reservation.get());
                 nextPort = first + 1;

@@ -1,12 +1,12 @@
 package dev.stationmaster.engine;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.engine.input.HostNames;
 import dev.stationmaster.engine.input.InvalidInputException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// What the configuration of a node without a supervisor must satisfy, beyond the types of its fields.

@@ -26,7 +26,7 @@ record BackupSummary(
 
     static BackupSummary of(Path file, VerifiedBackup backup, List<String> stations) {
         BackupManifest manifest = backup.manifest().select(stations);
-        long streams = manifest.stations().stream()
+        long streams = manifest.listed().stream()
                 .filter(station -> StationsReply.isStream(station.name()))
                 .count();
         return new BackupSummary(
@@ -34,9 +34,9 @@ record BackupSummary(
                 backup.bytes(),
                 Instant.ofEpochMilli(manifest.createdAtMillis()).toString(),
                 manifest.release(),
-                manifest.stations().size() - streams,
+                manifest.listed().size() - streams,
                 streams,
-                manifest.stations().stream().mapToLong(backup::messages).sum(),
+                manifest.listed().stream().mapToLong(backup::messages).sum(),
                 manifest.stations().stream().mapToLong(backup::deadLetters).sum(),
                 manifest.schemas().size(),
                 manifest.users().size(),

@@ -30,7 +30,7 @@ final class ConnectionCommand extends CommandGroup {
                             names = "--filter",
                             paramLabel = "TEXT",
                             defaultValue = "",
-                            description = "Words in the user, name, SDK or address; node:2 selects a node.")
+                            description = "Words in the user, name, protocol, SDK or address; node:2 selects a node.")
                     String filter,
             @Option(
                             names = "--sort",

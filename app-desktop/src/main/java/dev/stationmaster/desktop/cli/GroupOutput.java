@@ -63,6 +63,9 @@ final class GroupOutput {
         lines.add(field("Ack wait:", TypedValues.formatDuration(settings.ackWaitMillis())));
         lines.add(field("Max deliveries:", settings.maxDeliver() < 0 ? "unlimited" : settings.maxDeliver()));
         lines.add(field("Strict order:", settings.isStrict()));
+        if (settings.filterCount() > 0) {
+            lines.add(field("Filters:", GroupWords.filters(settings)));
+        }
         GroupAdvice.command(row).ifPresent(command -> {
             lines.add(field("Hint:", GroupAdvice.text(row, nowMillis)));
             if (!command.showsGroup()) {

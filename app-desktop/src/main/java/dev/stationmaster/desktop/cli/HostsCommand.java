@@ -78,7 +78,8 @@ final class HostsCommand extends CommandGroup {
             @Option(
                             names = "--no-client-tls",
                             description = "Serve clients without TLS. The nodes still use mutual TLS among themselves.")
-                    boolean noClientTls) {
+                    boolean noClientTls,
+            @Mixin ProtocolOptions protocols) {
         HostsPlan plan = new HostsPlan(
                 nodes,
                 requireNonNullElse(gateways, nodes.stream().limit(1).toList()),
@@ -88,7 +89,8 @@ final class HostsCommand extends CommandGroup {
                         variable("STATIONMASTER_POSTGRES_USER"),
                         variable("STATIONMASTER_POSTGRES_PASSWORD")),
                 requireNonNullElse(password, variable("STATIONMASTER_PASSWORD")),
-                !noClientTls);
+                !noClientTls,
+                protocols.choice());
         List<Path> created = directory.files().create(plan, Instant.now());
         Output out = Output.stdout();
         for (int index = 0; index < created.size(); index++) {

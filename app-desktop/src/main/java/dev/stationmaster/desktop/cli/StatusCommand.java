@@ -23,6 +23,8 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         description = "Show the state and health of a cluster. Exits with 1 if it is not running.")
 final class StatusCommand implements Callable<Integer> {
+    private static final int LABEL_WIDTH = 10;
+
     @Mixin
     private final Remote remote = new Remote();
 
@@ -42,6 +44,8 @@ final class StatusCommand implements Callable<Integer> {
                         .formatted(node.id(), node.state(), node.client(), node.reason())
                         .stripTrailing());
             }
+            lines.addAll(ProtocolLines.of(
+                    cluster.nodes().stream().map(ClusterView.Node::protocols).toList(), "", LABEL_WIDTH));
             remote.report(cluster, lines);
             return 0;
         }
@@ -81,11 +85,19 @@ final class StatusCommand implements Callable<Integer> {
                     node.restarts() == 0 ? "" : "  restarts " + node.restarts(),
                     node.reason().isEmpty() ? "" : "  " + node.reason());
         }
+        ProtocolLines.of(
+                        status.nodes().stream()
+                                .map(SupervisorStatus.Node::protocols)
+                                .toList(),
+                        status.protocols().mqttAnonymous(),
+                        LABEL_WIDTH)
+                .forEach(out::println);
         print("gateway", status.gateway(), status.api(), out);
         print("database", status.postgres(), "", out);
         out.println("  data      " + status.data());
         SupervisorStatus.Releases release = status.release();
         out.println("  release   " + release.running());
+        status.protocols().warnings().forEach(warning -> out.println(warning + "."));
         if (!release.waiting().isEmpty()) {
             out.println("A different release is installed; restart to use " + release.waiting() + ".");
             out.println("For a rolling restart, run: " + remote.shellCommand("restart"));

@@ -68,6 +68,9 @@ final class UpCommand implements Callable<Integer> {
             description = "First port of each kind, such as client=6666,rest=4444.")
     private @Nullable String portBase;
 
+    @Mixin
+    private final ProtocolOptions protocols = new ProtocolOptions();
+
     @Option(
             names = "--password",
             paramLabel = "PASSWORD",
@@ -232,7 +235,8 @@ final class UpCommand implements Callable<Integer> {
                 new TlsChoice(tls, whole(certificate), whole(key), whole(authorities)),
                 Optional.ofNullable(nodeMemory),
                 Optional.ofNullable(trustedProxies).map(given -> given.equals(List.of("none")) ? List.of() : given),
-                Optional.ofNullable(diskLimit));
+                Optional.ofNullable(diskLimit),
+                protocols.choice());
     }
 
     /// The next start may be from another folder.
@@ -278,6 +282,7 @@ final class UpCommand implements Callable<Integer> {
                     + " messages in transit, and reach the monitoring and cluster ports. Use --tls to prevent this");
         }
         started.problems().forEach(UpCommand::notice);
+        started.protocols().warnings().forEach(UpCommand::notice);
         if (common.json()) {
             out.printJson(CommandLineMain.JSON.readTree(started.toJson()));
         } else {
@@ -292,6 +297,13 @@ final class UpCommand implements Callable<Integer> {
                     started.nodes().size() == 1 ? "node" : "nodes",
                     started.startupMs() / 1000.0);
             out.println("  clients     " + clients);
+            ProtocolLines.of(
+                            started.nodes().stream()
+                                    .map(StartedCluster.Node::protocols)
+                                    .toList(),
+                            started.protocols().mqttAnonymous(),
+                            12)
+                    .forEach(out::println);
             out.println("  HTTP        " + started.rest());
             out.println("  dashboard   " + started.api());
             out.println("  metrics     " + started.exporter());

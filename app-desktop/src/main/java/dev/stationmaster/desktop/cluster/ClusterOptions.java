@@ -32,7 +32,8 @@ public record ClusterOptions(
         TlsChoice tls,
         Optional<String> nodeMemory,
         Optional<List<String>> trustedProxies,
-        Optional<String> diskLimit) {
+        Optional<String> diskLimit,
+        ProtocolChoice protocols) {
     public static final String LOOPBACK = "127.0.0.1";
     public static final String DEFAULT_PASSWORD = PasswordRule.DEFAULT;
 
@@ -68,6 +69,40 @@ public record ClusterOptions(
             throw ClusterException.wrongUsage(
                     "--postgres must be a JDBC URL such as jdbc:postgresql://host:port/database");
         });
+    }
+
+    /// With the stored protocols.
+    public ClusterOptions(
+            DataDirectory data,
+            Optional<Integer> nodes,
+            String host,
+            boolean portsAuto,
+            PortBases bases,
+            Optional<String> password,
+            Optional<String> sync,
+            Optional<String> postgresUrl,
+            List<String> allowedOrigins,
+            Optional<String> token,
+            TlsChoice tls,
+            Optional<String> nodeMemory,
+            Optional<List<String>> trustedProxies,
+            Optional<String> diskLimit) {
+        this(
+                data,
+                nodes,
+                host,
+                portsAuto,
+                bases,
+                password,
+                sync,
+                postgresUrl,
+                allowedOrigins,
+                token,
+                tls,
+                nodeMemory,
+                trustedProxies,
+                diskLimit,
+                ProtocolChoice.UNSPECIFIED);
     }
 
     /// With no web pages but those of this machine.

@@ -4,6 +4,8 @@ import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.GatewayConfig;
+import dev.stationmaster.gateway.contract.ProtocolAddresses;
+import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.MetadataConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +29,8 @@ record ClusterPlan(
         List<String> allowedOrigins,
         ProxySettings proxies,
         MetadataConfig database,
-        Optional<ClusterTls> tls) {
+        Optional<ClusterTls> tls,
+        SupervisorStatus.Protocols protocols) {
     static final int MAX_PAYLOAD = 8 << 20;
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(1);
 
@@ -36,7 +39,8 @@ record ClusterPlan(
     }
 
     ClusterPlan with(ClusterIdentity newIdentity, ClusterPorts newPorts) {
-        return new ClusterPlan(data, newIdentity, secrets, newPorts, host, allowedOrigins, proxies, database, tls);
+        return new ClusterPlan(
+                data, newIdentity, secrets, newPorts, host, allowedOrigins, proxies, database, tls, protocols);
     }
 
     /// Where a client on this machine reaches what binds `host`.
@@ -65,6 +69,11 @@ record ClusterPlan(
 
     String address(PortKey key) {
         return address(key, 1);
+    }
+
+    ProtocolAddresses protocolAddresses(int node) {
+        return ProtocolAddresses.from(
+                protocol -> ports.protocols().contains(protocol) ? address(PortKey.of(protocol), node) : "");
     }
 
     /// Writes the node's configuration and returns its file.
@@ -155,7 +164,8 @@ record ClusterPlan(
                 allowedOrigins,
                 tls.map(files -> new NodeConfig.Tls(host, reachableHost(), files.ofListeners())),
                 NodeConfig.Timeouts.DEFAULT,
-                new NodeConfig.Network(ClusterOptions.LOOPBACK, reachableHost(), Optional.empty()));
+                new NodeConfig.Network(ClusterOptions.LOOPBACK, reachableHost(), Optional.empty()),
+                ProtocolSettings.forNode(ports.protocols(), key -> ports.of(key, node), protocols.mqttAnonymous()));
     }
 
     NodeConfig.Member member(int node, String diskId) {

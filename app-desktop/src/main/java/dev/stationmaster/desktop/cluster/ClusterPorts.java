@@ -1,11 +1,16 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.contract.ClientProtocol;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// All ports of one cluster, by name: `client-1`, …, `rest`, `api`, `exporter`, `postgres`. Immutable, in a fixed
-/// order.
+/// All ports of one cluster, by name: `client-1`, …, `rest`, `api`, `exporter`, `postgres`, and `mqtt-1`, … for
+/// the protocols that are on. Immutable, in a fixed order.
 record ClusterPorts(Map<String, Integer> byName) {
     /// What listens on one port.
     record Name(PortKey key, int node) {
@@ -24,21 +29,24 @@ record ClusterPorts(Map<String, Integer> byName) {
         }
     }
 
-    static List<Name> names(int nodes) {
-        List<Name> names = new java.util.ArrayList<>();
-        for (PortKey key : PortKey.values()) {
-            for (int node = 1; node <= (key.perNode() ? nodes : 1); node++) {
-                names.add(new Name(key, node));
-            }
-        }
-        return names;
+    static List<Name> names(int nodes, Set<ClientProtocol> protocols) {
+        return Arrays.stream(PortKey.values())
+                .filter(key -> key.protocol().map(protocols::contains).orElse(true))
+                .flatMap(key -> names(nodes, key).stream())
+                .toList();
+    }
+
+    static List<Name> names(int nodes, PortKey key) {
+        return IntStream.rangeClosed(1, key.perNode() ? nodes : 1)
+                .mapToObj(node -> new Name(key, node))
+                .toList();
     }
 
     /// The standard ports, with the bases that were given.
-    static ClusterPorts fixed(int nodes, PortBases bases) {
+    static ClusterPorts fixed(int nodes, Set<ClientProtocol> protocols, PortBases bases) {
         Map<String, Integer> ports = new LinkedHashMap<>();
         Map<Integer, Name> users = new LinkedHashMap<>();
-        for (Name name : names(nodes)) {
+        for (Name name : names(nodes, protocols)) {
             int port = bases.of(name.key()).orElse(name.key().standard()) + name.offset();
             if (port > 65_535) {
                 throw ClusterException.wrongUsage("the " + name.words() + " must be between 1 and 65535, got " + port);
@@ -56,8 +64,15 @@ record ClusterPorts(Map<String, Integer> byName) {
     /// Without the ports of higher nodes.
     ClusterPorts upTo(int nodes) {
         Map<String, Integer> ports = new LinkedHashMap<>();
-        names(nodes).forEach(name -> ports.put(name.toString(), of(name.key(), name.node())));
+        names(nodes, protocols()).forEach(name -> ports.put(name.toString(), of(name.key(), name.node())));
         return new ClusterPorts(ports);
+    }
+
+    /// The protocols that have ports.
+    Set<ClientProtocol> protocols() {
+        return Arrays.stream(ClientProtocol.values())
+                .filter(protocol -> byName.containsKey(new Name(PortKey.of(protocol), 1).toString()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     int of(PortKey key, int node) {

@@ -142,6 +142,10 @@ public record DataDirectory(Path root) {
         return root.resolve("proxies.json");
     }
 
+    Path protocolsFile() {
+        return root.resolve("protocols.json");
+    }
+
     Path diskLimitFile() {
         return root.resolve("disk-limit.json");
     }

@@ -139,6 +139,7 @@ public final class DetachedSupervisor {
                 .ifPresent(proxies ->
                         words.add("--trusted-proxy=" + (proxies.isEmpty() ? "none" : String.join(",", proxies))));
         words.addAll(options.tls().words());
+        words.addAll(options.protocols().arguments());
         if (options.portsAuto()) {
             words.addAll(List.of("--ports", "auto"));
         }

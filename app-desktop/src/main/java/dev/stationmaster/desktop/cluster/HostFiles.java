@@ -122,6 +122,7 @@ public final class HostFiles {
     private static NodeConfig nodeConfig(
             HostsPlan plan, String cluster, Secrets secrets, List<NodeConfig.Member> members, NodeConfig.Member own) {
         MetadataConfig database = ExternalDatabase.parse(plan.postgresUrl());
+        ProtocolSettings protocols = ProtocolSettings.NEW_CLUSTER.with(plan.protocols());
         return new NodeConfig(
                 own.node(),
                 "memphis-" + (own.node() - 1),
@@ -144,7 +145,8 @@ public final class HostFiles {
                 List.of(),
                 plan.clientTls() ? Optional.of(new NodeConfig.Tls(ALL_ADDRESSES, "", LISTENER)) : Optional.empty(),
                 NodeConfig.Timeouts.DEFAULT,
-                new NodeConfig.Network("", "", Optional.of(new TlsFiles(CERTIFICATE, CERTIFICATE, TRUSTED))));
+                new NodeConfig.Network("", "", Optional.of(new TlsFiles(CERTIFICATE, CERTIFICATE, TRUSTED))),
+                ProtocolSettings.forNode(protocols.wanted(), PortKey::standard, protocols.mqttAnonymous()));
     }
 
     private static GatewayFile gatewayFile(HostsPlan plan, Secrets secrets) {

@@ -19,7 +19,8 @@ public record HostsPlan(
         List<String> otherNames,
         String postgresUrl,
         String rootPassword,
-        boolean clientTls) {
+        boolean clientTls,
+        ProtocolChoice protocols) {
 
     /// @throws ClusterException naming the option that is wrong
     public HostsPlan {
@@ -44,6 +45,17 @@ public record HostsPlan(
                     "--password or STATIONMASTER_PASSWORD is required, and must not be the default password");
         }
         RootPassword.check(rootPassword);
+    }
+
+    /// With the protocols of a new cluster.
+    public HostsPlan(
+            List<String> nodes,
+            List<String> gateways,
+            List<String> otherNames,
+            String postgresUrl,
+            String rootPassword,
+            boolean clientTls) {
+        this(nodes, gateways, otherNames, postgresUrl, rootPassword, clientTls, ProtocolChoice.UNSPECIFIED);
     }
 
     List<String> namesOf(String host) {

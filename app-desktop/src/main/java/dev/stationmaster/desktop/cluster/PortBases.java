@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,10 @@ public record PortBases(Map<PortKey, Integer> given) {
 
     Optional<Integer> of(PortKey key) {
         return Optional.ofNullable(given.get(key));
+    }
+
+    boolean names(ClientProtocol protocol) {
+        return given.containsKey(PortKey.of(protocol));
     }
 
     /// As it is given: `client=6666,rest=4444`.

@@ -50,7 +50,7 @@ final class PortCheck {
 
     /// @throws ClusterException naming the first taken port and, where the system tells, its holder
     void require(ClusterPorts ports, int nodes) {
-        ClusterPorts.names(nodes).forEach(name -> require(ports, name));
+        ClusterPorts.names(nodes, ports.protocols()).forEach(name -> require(ports, name));
     }
 
     void require(ClusterPorts ports, ClusterPorts.Name name) {

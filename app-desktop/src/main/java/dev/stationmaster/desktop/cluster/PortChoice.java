@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +36,13 @@ final class PortChoice {
     record Kept(Map<String, Integer> ports) {}
 
     /// @param bases ports that were given all the same; these are not chosen
-    ClusterPorts choose(int nodes, PortBases bases, DataDirectory data) {
+    ClusterPorts choose(int nodes, Set<ClientProtocol> protocols, PortBases bases, DataDirectory data) {
         Map<String, Integer> kept = JsonFile.readIfWhole(data.portsFile(), Kept.class)
                 .map(Kept::ports)
                 .orElse(Map.of());
         Set<Integer> used = new LinkedHashSet<>();
         Map<String, Integer> ports = new LinkedHashMap<>();
-        for (ClusterPorts.Name name : ClusterPorts.names(nodes)) {
+        for (ClusterPorts.Name name : ClusterPorts.names(nodes, protocols)) {
             int wanted = bases.of(name.key())
                     .map(base -> base + name.offset())
                     .orElse(kept.getOrDefault(name.toString(), 0));
@@ -57,7 +58,7 @@ final class PortChoice {
     ClusterPorts extend(ClusterPorts current, int nodes, PortBases bases) {
         Set<Integer> used = new LinkedHashSet<>(current.byName().values());
         Map<String, Integer> ports = new LinkedHashMap<>();
-        for (ClusterPorts.Name name : ClusterPorts.names(nodes)) {
+        for (ClusterPorts.Name name : ClusterPorts.names(nodes, current.protocols())) {
             int port = Optional.ofNullable(current.byName().get(name.toString()))
                     .or(() -> bases.of(name.key()).map(base -> base + name.offset()))
                     .orElseGet(() -> free(used));

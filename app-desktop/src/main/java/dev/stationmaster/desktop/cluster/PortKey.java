@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,7 +16,10 @@ public enum PortKey {
     REST(4444, false),
     API(9000, false),
     EXPORTER(7777, false),
-    POSTGRES(5432, false);
+    POSTGRES(5432, false),
+    MQTT(1883, true),
+    AMQP(5672, true),
+    GRPC(8444, true);
 
     private final int standard;
     private final boolean perNode;
@@ -35,6 +39,15 @@ public enum PortKey {
 
     String word() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /// Empty for a port that every cluster has.
+    Optional<ClientProtocol> protocol() {
+        return ClientProtocol.of(word());
+    }
+
+    static PortKey of(ClientProtocol protocol) {
+        return valueOf(protocol.name());
     }
 
     static Optional<PortKey> of(String word) {

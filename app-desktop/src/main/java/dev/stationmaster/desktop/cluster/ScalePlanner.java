@@ -32,6 +32,7 @@ final class ScalePlanner {
         Map<String, ScalePlan.Move> byName = new TreeMap<>();
         reply.moves().stream()
                 .map(ScalePlanner::move)
+                .filter(move -> !StationsReply.isInternal(move.name()))
                 .forEach(move -> byName.merge(move.name(), move, ScalePlanner::sum));
         List<StationsReply.Station> single = to < RAISED_REPLICAS ? List.of() : client.singleReplicaStations();
         if (raiseReplicas) {

@@ -1,6 +1,9 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.contract.ProtocolAddresses;
+import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.util.List;
+import java.util.Objects;
 
 /// The ready line of `up --json`: names and order are the command line's contract.
 ///
@@ -16,15 +19,61 @@ public record StartedCluster(
         long supervisorPid,
         String data,
         long startupMs,
-        List<String> problems) {
+        List<String> problems,
+        SupervisorStatus.Protocols protocols) {
 
     public StartedCluster {
         // Earlier releases print none.
         problems = problems == null ? List.of() : List.copyOf(problems);
+        protocols = Objects.requireNonNullElse(protocols, SupervisorStatus.Protocols.NONE);
+    }
+
+    /// A cluster without MQTT, AMQP and gRPC.
+    public StartedCluster(
+            String event,
+            List<Node> nodes,
+            String rest,
+            String api,
+            String exporter,
+            String postgres,
+            long gatewayPid,
+            long supervisorPid,
+            String data,
+            long startupMs,
+            List<String> problems) {
+        this(
+                event,
+                nodes,
+                rest,
+                api,
+                exporter,
+                postgres,
+                gatewayPid,
+                supervisorPid,
+                data,
+                startupMs,
+                problems,
+                SupervisorStatus.Protocols.NONE);
     }
 
     public record Node(
-            int id, long pid, String client, String websocket, String monitor, String cluster, String link) {}
+            int id,
+            long pid,
+            String client,
+            String websocket,
+            String monitor,
+            String cluster,
+            String link,
+            ProtocolAddresses protocols) {
+        public Node {
+            protocols = Objects.requireNonNullElse(protocols, ProtocolAddresses.NONE);
+        }
+
+        /// A node without MQTT, AMQP and gRPC.
+        public Node(int id, long pid, String client, String websocket, String monitor, String cluster, String link) {
+            this(id, pid, client, websocket, monitor, cluster, link, ProtocolAddresses.NONE);
+        }
+    }
 
     public String toJson() {
         return JsonFile.JSON.writeValueAsString(this);

@@ -47,7 +47,8 @@ final class StatusReport {
                 plan.data().toString(),
                 releases.status(),
                 "unknown",
-                scaling);
+                scaling,
+                plan.protocols());
     }
 
     /// Only the gateway knows whether it was told to speak TLS there.
@@ -84,6 +85,8 @@ final class StatusReport {
                 plan.address(PortKey.MONITOR, number),
                 plan.address(PortKey.CLUSTER, number),
                 plan.address(PortKey.LINK, number),
-                releases.of(node.name()).toString());
+                releases.of(node.name()).toString(),
+                null,
+                plan.protocolAddresses(number));
     }
 }

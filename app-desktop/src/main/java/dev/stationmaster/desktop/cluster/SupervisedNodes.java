@@ -62,8 +62,8 @@ final class SupervisedNodes {
         PortCheck check = new PortCheck(options.host());
         ClusterPorts ports = options.portsAuto()
                 ? PortChoice.of(check, options.data()).extend(plan.ports(), nodes, options.bases())
-                : ClusterPorts.fixed(nodes, options.bases());
-        ClusterPorts.names(nodes).stream()
+                : ClusterPorts.fixed(nodes, plan.ports().protocols(), options.bases());
+        ClusterPorts.names(nodes, ports.protocols()).stream()
                 .filter(name -> name.node() > plan.nodes().size())
                 .forEach(name -> check.require(ports, name));
         return ports;

@@ -183,6 +183,7 @@ public final class Supervisor {
         data.create();
         lock = DataLock.take(data);
         requireSpace(data);
+        ProtocolSettings protocols = ProtocolSettings.update(options);
         ClusterIdentity identity = ClusterIdentity.loadOrForm(options);
         Secrets secrets = Secrets.loadOrMake(options);
         List<String> left = LeftOvers.end(data, programs);
@@ -194,7 +195,8 @@ public final class Supervisor {
         }
         NodeDisks disks = new NodeDisks(data, identity, secrets);
         markFormed(disks);
-        ClusterPorts ports = ports(identity.nodes(), check);
+        PortAssignment assignment = assignPorts(identity.nodes(), protocols, check);
+        ClusterPorts ports = assignment.ports();
         Database database = secrets.externalDatabase()
                 .map(url -> Database.external(ExternalDatabase.parse(url), loop, processes))
                 .orElseGet(() -> Database.bundled(data, bundled(secrets, ports.of(PortKey.POSTGRES)), loop, processes));
@@ -207,7 +209,8 @@ public final class Supervisor {
                 options.allowedOrigins(),
                 ProxySettings.update(options),
                 database.connection(),
-                ClusterTls.prepare(options, identity.name()));
+                ClusterTls.prepare(options, identity.name()),
+                protocols.report(options, assignment));
         ControlSocket control = ControlSocket.open(data, this::handle);
         socket = control;
         writeSupervisorFile(control.path());
@@ -232,16 +235,15 @@ public final class Supervisor {
         }
     }
 
-    private ClusterPorts ports(int nodes, PortCheck check) {
+    private PortAssignment assignPorts(int nodes, ProtocolSettings protocols, PortCheck check) {
+        PortAssignment assignment = PortAssignment.of(options, nodes, protocols.wanted(), check);
+        check.require(assignment.ports(), nodes);
         if (options.portsAuto()) {
-            ClusterPorts chosen = PortChoice.of(check, options.data()).choose(nodes, options.bases(), options.data());
-            check.require(chosen, nodes);
-            JsonFile.write(options.data().portsFile(), new PortChoice.Kept(chosen.byName()));
-            return chosen;
+            JsonFile.write(
+                    options.data().portsFile(),
+                    new PortChoice.Kept(assignment.ports().byName()));
         }
-        ClusterPorts fixed = ClusterPorts.fixed(nodes, options.bases());
-        check.require(fixed, nodes);
-        return fixed;
+        return assignment;
     }
 
     private EmbeddedDatabase.Config bundled(Secrets secrets, int port) {
@@ -703,7 +705,8 @@ public final class Supervisor {
                         node.websocket(),
                         node.monitor(),
                         node.cluster(),
-                        node.link()))
+                        node.link(),
+                        node.protocols()))
                 .toList();
         Long gatewayPid = status.gateway().pid();
         return new StartedCluster(
@@ -717,7 +720,8 @@ public final class Supervisor {
                 ProcessHandle.current().pid(),
                 options.data().toString(),
                 startupMillis(),
-                problems);
+                problems,
+                status.protocols());
     }
 
     /// From the start of this JVM; the process may be older, since the script that builds becomes the program.

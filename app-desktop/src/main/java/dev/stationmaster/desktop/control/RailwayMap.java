@@ -447,6 +447,10 @@ public final class RailwayMap extends CanvasControl {
                 x + 16,
                 y + 40,
                 columns.group() - 28);
+        double free = columns.group() - 36 - Ellipsis.width(group.headline(), Fonts.strong(15));
+        if (!group.protocols().isEmpty() && Ellipsis.width(group.protocols(), Fonts.text(12)) <= free) {
+            right(graphics, Fonts.text(12), palette.get("muted"), group.protocols(), x + columns.group() - 12, y + 40);
+        }
         detail(graphics, palette, group.line(), x + 16, y + 60, columns.group() - 24);
     }
 

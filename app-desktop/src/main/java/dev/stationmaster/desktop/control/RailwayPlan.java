@@ -56,7 +56,13 @@ public record RailwayPlan(
     /// @param headline such as `lag 42`
     /// @param line such as `oldest 0.1 s · steady`
     /// @param warned whether it needs someone to look
-    public record Group(String name, String members, String headline, String line, boolean warned) {}
+    /// @param protocols such as `MQTT, AMQP`; left out where the headline needs the space
+    public record Group(String name, String members, String headline, String line, boolean warned, String protocols) {
+        /// A group whose members all use NATS.
+        public Group(String name, String members, String headline, String line, boolean warned) {
+            this(name, members, headline, line, warned, "");
+        }
+    }
 
     public RailwayPlan {
         producers = List.copyOf(producers);

@@ -127,14 +127,15 @@ public final class LocalDoctor {
     private Finding portsOfNextStart() {
         List<PortSurvey.Finding> ports = lastStart.surveyPorts(data);
         List<MachineChecks.TakenPort> taken = ports.stream()
-                .filter(port -> port.state() != PortState.FREE)
+                .filter(port -> port.state() != PortState.FREE && !port.isOptional())
                 .map(port -> new MachineChecks.TakenPort(
                         port.port(), port.key().name().toLowerCase(Locale.ROOT), port.holder()))
                 .toList();
-        return taken.isEmpty()
-                ? Check.PORTS.ok("All " + ports.size() + " ports of the next start are free.")
-                : MachineChecks.portsTaken(
-                        taken, restart(lastStart.withFreePorts().command()));
+        List<String> warnings = ports.stream()
+                .filter(PortSurvey.Finding::isOptional)
+                .map(PortSurvey.Finding::warning)
+                .toList();
+        return ports(taken, warnings, "All " + ports.size() + " ports of the next start are free.");
     }
 
     /// A process that runs holds its ports; another program may have taken those of one that does not.
@@ -142,7 +143,9 @@ public final class LocalDoctor {
         Map<Integer, String> released = new TreeMap<>();
         for (SupervisorStatus.Node node : running.nodes()) {
             if (node.pid() == null) {
-                Stream.of(node.client(), node.websocket(), node.monitor(), node.cluster(), node.link())
+                Stream.concat(
+                                Stream.of(node.client(), node.websocket(), node.monitor(), node.cluster(), node.link()),
+                                node.protocols().all().stream())
                         .forEach(address ->
                                 released.put(URI.create("tcp://" + address).getPort(), "node " + node.id()));
             }
@@ -160,10 +163,23 @@ public final class LocalDoctor {
             released.forEach((port, use) -> DataInspection.portHolder(port)
                     .ifPresent(holder -> taken.add(new MachineChecks.TakenPort(port, use, holder))));
         }
-        return taken.isEmpty()
-                ? Check.PORTS.ok("No other program holds a port of the cluster.")
-                : MachineChecks.portsTaken(
-                        taken, restart(lastStart.withFreePorts().command()));
+        return ports(taken, running.protocols().warnings(), "No other program holds a port of the cluster.");
+    }
+
+    /// @param warnings about protocols that are off
+    private Finding ports(List<MachineChecks.TakenPort> taken, List<String> warnings, String otherwise) {
+        if (!taken.isEmpty()) {
+            return MachineChecks.portsTaken(
+                    taken, restart(lastStart.withFreePorts().command()));
+        }
+        return warnings.isEmpty()
+                ? Check.PORTS.ok(otherwise)
+                : Check.PORTS.warning(
+                        String.join(". ", warnings) + ".",
+                        Remedy.manual(
+                                "Fix the cause and start the cluster again. If you do not need the protocol, leave it"
+                                        + " out of --protocols.",
+                                restart(lastStart.command())));
     }
 
     private Finding disk() {

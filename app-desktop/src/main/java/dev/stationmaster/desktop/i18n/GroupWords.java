@@ -127,4 +127,11 @@ public final class GroupWords {
         }
         return String.join(" ", sentences);
     }
+
+    /// The group's filter subjects, and how many more it has.
+    public static String filters(GroupView.Settings settings) {
+        String listed = String.join(", ", settings.filters());
+        int more = settings.filterCount() - settings.filters().size();
+        return more > 0 ? t("group.filters.more", listed, more) : listed;
+    }
 }

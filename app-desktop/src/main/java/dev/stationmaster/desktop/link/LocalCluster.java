@@ -30,7 +30,13 @@ public interface LocalCluster {
     /// A port as it was found by really binding it.
     ///
     /// @param holder the program that has a taken one, empty where the system does not tell
-    record PortCheck(String service, int node, int port, Finding finding, String holder) {
+    /// @param isOptional whether the cluster starts although the port is not free, and leaves its protocol off
+    record PortCheck(String service, int node, int port, Finding finding, String holder, boolean isOptional) {
+        /// A port that the cluster needs.
+        public PortCheck(String service, int node, int port, Finding finding, String holder) {
+            this(service, node, port, finding, holder, false);
+        }
+
         public enum Finding {
             FREE,
             TAKEN,

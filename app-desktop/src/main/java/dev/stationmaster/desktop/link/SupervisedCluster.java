@@ -60,7 +60,8 @@ public final class SupervisedCluster implements LocalCluster {
                             case TAKEN -> PortCheck.Finding.TAKEN;
                             case RESERVED -> PortCheck.Finding.RESERVED;
                         },
-                        found.holder()))
+                        found.holder(),
+                        found.isOptional()))
                 .toList());
     }
 

@@ -4,6 +4,7 @@ import dev.stationmaster.metadata.Release;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,30 @@ final class ClusterFixture {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /// With the standard ports, except for `bases`.
+    static ClusterOptions options(DataDirectory data, PortBases bases, ProtocolChoice protocols) {
+        return new ClusterOptions(
+                data,
+                Optional.empty(),
+                ClusterOptions.LOOPBACK,
+                false,
+                bases,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                TlsChoice.UNSAID,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                protocols);
+    }
+
+    static ProtocolChoice choice(String protocols, String mqttAnonymous) {
+        return new ProtocolChoice(Optional.of(ProtocolChoice.parse(protocols)), Optional.of(mqttAnonymous));
     }
 
     static Supervisor supervisor(Path data, int nodes) {

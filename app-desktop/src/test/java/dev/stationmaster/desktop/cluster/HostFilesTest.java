@@ -45,6 +45,28 @@ class HostFilesTest {
     }
 
     @Test
+    void nodesServeMqttAndAmqpUnlessOthersAreChosen() {
+        new HostFiles(scratch)
+                .create(
+                        new HostsPlan(
+                                List.of("a.example"),
+                                List.of(),
+                                List.of(),
+                                PLAN.postgresUrl(),
+                                PLAN.rootPassword(),
+                                true,
+                                ClusterFixture.choice("mqtt,grpc", "devices")),
+                        Instant.now());
+
+        assertThat(NodeService.read(root.resolve("node-3/node.json")).config().protocols())
+                .isEqualTo(new NodeConfig.Protocols(1883, 5672, -1, ""));
+        assertThat(NodeService.read(scratch.resolve("node-1/node.json"))
+                        .config()
+                        .protocols())
+                .isEqualTo(new NodeConfig.Protocols(1883, -1, 8444, "devices"));
+    }
+
+    @Test
     void anExistingClusterIsNotOverwritten() {
         assertThatThrownBy(() -> new HostFiles(root).create(PLAN, Instant.now()))
                 .hasMessageContaining("is not empty");

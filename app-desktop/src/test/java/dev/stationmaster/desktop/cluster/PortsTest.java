@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class PortsTest {
 
     @Test
     void standardPortsAreThoseOfTheContract() {
-        ClusterPorts ports = ClusterPorts.fixed(3, PortBases.NONE);
+        ClusterPorts ports = ClusterPorts.fixed(3, Set.of(), PortBases.NONE);
         assertThat(ports.of(PortKey.CLIENT, 1)).isEqualTo(6666);
         assertThat(ports.of(PortKey.CLIENT, 3)).isEqualTo(6686);
         assertThat(ports.of(PortKey.WEBSOCKET, 2)).isEqualTo(7780);
@@ -39,7 +40,7 @@ class PortsTest {
 
     @Test
     void basesMoveAllNodes() {
-        ClusterPorts ports = ClusterPorts.fixed(3, PortBases.parse("client=4222, rest=8080"));
+        ClusterPorts ports = ClusterPorts.fixed(3, Set.of(), PortBases.parse("client=4222, rest=8080"));
         assertThat(ports.of(PortKey.CLIENT, 3)).isEqualTo(4242);
         assertThat(ports.of(PortKey.REST)).isEqualTo(8080);
         assertThat(PortBases.parse(PortBases.parse("rest=1,client=2").toString())
@@ -60,10 +61,10 @@ class PortsTest {
 
     @Test
     void basesThatMeetOrLeaveTheRangeAreRefused() {
-        assertThatThrownBy(() -> ClusterPorts.fixed(3, PortBases.parse("client=6000,rest=6010")))
+        assertThatThrownBy(() -> ClusterPorts.fixed(3, Set.of(), PortBases.parse("client=6000,rest=6010")))
                 .hasMessageContaining("6010")
                 .hasMessageContaining("client port of node 2");
-        assertThatThrownBy(() -> ClusterPorts.fixed(3, PortBases.parse("client=65530")))
+        assertThatThrownBy(() -> ClusterPorts.fixed(3, Set.of(), PortBases.parse("client=65530")))
                 .hasMessageContaining("65540");
     }
 
@@ -85,7 +86,7 @@ class PortsTest {
                         .hasValueSatisfying(holder -> assertThat(holder)
                                 .endsWith("(pid " + ProcessHandle.current().pid() + ")"));
             }
-            ClusterPorts ports = ClusterPorts.fixed(1, PortBases.parse("client=" + socket.getLocalPort()));
+            ClusterPorts ports = ClusterPorts.fixed(1, Set.of(), PortBases.parse("client=" + socket.getLocalPort()));
             assertThatThrownBy(() -> check.require(ports, 1)).isInstanceOfSatisfying(ClusterException.class, cause -> {
                 assertThat(cause.exitCode()).isEqualTo(ClusterException.PORT_TAKEN);
                 assertThat(cause.text()).contains("client port of node 1");
@@ -99,7 +100,7 @@ class PortsTest {
         PortCheck check = new PortCheck("127.0.0.1", (address, port) -> {
             throw new BindException("Permission denied: bind");
         });
-        ClusterPorts ports = ClusterPorts.fixed(1, PortBases.parse("client=64999"));
+        ClusterPorts ports = ClusterPorts.fixed(1, Set.of(), PortBases.parse("client=64999"));
         assertThat(check.state(64_999)).isEqualTo(PortState.RESERVED);
         assertThatThrownBy(() -> check.require(ports, 1))
                 .hasMessageContaining("port 64999 (client port of node 1) is reserved by the operating system")
@@ -109,8 +110,8 @@ class PortsTest {
     @Test
     void aSurveyTellsThePortsOfTheNextStart() {
         DataDirectory data = new DataDirectory(directory);
-        assertThat(PortChoice.of(ALL_FREE, data).choose(3, PortBases.NONE, data))
-                .isEqualTo(PortChoice.of(ALL_FREE, data).choose(3, PortBases.NONE, data));
+        assertThat(PortChoice.of(ALL_FREE, data).choose(3, Set.of(), PortBases.NONE, data))
+                .isEqualTo(PortChoice.of(ALL_FREE, data).choose(3, Set.of(), PortBases.NONE, data));
     }
 
     @Test
@@ -123,13 +124,14 @@ class PortsTest {
         DataDirectory data = new DataDirectory(directory);
         data.create();
         PortChoice choice = new PortChoice(ALL_FREE, new SplittableRandom(TestRun.seed()));
-        ClusterPorts first = choice.choose(5, PortBases.parse("rest=4999"), data);
+        ClusterPorts first = choice.choose(5, Set.of(), PortBases.parse("rest=4999"), data);
         assertThat(new HashSet<>(first.byName().values()))
                 .hasSize(first.byName().size())
                 .allMatch(port -> port < 32_768);
         assertThat(first.of(PortKey.REST)).isEqualTo(4999);
         JsonFile.write(data.portsFile(), new PortChoice.Kept(first.byName()));
-        assertThat(choice.choose(5, PortBases.parse("rest=4999"), data)).isEqualTo(first);
+        assertThat(choice.choose(5, Set.of(), PortBases.parse("rest=4999"), data))
+                .isEqualTo(first);
     }
 
     @Test

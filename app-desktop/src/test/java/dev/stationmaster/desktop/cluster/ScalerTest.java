@@ -14,9 +14,11 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StationsRequest;
 import dev.stationmaster.engine.contract.StreamMove;
 import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.ScaleChange;
 import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.ScaleProgress;
+import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.MetadataConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// The supervisor's part of scaling, against scripted nodes and without processes.
 class ScalerTest implements Scaler.NodeControl {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private volatile List<StationsReply.Station> streams = List.of();
 
     @TempDir
     Path folder;
@@ -86,6 +90,19 @@ class ScalerTest implements Scaler.NodeControl {
         assertThat(raised).containsExactly("orders");
         assertThat(stored().diskIds()).isEqualTo(disks);
         assertThatThrownBy(() -> start(1)).hasMessageEndingWith("run `stationmaster scale --nodes 1`");
+    }
+
+    @Test
+    void newNodesServeTheProtocolsAndHoldTheInternalStreams() {
+        streams =
+                List.of(station("stream:$SM_mqtt_sessions", 1), station("stream:$SM_other", 3), station("stream:A", 1));
+        start(1);
+        scaler.scale(new ScaleChange(3, false, false, false));
+        finish();
+
+        assertThat(nodes.plan().protocolAddresses(3).served()).containsExactly(ClientProtocol.MQTT);
+        assertThat(nodes.plan().ports().of(PortKey.MQTT, 1)).isEqualTo(1883);
+        assertThat(raised).containsExactly("stream:$SM_mqtt_sessions");
     }
 
     @Test
@@ -162,12 +179,13 @@ class ScalerTest implements Scaler.NodeControl {
                 data(),
                 identity,
                 secrets,
-                ClusterPorts.fixed(identity.nodes(), PortBases.NONE),
+                ClusterPorts.fixed(identity.nodes(), Set.of(ClientProtocol.MQTT), PortBases.NONE),
                 options.host(),
                 List.of(),
                 ProxySettings.update(options),
                 new MetadataConfig("jdbc:postgresql:unused", "unused", "unused"),
-                Optional.empty());
+                Optional.empty(),
+                SupervisorStatus.Protocols.NONE);
         Releases releases =
                 new Releases(new Installation(ClusterFixture.classPathOfFakes()), data().keptReleases(), plan.nodes());
         SupervisorLoop loop = new SupervisorLoop();
@@ -189,7 +207,11 @@ class ScalerTest implements Scaler.NodeControl {
         Object reply = switch (subject) {
             case ScaleRequest.SUBJECT -> respond(Json.mapper().readValue(body, ScaleRequest.class));
             case StationsRequest.SUBJECT ->
-                new StationsReply(List.of(station("orders", 1), station("billing", 3)), null);
+                new StationsReply(
+                        body.contains(StationsReply.INTERNAL_STREAM)
+                                ? streams
+                                : List.of(station("orders", 1), station("billing", 3)),
+                        null);
             case ReplicasRequest.SUBJECT -> {
                 raised.add(Json.mapper().readValue(body, ReplicasRequest.class).name());
                 yield new MovesReply(List.of(), "", "");

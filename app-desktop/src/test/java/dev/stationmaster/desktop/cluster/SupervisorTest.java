@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.NodeConfigFile;
 import dev.stationmaster.engine.storage.CheckpointFile;
 import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.gateway.contract.ProtocolAddresses;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStores;
@@ -44,8 +47,9 @@ class SupervisorTest {
     private static final int KILLED = OS.WINDOWS.isCurrentOs() ? 1 : 137;
 
     /// Enough for three nodes. `--ports auto` keeps them, since they are free.
-    private static final PortChoice.Kept PORTS = new PortChoice.Kept(
-            ClusterPorts.names(3).stream().collect(Collectors.toMap(Object::toString, _ -> TestPorts.next())));
+    private static final PortChoice.Kept PORTS =
+            new PortChoice.Kept(ClusterPorts.names(3, ProtocolSettings.NEW_CLUSTER.wanted()).stream()
+                    .collect(Collectors.toMap(Object::toString, _ -> TestPorts.next())));
 
     /// The data of a one-node cluster that has run and was stopped. Each test gets a copy.
     private static DataDirectory template;
@@ -101,6 +105,26 @@ class SupervisorTest {
         supervisors.getFirst().stop();
         assertThat(all).noneMatch(ProcessHandle::isAlive);
         assertThat(LocalSupervisor.find(data())).isEmpty();
+    }
+
+    @Test
+    void anUpgradedClusterOpensNoNewPortUntilItIsAskedTo() throws IOException {
+        Path config = data().run().resolve("node-1.json");
+        assertThat(NodeConfigFile.read(config).protocols().mqtt())
+                .as("the MQTT port of a new cluster")
+                .isEqualTo(PORTS.ports().get("mqtt-1"));
+        Files.delete(data().protocolsFile());
+
+        assertThat(start(1).nodes().getFirst().protocols()).isEqualTo(ProtocolAddresses.NONE);
+        assertThat(NodeConfigFile.read(config).protocols()).isEqualTo(NodeConfig.Protocols.NONE);
+        supervisors.getLast().stop();
+
+        JsonFile.write(data().portsFile(), PORTS);
+        ProtocolSettings.update(ClusterFixture.options(data(), PortBases.NONE, ClusterFixture.choice("amqp", "")));
+        int amqp = PORTS.ports().get("amqp-1");
+        assertThat(start(1).nodes().getFirst().protocols().all()).containsExactly("127.0.0.1:" + amqp);
+        assertThat(running().status().nodes().getFirst().protocols().amqp()).isEqualTo("127.0.0.1:" + amqp);
+        assertThat(NodeConfigFile.read(config).protocols()).isEqualTo(new NodeConfig.Protocols(-1, amqp, -1, ""));
     }
 
     @Test

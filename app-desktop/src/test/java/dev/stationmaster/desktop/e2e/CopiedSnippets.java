@@ -34,7 +34,7 @@ final class CopiedSnippets {
     /// Skips the calling test if the snippet is for Python and its SDK cannot be installed.
     private static Way way(Snippet snippet) {
         return switch (snippet.name()) {
-            case "Node.js" -> new Way("hello.cjs", List.of("node"), "first message");
+            case "Node.js", "MQTT", "AMQP" -> new Way("hello.cjs", List.of("node"), "first message");
             case "Python" -> new Way("hello.py", List.of(PythonSdk.interpreter(), "-u"), "first message");
             case "Java" ->
                 new Way(

@@ -27,8 +27,8 @@ import tools.jackson.databind.JsonNode;
 @NeedsPosix
 @UsesSharedClusters
 class FaultsTest {
-    private static final List<String> KEYS =
-            List.of("client", "websocket", "monitor", "cluster", "link", "rest", "api", "exporter", "postgres");
+    private static final List<String> KEYS = List.of(
+            "client", "websocket", "monitor", "cluster", "link", "rest", "api", "exporter", "postgres", "mqtt", "amqp");
     private RunningCluster cluster;
 
     @BeforeAll
@@ -39,7 +39,7 @@ class FaultsTest {
     @Test
     void aTakenPortIsNamedAndNothingStarts() throws IOException {
         Path other = Product.newData("taken");
-        for (String key : TestRun.isLong() ? List.of("client", "rest", "postgres") : List.of("rest")) {
+        for (String key : TestRun.isLong() ? List.of("client", "rest", "postgres", "mqtt") : List.of("rest")) {
             try (ServerSocket taken = new ServerSocket(TestPorts.next(), 1, InetAddress.getByName("127.0.0.1"))) {
                 Product.Result up = Product.run(
                         "up", "--json", "--data", other.toString(), "--port-base", bases(key, taken.getLocalPort()));

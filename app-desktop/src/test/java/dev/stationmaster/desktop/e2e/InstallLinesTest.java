@@ -53,7 +53,7 @@ class InstallLinesTest {
     @LongRunOnly
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     @ParameterizedTest
-    @ValueSource(strings = {"Node.js", "Python", "Go", "Java", ".NET", "curl", "WebSocket", "NATS"})
+    @ValueSource(strings = {"Node.js", "Python", "Go", "Java", ".NET", "curl", "WebSocket", "NATS", "MQTT", "AMQP"})
     void aSnippetRunsInAnEmptyDirectoryAfterItsInstallLine(String name) throws Exception {
         Snippet example = example(name);
         Product.Result installed = Product.run(Duration.ofMinutes(10), shell(example.install()));

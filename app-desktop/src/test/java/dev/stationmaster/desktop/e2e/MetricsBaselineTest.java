@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.stationmaster.testing.ApiBaseline;
 import dev.stationmaster.testing.GeneratedPage;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,6 +39,9 @@ class MetricsBaselineTest {
         assertThat(cluster.run("consume", "metrics-baseline", "--group", "metrics-baseline", "--count", "1")
                         .exit())
                 .isZero();
+        // The meters of a protocol appear at its first connection.
+        new Socket(InetAddress.getLoopbackAddress(), cluster.protocolPort(1, "mqtt")).close();
+
         try (HttpClient http = HttpClient.newHttpClient()) {
             get(http, cluster.rest() + "/monitoring/status");
             // Metrics appear with the gateway's next poll, and a page lacks those of a node that responded late.

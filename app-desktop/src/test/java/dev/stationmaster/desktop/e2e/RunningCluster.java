@@ -133,6 +133,12 @@ final class RunningCluster implements AutoCloseable {
         return port(ready.get("nodes").get(node - 1).get(listener).asString());
     }
 
+    /// @param protocol `mqtt`, `amqp` or `grpc`
+    int protocolPort(int node, String protocol) {
+        return port(
+                ready.get("nodes").get(node - 1).get("protocols").get(protocol).asString());
+    }
+
     String rest() {
         return ready.get("rest").asString();
     }
@@ -152,6 +158,11 @@ final class RunningCluster implements AutoCloseable {
             for (String key : List.of("client", "websocket", "monitor", "cluster", "link")) {
                 ports.add(port(node.get(key).asString()));
             }
+            node.path("protocols")
+                    .valueStream()
+                    .map(JsonNode::asString)
+                    .filter(address -> !address.isEmpty())
+                    .forEach(address -> ports.add(port(address)));
         }
         for (String key : List.of("rest", "api", "postgres")) {
             ports.add(port(ready.get(key).asString()));

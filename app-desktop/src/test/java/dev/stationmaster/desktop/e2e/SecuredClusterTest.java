@@ -82,7 +82,7 @@ class SecuredClusterTest {
     void snippetsRunAsTheyAreCopied() throws Exception {
         try (HttpConsoleLink link = new HttpConsoleLink(root)) {
             for (ConnectModel.Snippet snippet : ConnectModel.snippets(link.connect(), link.password())) {
-                if (List.of("Node.js", "Java", "curl").contains(snippet.name())) {
+                if (List.of("Node.js", "Java", "curl", "MQTT", "AMQP").contains(snippet.name())) {
                     CopiedSnippets.run(snippet, cluster.data().resolveSibling("snippets"), () -> {});
                 }
             }

@@ -8,6 +8,7 @@ import com.sun.source.util.TreeScanner;
 import dev.stationmaster.desktop.feature.connect.ConnectModel;
 import dev.stationmaster.engine.contract.TlsFiles;
 import dev.stationmaster.gateway.contract.ConnectView;
+import dev.stationmaster.gateway.contract.ProtocolAddresses;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
@@ -24,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -49,6 +53,20 @@ class SnippetQuotingTest {
                 } } });
                 """;
         assertThat(run("node", client + snippet("Node.js"))).containsExactly(USER, PASSWORD, CA, CERTIFICATE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MQTT, 1883", "AMQP, 5672"})
+    void theProtocolClientsReceiveTheValues(String name, String port) throws Exception {
+        String client = """
+                const connect = (o, tls = o) => {
+                  process.stdout.write([o.host ?? o.hostname, o.port, o.username, o.password, tls.ca, tls.cert].join("\\0"));
+                  return new Promise(() => {});
+                };
+                require = () => ({ connect, connectAsync: connect, readFileSync: path => path });
+                """;
+
+        assertThat(run("node", client + snippet(name))).containsExactly("::1", port, USER, PASSWORD, CA, CERTIFICATE);
     }
 
     @Test
@@ -81,6 +99,18 @@ class SnippetQuotingTest {
     }
 
     @Test
+    void grpcurlReceivesTheValues() throws Exception {
+        String login = Base64.getEncoder().encodeToString((USER + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+
+        assertThat(run(
+                        "sh",
+                        "sleep() { :; }; grpcurl() { cat >/dev/null; printf '%s\\0' \"$@\"; }\n" + snippet("gRPC")))
+                .containsSequence("-cacert", CA, "-cert", CERTIFICATE)
+                .contains("authorization: Basic " + login, "[::1]:8444")
+                .doesNotContain("-plaintext");
+    }
+
+    @Test
     void theJavaCompilerReadsTheValues() throws IOException {
         JavaFileObject source = SimpleJavaFileObject.forSource(URI.create("string:///Hello.java"), snippet("Java"));
         DiagnosticCollector<JavaFileObject> errors = new DiagnosticCollector<>();
@@ -108,8 +138,19 @@ class SnippetQuotingTest {
 
     private static String snippet(String name) {
         TlsFiles tls = new TlsFiles(CERTIFICATE, "key.pem", CA);
-        ConnectView view =
-                new ConnectView("::1", 6666, List.of(), 7770, "https://[::1]:4444", 9000, 7777, USER, 1, tls);
+        ConnectView view = new ConnectView(
+                "::1",
+                6666,
+                List.of(),
+                7770,
+                4444,
+                "https://[::1]:4444",
+                9000,
+                7777,
+                USER,
+                1,
+                tls,
+                List.of(new ProtocolAddresses("::1:1883", "[::1]:5672", "::1:8444")));
         return ConnectModel.snippets(view, PASSWORD).stream()
                 .filter(snippet -> snippet.name().equals(name))
                 .findFirst()

@@ -16,6 +16,7 @@ public class PreviewCluster implements LocalCluster {
             new MachineCheck(MachineCheck.Folder.FINE, 84_000_000_000L, 250_000_000_000L, 16_000_000_000L);
     public boolean portTaken;
     public boolean portReserved;
+    public boolean mqttPortTaken;
     public volatile boolean isRunning;
     public volatile String waitingRelease = "";
 
@@ -50,6 +51,8 @@ public class PreviewCluster implements LocalCluster {
                             : taken ? PortCheck.Finding.TAKEN : PortCheck.Finding.FREE,
                     taken ? "postgres (pid 812)" : ""));
         }
+        PortCheck.Finding mqtt = mqttPortTaken ? PortCheck.Finding.TAKEN : PortCheck.Finding.FREE;
+        checks.add(new PortCheck("mqtt", 1, 1883, mqtt, "", mqttPortTaken));
         return checks;
     }
 

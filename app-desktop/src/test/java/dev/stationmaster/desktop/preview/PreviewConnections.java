@@ -25,9 +25,22 @@ public final class PreviewConnections implements ConnectionsLink {
                     SINCE,
                     1_204,
                     48_200_000,
-                    new Traffic(124_000, 118_000_000, 248_000, 236_000_000)),
-            new Row(2, 17, "shop", "", "go 1.37.0", "10.0.4.17:40112", false, SINCE, 2, 0, null),
-            new Row(1, 3, "$sm", "stationmaster-gateway", "java 2.25.1", "127.0.0.1:39004", true, SINCE, 6, 0, null)));
+                    new Traffic(124_000, 118_000_000, 248_000, 236_000_000),
+                    "websocket"),
+            new Row(2, 17, "shop", "", "go 1.37.0", "10.0.4.17:40112", false, SINCE, 2, 0, null, "nats"),
+            new Row(
+                    1,
+                    3,
+                    "$sm",
+                    "stationmaster-gateway",
+                    "java 2.25.1",
+                    "127.0.0.1:39004",
+                    true,
+                    SINCE,
+                    6,
+                    0,
+                    null,
+                    "nats")));
 
     public volatile boolean isThirdNodeSilent;
     public volatile ConnectionsView.Order order = ConnectionsView.Order.USER;

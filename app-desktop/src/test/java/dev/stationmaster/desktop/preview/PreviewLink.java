@@ -42,6 +42,7 @@ import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.ProtocolAddresses;
 import dev.stationmaster.gateway.contract.ResendPlacement;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.Role;
@@ -183,7 +184,8 @@ public class PreviewLink implements ConsoleLink {
                     "127.0.0.1:" + (6656 + 10 * i),
                     "127.0.0.1:" + (7760 + 10 * i),
                     "127.0.0.1:" + (8212 + 10 * i),
-                    repairs ? SNAPSHOT : null));
+                    repairs ? SNAPSHOT : null,
+                    new ProtocolAddresses("127.0.0.1:" + (1873 + 10 * i), "127.0.0.1:" + (5662 + 10 * i), "")));
         }
         List<ClusterView.Placement> places = new ArrayList<>();
         int row = 0;
@@ -488,7 +490,8 @@ public class PreviewLink implements ConsoleLink {
                 30_000,
                 dead,
                 Diagnosis.of(members == 0 ? Diagnosis.Kind.NO_MEMBER : Diagnosis.Kind.KEEPS_UP),
-                members > 1 ? "FIRST DELIVERY" : "STRICT");
+                members > 1 ? "FIRST DELIVERY" : "STRICT",
+                members > 1 ? List.of("mqtt", "amqp") : List.of());
     }
 
     @Override
@@ -1084,11 +1087,16 @@ public class PreviewLink implements ConsoleLink {
                 6666,
                 List.of("127.0.0.1:6666", "127.0.0.1:6676", "127.0.0.1:6686"),
                 7770,
+                4444,
                 "http://127.0.0.1:4444",
                 9000,
                 7777,
                 "root",
                 1,
-                null);
+                null,
+                List.of(
+                        new ProtocolAddresses("127.0.0.1:1883", "127.0.0.1:5672", ""),
+                        new ProtocolAddresses("127.0.0.1:1893", "127.0.0.1:5682", ""),
+                        new ProtocolAddresses("127.0.0.1:1903", "127.0.0.1:5692", "")));
     }
 }

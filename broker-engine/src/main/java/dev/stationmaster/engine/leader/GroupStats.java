@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.leader;
 
-import java.util.List;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.DeliveryState;
 import dev.stationmaster.engine.delivery.Reader;
@@ -9,6 +8,7 @@ import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.Stats;
 import dev.stationmaster.engine.stream.StreamConfig.Storage;
 import java.util.Comparator;
+import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -99,7 +99,9 @@ final class GroupStats {
     /// Adds nothing for a group that reads its whole partition.
     private static void addFilters(ObjectNode figures, List<String> filters, String stream) {
         if (!filters.isEmpty() && !filters.equals(List.of(stream + ".final"))) {
-            filters.stream().limit(FILTERS_MAX).forEach(figures.put("filterCount", filters.size()).putArray("filters")::add);
+            filters.stream()
+                    .limit(FILTERS_MAX)
+                    .forEach(figures.put("filterCount", filters.size()).putArray("filters")::add);
         }
     }
 

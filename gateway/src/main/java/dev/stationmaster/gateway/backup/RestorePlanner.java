@@ -36,10 +36,14 @@ public final class RestorePlanner {
     record Replicas(int requested, int max) {
 
         int of(StationsReply.Station station) {
+            if (StationsReply.isInternal(station.name())) {
+                return Math.min(INTERNAL_REPLICAS, max);
+            }
             return requested > 0 ? requested : Math.min(station.replicas(), max);
         }
     }
 
+    private static final int INTERNAL_REPLICAS = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final BrokerLink link;
@@ -105,7 +109,7 @@ public final class RestorePlanner {
         int streams = names(manifest, station -> StationsReply.isStream(station.name()))
                 .size();
         return new RestorePlan(
-                manifest.stations().size() - streams,
+                manifest.listed().size() - streams,
                 streams,
                 manifest.schemas().size(),
                 manifest.users().size(),
@@ -184,7 +188,7 @@ public final class RestorePlanner {
     }
 
     private static List<String> names(BackupManifest manifest, Predicate<StationsReply.Station> condition) {
-        return manifest.stations().stream()
+        return manifest.listed().stream()
                 .filter(condition)
                 .map(StationsReply.Station::name)
                 .sorted()
@@ -199,6 +203,9 @@ public final class RestorePlanner {
 
     /// `station orders` or `stream ORDERS`.
     static String describe(StationsReply.Station station) {
+        if (StationsReply.isInternal(station.name())) {
+            return "internal " + station.name();
+        }
         return StationsReply.isStream(station.name())
                 ? "stream " + station.name().substring(StationsReply.STREAM.length())
                 : "station " + station.name();

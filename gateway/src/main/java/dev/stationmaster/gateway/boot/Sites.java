@@ -107,6 +107,7 @@ import dev.stationmaster.metadata.Release;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Puts the management API together.
@@ -333,12 +334,17 @@ final class Sites {
                 portOf(clients.getFirst()),
                 clients,
                 websocketPort(),
+                ports.rest,
                 ports.restUrl,
                 ports.api,
                 ports.exporter,
                 user,
                 1,
-                config.tls() == null ? null : config.tls().clients());
+                config.tls() == null ? null : config.tls().clients(),
+                watch.look().cluster().map(ClusterReply::nodeList).orElse(List.of()).stream()
+                        .map(ClusterReply.Node::protocols)
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 
     private List<String> clients() {

@@ -59,7 +59,8 @@ public final class ClusterQuery {
         boolean fresh = picture.isCurrent();
         List<ClusterReply.Group> groups = cluster.map(ClusterReply::groupList).orElse(List.of());
         List<ClusterView.Node> nodes = new Nodes(picture, supervised, fresh).list(cluster);
-        Health health = Health.of(nodes, groups, picture.all(), fresh).visibleTo(rights);
+        Health health =
+                Health.of(nodes, groups, picture.allWithInternal(), fresh).visibleTo(rights);
         return new ClusterView(
                 cluster.map(ClusterReply::clusterName).orElse(""),
                 gateway.get().version,

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.cluster;
 
 import dev.stationmaster.engine.contract.NodeHealth;
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Trouble;
 import dev.stationmaster.gateway.contract.ClusterView.TroubleKind;
@@ -25,15 +26,29 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
     /// States of a node whose process is known not to serve.
     private static final Set<String> NOT_RUNNING = Set.of("stopped", "killed", "crashed", "restarting");
 
-    /// @param stations with the streams that NATS clients made
+    /// @param stations with all streams
     /// @param fresh whether the brokers have responded within the last few seconds
     static Health of(List<ClusterView.Node> nodes, List<Group> groups, List<StationFigures> stations, boolean fresh) {
         if (!nodes.isEmpty() && nodes.stream().allMatch(node -> NOT_RUNNING.contains(node.state()))) {
             return silence("down", "No node is running. Nothing can be published or consumed until nodes are started.");
         }
-        return fresh
-                ? new Assessment(nodes, groups, stations).health()
-                : silence("unknown", "No broker is responding. The state of nodes and stations is unknown.");
+        if (!fresh) {
+            return silence("unknown", "No broker is responding. The state of nodes and stations is unknown.");
+        }
+        List<StationFigures> listed = stations.stream()
+                .filter(one -> !StationsReply.isInternal(one.name()))
+                .toList();
+        Health health = new Assessment(nodes, groups, listed).health();
+        // An internal stream is named only when it is the one thing that has lost its quorum.
+        if (health.is(TroubleKind.AWAY) || health.is(TroubleKind.REPLICAS)) {
+            Health withInternal = new Assessment(nodes, groups, stations).health();
+            return withInternal.is(TroubleKind.HALTED) ? withInternal : health;
+        }
+        return health;
+    }
+
+    private boolean is(TroubleKind kind) {
+        return trouble != null && trouble.kind() == kind;
     }
 
     /// Without the names of stations that the user may not read; they still count in `more`.

@@ -1,13 +1,16 @@
 package dev.stationmaster.gateway.cluster;
 
 import dev.stationmaster.gateway.contract.ClusterView;
+import dev.stationmaster.gateway.contract.ProtocolAddresses;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.Picture;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The state of each node, from its own assessment and, where there is a supervisor, the state of its process.
@@ -43,8 +46,12 @@ final class Nodes {
                 state.name,
                 state.reason,
                 cluster.metaLeader() == node.id(),
-                node.leads(),
-                node.holds(),
+                Math.max(0, node.leads() - internalStreams(cluster, group -> group.leader() == node.id())),
+                Math.max(
+                        0,
+                        node.holds()
+                                - internalStreams(
+                                        cluster, group -> group.count(member -> member.node() == node.id()) > 0)),
                 node.connections(),
                 node.slowConsumers(),
                 node.up() ? rates.inPerSecond().orElse(null) : null,
@@ -60,7 +67,21 @@ final class Nodes {
                 address(node.client()),
                 address(node.websocket()),
                 address(node.monitor()),
-                node.health());
+                node.health(),
+                Objects.requireNonNullElse(
+                        node.protocols(), process == null ? ProtocolAddresses.NONE : process.protocols()));
+    }
+
+    /// A node counts these among its partitions, but no list shows them.
+    private int internalStreams(ClusterReply cluster, Predicate<ClusterReply.Group> which) {
+        List<String> groups = cluster.groupList().stream()
+                .filter(which)
+                .map(ClusterReply.Group::id)
+                .toList();
+        return (int) picture.internal().stream()
+                .flatMap(stream -> stream.facts().partitions().stream())
+                .filter(partition -> groups.contains(partition.group()))
+                .count();
     }
 
     /// A node of which only the supervisor knows as yet.
@@ -89,7 +110,8 @@ final class Nodes {
                 process.client(),
                 process.websocket(),
                 process.monitor(),
-                null);
+                null,
+                process.protocols());
     }
 
     private SupervisorStatus.@Nullable Node process(int id) {

@@ -34,7 +34,7 @@ public final class ConnectionsQuery {
     }
 
     private static boolean matches(Row row, List<String> words) {
-        String text = String.join(" ", row.user(), row.name(), row.sdk(), row.address())
+        String text = String.join(" ", row.user(), row.name(), row.protocol(), row.sdk(), row.address())
                 .toLowerCase(Locale.ROOT);
         return words.stream()
                 .allMatch(word ->

@@ -15,6 +15,7 @@ public record Connz(@JsonProperty("server_id") String serverId, Instant now, Lis
     /// The counters start at zero when the client connects.
     public record Client(
             long cid,
+            @Nullable String type,
             @JsonProperty("authorized_user") @Nullable String authorizedUser,
             @Nullable String name,
             @Nullable String lang,
@@ -53,7 +54,8 @@ public record Connz(@JsonProperty("server_id") String serverId, Instant now, Lis
                     start.toEpochMilli(),
                     subscriptions,
                     pendingBytes,
-                    rates);
+                    rates,
+                    orEmpty(type));
         }
 
         private static String orEmpty(@Nullable String text) {

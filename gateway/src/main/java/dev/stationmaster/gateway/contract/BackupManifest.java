@@ -77,6 +77,13 @@ public record BackupManifest(
                 List.of());
     }
 
+    /// The stations and streams without the internal ones, for counts and lists.
+    public List<StationsReply.Station> listed() {
+        return stations.stream()
+                .filter(station -> !StationsReply.isInternal(station.name()))
+                .toList();
+    }
+
     /// The same without these stations.
     public BackupManifest without(List<String> names) {
         return new BackupManifest(

@@ -101,7 +101,65 @@ public record ClusterView(
             String client,
             String websocket,
             String monitor,
-            @Nullable NodeHealth health) {
+            @Nullable NodeHealth health,
+            ProtocolAddresses protocols) {
+
+        public Node {
+            // A gateway of an earlier release omits it.
+            protocols = Objects.requireNonNullElse(protocols, ProtocolAddresses.NONE);
+        }
+
+        /// A node without MQTT, AMQP and gRPC.
+        public Node(
+                int id,
+                String name,
+                String state,
+                String reason,
+                boolean metaLeader,
+                int leads,
+                int holds,
+                @Nullable Integer connections,
+                @Nullable Long slowConsumers,
+                @Nullable Double inPerSecond,
+                @Nullable Double outPerSecond,
+                @Nullable Double cpuPercent,
+                @Nullable Long memoryBytes,
+                @Nullable Long diskBytes,
+                @Nullable Long diskFreeBytes,
+                @Nullable Long uptimeMillis,
+                @Nullable Integer restarts,
+                @Nullable Exit lastExit,
+                @Nullable Long pid,
+                String client,
+                String websocket,
+                String monitor,
+                @Nullable NodeHealth health) {
+            this(
+                    id,
+                    name,
+                    state,
+                    reason,
+                    metaLeader,
+                    leads,
+                    holds,
+                    connections,
+                    slowConsumers,
+                    inPerSecond,
+                    outPerSecond,
+                    cpuPercent,
+                    memoryBytes,
+                    diskBytes,
+                    diskFreeBytes,
+                    uptimeMillis,
+                    restarts,
+                    lastExit,
+                    pid,
+                    client,
+                    websocket,
+                    monitor,
+                    health,
+                    ProtocolAddresses.NONE);
+        }
         /// @deprecated leaves `health` null; use the canonical constructor
         @Deprecated
         public Node(

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.contract;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/connections`: the open client connections of all nodes.
@@ -29,11 +30,13 @@ public record ConnectionsView(List<Row> connections, int matching, List<NodeCoun
     /// @param id unique on its node until the node restarts
     /// @param user `""` until the client has logged in
     /// @param name as the client calls itself
-    /// @param sdk the language and version that the client reports
+    /// @param sdk the language and version that the client reports; for MQTT, AMQP and gRPC, the protocol and its
+    ///     version
     /// @param address `host:port` of the client
     /// @param internal whether it belongs to the cluster itself, and cannot be disconnected
     /// @param pendingBytes waiting to be written to the client
     /// @param rates null until there are two samples of the connection
+    /// @param protocol `nats`, `websocket` (NATS over WebSocket), `mqtt`, `amqp` or `grpc`; `""` if unknown
     public record Row(
             int node,
             long id,
@@ -45,7 +48,28 @@ public record ConnectionsView(List<Row> connections, int matching, List<NodeCoun
             long sinceMillis,
             int subscriptions,
             long pendingBytes,
-            @Nullable Traffic rates) {}
+            @Nullable Traffic rates,
+            String protocol) {
+        public Row {
+            protocol = Objects.requireNonNullElse(protocol, "");
+        }
+
+        /// A connection whose protocol is unknown.
+        public Row(
+                int node,
+                long id,
+                String user,
+                String name,
+                String sdk,
+                String address,
+                boolean internal,
+                long sinceMillis,
+                int subscriptions,
+                long pendingBytes,
+                @Nullable Traffic rates) {
+            this(node, id, user, name, sdk, address, internal, sinceMillis, subscriptions, pendingBytes, rates, "");
+        }
+    }
 
     /// Per second. *In* is from the client to the node.
     public record Traffic(double inMessages, double inBytes, double outMessages, double outBytes) {}

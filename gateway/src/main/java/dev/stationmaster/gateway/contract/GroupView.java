@@ -45,12 +45,30 @@ public record GroupView(
     /// @param maxAckPending on each partition; -1 for no limit
     /// @param isStrict whether a partition's next message comes only once the one before is settled
     /// @param pausedUntilMillis null when it is not paused
+    /// @param filters up to 16 of its `filterCount` filter subjects, as on its first partition
     public record Settings(
             long ackWaitMillis,
             int maxDeliver,
             long maxAckPending,
             boolean isStrict,
-            @Nullable Long pausedUntilMillis) {}
+            @Nullable Long pausedUntilMillis,
+            List<String> filters,
+            int filterCount) {
+        public Settings {
+            // A gateway of an earlier release omits it.
+            filters = List.copyOf(Objects.requireNonNullElse(filters, List.of()));
+        }
+
+        /// Of a group without filters.
+        public Settings(
+                long ackWaitMillis,
+                int maxDeliver,
+                long maxAckPending,
+                boolean isStrict,
+                @Nullable Long pausedUntilMillis) {
+            this(ackWaitMillis, maxDeliver, maxAckPending, isStrict, pausedUntilMillis, List.of(), 0);
+        }
+    }
 
     /// @param settledTo everything up to here is settled
     /// @param deliveredTo highest sequence delivered
@@ -70,7 +88,7 @@ public record GroupView(
     /// One connection; several members may share it.
     ///
     /// @param names of the members on it, `""` for a client that is none by name
-    /// @param client what the client says it is, such as `go`
+    /// @param client what the client says it is, such as `go`, or its protocol: `mqtt`, `amqp` or `grpc`
     /// @param active false for one that has gone
     /// @param lastPullMillis since 1970, as is `lastAckMillis`; null for never, as far as the leaders of now know
     /// @param ackMillis from delivery to acknowledgement, the mean of the last ones

@@ -29,14 +29,16 @@ public record Role(List<String> allowRead, List<String> allowWrite, List<String>
                         .toList();
     }
 
+    /// No role includes the internal streams, which hold the sessions and messages of all users.
+    ///
     /// @param name of a station, or of a stream as the API writes it
     public boolean mayRead(String name) {
-        return readsAll() || allows(allowRead, denyRead, name);
+        return !StationsReply.isInternal(name) && (readsAll() || allows(allowRead, denyRead, name));
     }
 
     /// @param name of a station, a stream or a schema
     public boolean mayWrite(String name) {
-        return writesAll() || allows(allowWrite, denyWrite, name);
+        return !StationsReply.isInternal(name) && (writesAll() || allows(allowWrite, denyWrite, name));
     }
 
     public boolean readsAll() {

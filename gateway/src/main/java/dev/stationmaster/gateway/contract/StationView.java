@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.contract;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /api/console/stations/{name}`: settings, producers, partitions, groups and what went wrong.
@@ -144,6 +145,7 @@ public record StationView(
     /// @param trendPerSecond smoothed change of the lag, 0 if steady; null without enough complete readings
     /// @param caughtUpInMillis at that rate; null when never, or already
     /// @param guarantee `FIRST DELIVERY`, or `UNKNOWN` while nobody reads; [OrderView] tells what was observed
+    /// @param protocols beside NATS that its connected members use: `mqtt`, `amqp` or `grpc`
     public record Group(
             String name,
             @Nullable Integer members,
@@ -161,7 +163,53 @@ public record StationView(
             long ackWaitMillis,
             @Nullable Long deadLetters,
             Diagnosis diagnosis,
-            String guarantee) {}
+            String guarantee,
+            List<String> protocols) {
+        public Group {
+            // A gateway of an earlier release omits it.
+            protocols = List.copyOf(Objects.requireNonNullElse(protocols, List.of()));
+        }
+
+        /// A group whose members all use NATS.
+        public Group(
+                String name,
+                @Nullable Integer members,
+                List<String> memberNames,
+                long lag,
+                long undelivered,
+                long ackPending,
+                long redelivered,
+                @Nullable Double outPerSecond,
+                @Nullable Double settledPerSecond,
+                @Nullable Long oldestUnsettledMillis,
+                @Nullable Double trendPerSecond,
+                @Nullable Long caughtUpInMillis,
+                int maxDeliver,
+                long ackWaitMillis,
+                @Nullable Long deadLetters,
+                Diagnosis diagnosis,
+                String guarantee) {
+            this(
+                    name,
+                    members,
+                    memberNames,
+                    lag,
+                    undelivered,
+                    ackPending,
+                    redelivered,
+                    outPerSecond,
+                    settledPerSecond,
+                    oldestUnsettledMillis,
+                    trendPerSecond,
+                    caughtUpInMillis,
+                    maxDeliver,
+                    ackWaitMillis,
+                    deadLetters,
+                    diagnosis,
+                    guarantee,
+                    List.of());
+        }
+    }
 
     public record Cause(String cause, long count) {}
 

@@ -30,7 +30,48 @@ public record SupervisorStatus(
         String data,
         Releases release,
         String health,
-        @Nullable ScaleProgress scaling) {
+        @Nullable ScaleProgress scaling,
+        Protocols protocols) {
+
+    /// The status of a cluster without MQTT, AMQP and gRPC.
+    public SupervisorStatus(
+            boolean ok,
+            boolean running,
+            String state,
+            String name,
+            String sync,
+            List<Node> nodes,
+            Service gateway,
+            Service postgres,
+            long supervisorPid,
+            String rest,
+            String api,
+            String exporter,
+            long uptimeMs,
+            String data,
+            Releases release,
+            String health,
+            @Nullable ScaleProgress scaling) {
+        this(
+                ok,
+                running,
+                state,
+                name,
+                sync,
+                nodes,
+                gateway,
+                postgres,
+                supervisorPid,
+                rest,
+                api,
+                exporter,
+                uptimeMs,
+                data,
+                release,
+                health,
+                scaling,
+                Protocols.NONE);
+    }
     /// The status of a cluster that is not being scaled.
     public SupervisorStatus(
             boolean ok,
@@ -124,7 +165,20 @@ public record SupervisorStatus(
                 data,
                 release,
                 health,
-                scaling);
+                scaling,
+                protocols);
+    }
+
+    /// How MQTT, AMQP and gRPC are served. Their addresses are those of each node.
+    ///
+    /// @param mqttAnonymous the user as whom MQTT clients without credentials act; `""` if they are refused
+    /// @param warnings for each protocol that was asked for and is off, why
+    public record Protocols(String mqttAnonymous, List<String> warnings) {
+        public static final Protocols NONE = new Protocols("", List.of());
+
+        public Protocols {
+            warnings = List.copyOf(warnings);
+        }
     }
 
     /// Each as `--version` says it.
@@ -155,9 +209,45 @@ public record SupervisorStatus(
             String cluster,
             String link,
             String release,
-            @Nullable NodeHealth health) {
+            @Nullable NodeHealth health,
+            ProtocolAddresses protocols) {
         public Node {
             release = Objects.requireNonNullElse(release, "");
+            protocols = Objects.requireNonNullElse(protocols, ProtocolAddresses.NONE);
+        }
+
+        /// A node without MQTT, AMQP and gRPC.
+        public Node(
+                int id,
+                String state,
+                String reason,
+                @Nullable Long pid,
+                int restarts,
+                @Nullable Exit lastExit,
+                long startedAt,
+                String client,
+                String websocket,
+                String monitor,
+                String cluster,
+                String link,
+                String release,
+                @Nullable NodeHealth health) {
+            this(
+                    id,
+                    state,
+                    reason,
+                    pid,
+                    restarts,
+                    lastExit,
+                    startedAt,
+                    client,
+                    websocket,
+                    monitor,
+                    cluster,
+                    link,
+                    release,
+                    health,
+                    ProtocolAddresses.NONE);
         }
 
         /// A node that was not asked for its health.
@@ -184,7 +274,7 @@ public record SupervisorStatus(
         public Node assessed(String state, String reason, @Nullable NodeHealth health) {
             return new Node(
                     id, state, reason, pid, restarts, lastExit, startedAt, client, websocket, monitor, cluster, link,
-                    release, health);
+                    release, health, protocols);
         }
     }
 
@@ -200,5 +290,6 @@ public record SupervisorStatus(
         // A supervisor of an older version may still run.
         release = Objects.requireNonNullElse(release, new Releases("", "", ""));
         health = Objects.requireNonNullElse(health, "unknown");
+        protocols = Objects.requireNonNullElse(protocols, Protocols.NONE);
     }
 }

@@ -26,7 +26,7 @@ record ServerTotals(long streams, long consumers, long messages, long bytes, boo
                         (one, _) -> one));
         Map<Integer, ServerTotals> totals = new TreeMap<>();
         cluster.nodeList().stream().filter(ClusterReply.Node::up).forEach(node -> totals.put(node.id(), NOTHING));
-        for (StationFigures station : picture.all()) {
+        for (StationFigures station : picture.allWithInternal()) {
             for (StationFigures.OnPartition on : station.partitions()) {
                 ServerTotals copy = of(on);
                 holders.getOrDefault(on.partition().group(), List.of())

@@ -57,7 +57,9 @@ public final class OrderQuery {
                 .orElseThrow(() -> GroupCalls.unknownGroup(figures.name(), name));
         Optional<Recording> recording = recordings.look(figures.facts());
         MemberNames members = MemberNames.of(metadata, figures.name(), group.name());
-        OrderJudge judge = new OrderJudge((partition, first, last) -> !isThere(figures, partition, first, last));
+        // A group with filters skips messages on purpose.
+        OrderJudge judge = new OrderJudge(
+                (partition, first, last) -> group.filterCount() > 0 || !isThere(figures, partition, first, last));
         List<OrderView.Lane> lanes = new ArrayList<>();
         List<Recording.Noted> evidence = new ArrayList<>();
         int limit = Math.min(

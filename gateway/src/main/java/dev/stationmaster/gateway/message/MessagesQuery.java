@@ -13,6 +13,7 @@ import dev.stationmaster.gateway.contract.ProduceRequest;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.watch.GroupFigures;
+import dev.stationmaster.gateway.watch.GroupStats;
 import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.gateway.watch.Watch;
 import dev.stationmaster.metadata.DeadLetter;
@@ -207,13 +208,23 @@ public final class MessagesQuery {
         List<MessagesView.Delivery> deliveries = new ArrayList<>();
         for (GroupFigures group : station.groups()) {
             for (GroupFigures.OnPartition on : group.partitions()) {
-                if (on.partition() == message.partition()) {
+                if (on.partition() == message.partition() && mayReceive(on.consumer(), message)) {
                     deliveries.add(new MessagesView.Delivery(
                             group.name(), state(on, message.sequence(), deadFor.contains(group.name()))));
                 }
             }
         }
         return deliveries;
+    }
+
+    /// False only if the consumer's filters are all known, and exclude the message.
+    private static boolean mayReceive(GroupStats.Consumer consumer, StoredMessage message) {
+        List<String> filters = consumer.filterList();
+        return filters.isEmpty()
+                || filters.size() < consumer.filterCount()
+                || filters.stream()
+                        .anyMatch(filter ->
+                                StreamSubjects.matches(filter, message.stored().subject()));
     }
 
     private static String state(GroupFigures.OnPartition on, long sequence, boolean dead) {

@@ -53,7 +53,7 @@ record StreamSubjects(String stream, List<String> patterns) {
                         .noneMatch(token -> token.isEmpty() || token.equals("*") || token.equals(">"));
     }
 
-    private static boolean matches(String pattern, String subject) {
+    static boolean matches(String pattern, String subject) {
         List<String> expected = tokens(pattern);
         List<String> actual = tokens(subject);
         for (int i = 0; i < Math.min(expected.size(), actual.size()); i++) {

@@ -247,7 +247,8 @@ public final class StationQuery {
                 dead,
                 status.diagnosis(),
                 // Settings alone never tell that an order is strict; the group's own order does.
-                members.isEmpty() ? "UNKNOWN" : "FIRST DELIVERY");
+                members.isEmpty() ? "UNKNOWN" : "FIRST DELIVERY",
+                connected.protocols());
     }
 
     private StationView.History history(StationFigures station, int seconds) {

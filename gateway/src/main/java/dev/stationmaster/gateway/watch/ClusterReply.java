@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.watch;
 
 import dev.stationmaster.engine.contract.NodeHealth;
+import dev.stationmaster.gateway.contract.ProtocolAddresses;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -18,6 +19,7 @@ public record ClusterReply(
 
     /// @param health null if the node did not respond or runs an earlier release
     /// @param lostMessages the latest of each replica, oldest first
+    /// @param protocols null as for `health`
     public record Node(
             int id,
             @Nullable String name,
@@ -44,13 +46,14 @@ public record ClusterReply(
             @Nullable DeadLetters deadLetters,
             @Nullable NodeHealth health,
             @Nullable List<LostMessage> lostMessages,
-            @Nullable Long memoryRefusals) {
+            @Nullable Long memoryRefusals,
+            @Nullable ProtocolAddresses protocols) {
 
         /// A node that did not respond: only its name and addresses are known.
         Node silent() {
             return new Node(
                     id, name, client, websocket, monitor, false, null, null, null, null, null, null, null, null, null,
-                    null, null, null, null, null, 0, 0, null, null, null, null);
+                    null, null, null, null, null, 0, 0, null, null, null, null, protocols);
         }
 
         /// Why a node that responds is not healthy; empty if it is.

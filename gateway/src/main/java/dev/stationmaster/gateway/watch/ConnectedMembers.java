@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.watch;
 
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.metadata.Client;
 import dev.stationmaster.metadata.ConsumerMember;
 import java.util.List;
@@ -22,6 +23,16 @@ public record ConnectedMembers(List<Client> clients) {
 
     public List<String> names() {
         return clients.stream().map(Client::name).toList();
+    }
+
+    /// The IDs of the protocols beside NATS that the members use.
+    public List<String> protocols() {
+        return clients.stream()
+                .flatMap(client -> ClientProtocol.of(client.sdk()).stream())
+                .distinct()
+                .sorted()
+                .map(ClientProtocol::id)
+                .toList();
     }
 
     /// The number of members, or of NATS clients if there are none.

@@ -30,7 +30,7 @@ final class Derivation {
         long clusterAtNanos = now.cluster().isPresent() ? now.atNanos() : former.clusterAtNanos();
         List<StationFigures> all = now.stations()
                 .map(list -> list.stream().map(this::station).toList())
-                .orElseGet(former::all);
+                .orElseGet(former::allWithInternal);
         return Picture.of(now, cluster, clusterAtNanos, all, nodeRates());
     }
 

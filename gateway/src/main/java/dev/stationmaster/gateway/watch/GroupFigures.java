@@ -78,6 +78,15 @@ public record GroupFigures(String name, List<OnPartition> partitions, boolean is
         return partitions.getFirst().consumer().maxAckPending();
     }
 
+    /// The first few filter subjects on its first partition; none if it reads the whole station.
+    public List<String> filters() {
+        return partitions.getFirst().consumer().filterList();
+    }
+
+    public int filterCount() {
+        return partitions.getFirst().consumer().filterCount();
+    }
+
     public long ackWaitMillis() {
         return partitions.getFirst().consumer().ackWaitMs();
     }

@@ -42,6 +42,7 @@ public record GroupStats(
     /// @param readerAcks of the slowest connections; null without lag, and from an older broker
     /// @param redeliveries counter since the leader took over; null from an older broker, as are the two consumer
     /// sequences
+    /// @param filters the first few of its `filterCount` filter subjects; none if it reads the whole partition
     public record Consumer(
             String name,
             long undelivered,
@@ -63,7 +64,13 @@ public record GroupStats(
             @Nullable List<ReaderAcks> readerAcks,
             @Nullable Long redeliveries,
             @Nullable Long deliveredConsumerSeq,
-            @Nullable Long ackFloorConsumerSeq) {
+            @Nullable Long ackFloorConsumerSeq,
+            @Nullable List<String> filters,
+            int filterCount) {
+
+        public List<String> filterList() {
+            return filters == null ? List.of() : filters;
+        }
 
         public long lag() {
             return undelivered + ackPending;

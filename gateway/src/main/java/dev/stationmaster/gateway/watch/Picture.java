@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param lastCluster the last reply about nodes and groups, however old; see [#cluster]
 /// @param clusterAtNanos when that reply arrived, on the monotonic clock
-/// @param streams that NATS clients made and that are no stations
+/// @param streams that are not stations, including the internal ones
 /// @param nodeRates messages per second in and out, by node
 public record Picture(
         Sample sample,
@@ -70,8 +70,20 @@ public record Picture(
         return Duration.ofNanos(System.nanoTime() - clusterAtNanos);
     }
 
-    /// Stations, and behind them the streams.
+    /// Stations, and behind them the streams that NATS clients made.
     public List<StationFigures> all() {
+        return Stream.concat(stations.stream(), streams.stream().filter(one -> !StationsReply.isInternal(one.name())))
+                .toList();
+    }
+
+    /// The streams with the state of the protocol servers, which no list shows.
+    public List<StationFigures> internal() {
+        return streams.stream()
+                .filter(one -> StationsReply.isInternal(one.name()))
+                .toList();
+    }
+
+    public List<StationFigures> allWithInternal() {
         return Stream.concat(stations.stream(), streams.stream()).toList();
     }
 

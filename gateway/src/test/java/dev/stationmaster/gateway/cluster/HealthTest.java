@@ -128,6 +128,20 @@ class HealthTest {
     }
 
     @Test
+    void anInternalStreamIsNamedOnlyWhenItAloneHasNoQuorum() {
+        List<ClusterView.Node> nodes = List.of(node(1, "healthy"), node(2, "healthy"), node(3, "killed"));
+        List<ClusterReply.Group> groups = List.of(group("r3-1", 1, Set.of(3), 1, 2, 3), group("r1-3", 0, Set.of(3), 3));
+        StationFigures orders = station("orders", "r3-1");
+
+        assertThat(Health.of(nodes, groups, List.of(orders, station("stream:$SM_a", "r3-1")), true)
+                        .trouble())
+                .isEqualTo(ClusterView.Trouble.of(ClusterView.TroubleKind.AWAY, List.of("orders"), List.of(3)));
+        assertThat(Health.of(nodes, groups, List.of(orders, station("stream:$SM_a", "r1-3")), true)
+                        .trouble())
+                .isEqualTo(ClusterView.Trouble.of(ClusterView.TroubleKind.HALTED, List.of("stream:$SM_a"), List.of(3)));
+    }
+
+    @Test
     void aSingleNodeThatWaitsForNewNodesClaimsNoFaultTolerance() {
         Health health = Health.of(
                 List.of(node(1, "healthy"), node(2, "starting")),

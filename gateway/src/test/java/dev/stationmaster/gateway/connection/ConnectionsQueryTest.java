@@ -105,6 +105,20 @@ class ConnectionsQueryTest {
 
     private static Connz.Client client(int id, String user, Instant start, long sent) {
         return new Connz.Client(
-                id, user, null, "go", "1.37.0", "10.0.0.5", id, start, 1, 0, sent, 10 * sent, 2 * sent, 30 * sent);
+                id,
+                "nats",
+                user,
+                null,
+                "go",
+                "1.37.0",
+                "10.0.0.5",
+                id,
+                start,
+                1,
+                0,
+                sent,
+                10 * sent,
+                2 * sent,
+                30 * sent);
     }
 }

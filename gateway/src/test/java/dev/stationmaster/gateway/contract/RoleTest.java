@@ -3,10 +3,20 @@ package dev.stationmaster.gateway.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RoleTest {
+    @Test
+    void noRoleIncludesTheInternalStreams() {
+        Role everything = new Role(List.of("*"), List.of("*"), List.of(), List.of());
+
+        assertThat(everything.mayRead("stream:$SM_mqtt_sessions")).isFalse();
+        assertThat(everything.mayWrite("stream:$SM_mqtt_sessions")).isFalse();
+        assertThat(everything.mayRead("stream:SM_ORDERS")).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "orders, -, Orders, true",

@@ -113,6 +113,7 @@ class ChangesTest {
                     null,
                     up[id - 1] ? health(id) : null,
                     lost,
+                    null,
                     null));
             members.add(new ClusterReply.Member(id, 0, up[id - 1] ? "follower" : "down", !behind.contains(id), null));
         }

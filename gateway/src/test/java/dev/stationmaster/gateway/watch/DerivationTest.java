@@ -60,7 +60,9 @@ class DerivationTest {
                         null,
                         null,
                         null,
-                        null)));
+                        null,
+                        null,
+                        0)));
     }
 
     private static Sample sample(long seconds, Map<String, GroupStats.Stream> streams, Map<String, Integer> leaders) {

@@ -160,7 +160,9 @@ final class SimulatedStation {
                 List.copyOf(group.acks),
                 null,
                 null,
-                null);
+                null,
+                null,
+                0);
     }
 
     private static Client client(String name) {

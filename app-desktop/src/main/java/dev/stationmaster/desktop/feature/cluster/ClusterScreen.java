@@ -24,6 +24,7 @@ import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.shell.ShellModel;
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.EventView;
 import java.time.Clock;
@@ -240,7 +241,7 @@ public final class ClusterScreen implements Screen {
         placeServices();
         List<String> doors = view.nodes().stream()
                 .filter(NodeCard::serves)
-                .map(node -> node.websocket() + " " + node.monitor())
+                .map(node -> node.websocket() + " " + node.monitor() + " " + node.protocols())
                 .limit(1)
                 .toList();
         servicesDrawing.of(List.of(view.services(), doors, current), () -> services(view, current));
@@ -323,6 +324,14 @@ public final class ClusterScreen implements Screen {
         view.nodes().stream().filter(NodeCard::serves).findFirst().ifPresent(node -> {
             if (!node.websocket().isEmpty()) {
                 service(t("cluster.websocket"), serving, port(node.websocket()));
+            }
+            if (!node.protocols().served().isEmpty()) {
+                service(
+                        node.protocols().served().stream()
+                                .map(ClientProtocol::title)
+                                .collect(Collectors.joining(" · ")),
+                        serving,
+                        node.protocols().all().stream().map(ClusterScreen::port).collect(Collectors.joining(" · ")));
             }
             if (!node.monitor().isEmpty()) {
                 service(t("cluster.monitoring"), serving, port(node.monitor()));

@@ -5,13 +5,16 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a client needs to connect, as snippets with the real host, ports and user.
@@ -50,7 +53,7 @@ public final class ConnectModel extends LiveModel<ConnectView> {
         return link.get().password();
     }
 
-    /// The snippets, filled in. Each runs as it is copied.
+    /// The snippets, filled in. Each runs as it is copied. A protocol that is off has none.
     ///
     /// @param password as it is to be seen
     public static List<Snippet> snippets(ConnectView view, String password) {
@@ -64,7 +67,14 @@ public final class ConnectModel extends LiveModel<ConnectView> {
                 "user", view.user(),
                 "account", view.accountId(),
                 "password", password));
+        List<String> off = new ArrayList<>();
+        for (ClientProtocol protocol : ClientProtocol.values()) {
+            view.addresses(protocol).stream()
+                    .findFirst()
+                    .ifPresentOrElse(address -> putAddress(values, protocol, address), () -> off.add(protocol.title()));
+        }
         TlsFiles tls = view.tls();
+        values.put("grpcflag", tls == null ? "-plaintext" : "");
         if (tls != null) {
             values.put("ca", tls.trusted().isEmpty() ? "YOUR-CA.pem" : tls.trusted());
             values.put("cert", tls.certificate());
@@ -117,7 +127,17 @@ public final class ConnectModel extends LiveModel<ConnectView> {
                                 true),
                         new Snippet(
                                 "NATS", "go install github.com/nats-io/natscli/nats@latest", "nats.txt", "", "", false),
+                        new Snippet("MQTT", "npm install mqtt", "mqtt.txt", "hello.cjs", "node hello.cjs", true),
+                        new Snippet("AMQP", "npm install amqplib", "amqp.txt", "hello.cjs", "node hello.cjs", true),
+                        new Snippet(
+                                "gRPC",
+                                "go install github.com/fullstorydev/grpcurl/cmd/grpcurl@latest",
+                                "grpc.txt",
+                                "",
+                                "",
+                                false),
                         new Snippet("Prometheus", "", "prometheus.yml", "", "", true))
+                .filter(sketch -> !off.contains(sketch.name()))
                 .map(sketch -> new Snippet(
                         sketch.name(),
                         sketch.install(),
@@ -126,6 +146,31 @@ public final class ConnectModel extends LiveModel<ConnectView> {
                         sketch.run(),
                         sketch.isTried()))
                 .toList();
+    }
+
+    private static void putAddress(Map<String, Object> values, ClientProtocol protocol, String address) {
+        int colon = address.lastIndexOf(':');
+        String host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
+        values.put(protocol.id() + "host", host);
+        values.put(protocol.id() + "urlhost", isBareIpv6(host) ? "[" + host + "]" : host);
+        values.put(protocol.id() + "port", address.substring(colon + 1));
+    }
+
+    /// The protocols that no node serves; none while that is unknown.
+    public static List<ClientProtocol> protocolsOff(ConnectView view) {
+        return Stream.of(ClientProtocol.values())
+                .filter(protocol ->
+                        !view.protocols().isEmpty() && view.addresses(protocol).isEmpty())
+                .toList();
+    }
+
+    /// The option of `up` that adds a protocol to those that are on.
+    public static String optionToTurnOn(ConnectView view, ClientProtocol added) {
+        return Stream.of(ClientProtocol.values())
+                .filter(protocol ->
+                        protocol == added || !view.addresses(protocol).isEmpty())
+                .map(ClientProtocol::id)
+                .collect(Collectors.joining(",", "--protocols ", ""));
     }
 
     /// Many systems reject `pip install` outside a virtual environment.

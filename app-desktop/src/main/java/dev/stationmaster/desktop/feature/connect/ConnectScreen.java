@@ -17,6 +17,7 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
@@ -64,7 +65,9 @@ public final class ConnectScreen implements Screen {
         reveal.setId("reveal-password");
         reveal.getStyleClass().add("quiet-toggle");
         Card where = Card.titled(t("connect.where"));
-        where.getChildren().add(addresses);
+        PlainScroll scroll = new PlainScroll(addresses);
+        VBox.setVgrow(scroll, Priority.ALWAYS);
+        where.getChildren().add(scroll);
         where.setMinWidth(Region.USE_PREF_SIZE);
         HBox.setHgrow(snippets, Priority.ALWAYS);
         HBox both = new HBox(12, where, snippets);
@@ -128,6 +131,9 @@ public final class ConnectScreen implements Screen {
         addresses.getChildren().clear();
         view.clients().forEach(client -> address(t("connect.client"), client));
         address(t("connect.websocket"), view.host() + ":" + view.websocketPort());
+        for (ClientProtocol protocol : ClientProtocol.values()) {
+            view.addresses(protocol).forEach(address -> address(protocol.title(), address));
+        }
         address(t("connect.rest"), view.restUrl());
         address(t("connect.api"), scheme + view.host() + ":" + view.apiPort())
                 .getChildren()
@@ -140,6 +146,9 @@ public final class ConnectScreen implements Screen {
         for (int i = 0; i < copied.size(); i++) {
             String name = copied.get(i).name();
             tabs.add("snippet-" + name.toLowerCase(Locale.ROOT), name, snippet(copied.get(i), masked.get(i)));
+        }
+        for (ClientProtocol protocol : ConnectModel.protocolsOff(view)) {
+            tabs.add("snippet-" + protocol.id(), t("connect.off.tab", protocol.title()), howToTurnOn(view, protocol));
         }
         tabs.select(0);
         VBox.setVgrow(body, Priority.ALWAYS);
@@ -175,6 +184,19 @@ public final class ConnectScreen implements Screen {
         if (copied.name().equals("Prometheus")) {
             box.getChildren().add(new MonitoringFilesPane(desk));
         }
+        return new PlainScroll(box);
+    }
+
+    private Node howToTurnOn(ConnectView view, ClientProtocol protocol) {
+        String option = ConnectModel.optionToTurnOn(view, protocol);
+        VBox box = new VBox(
+                8,
+                Labels.paragraph(t("connect.off", protocol.title())),
+                block(option, option),
+                Labels.paragraph(t("connect.off.port", protocol.id()), "key-value"),
+                Labels.paragraph(t("connect.off.hosts", protocol.id()), "key-value"));
+        box.setId("connect-off");
+        box.getStyleClass().add("card-body");
         return new PlainScroll(box);
     }
 

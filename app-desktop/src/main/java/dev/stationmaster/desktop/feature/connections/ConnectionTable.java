@@ -4,7 +4,9 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.i18n.ClientText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.ConnectionsView.Row;
 import dev.stationmaster.gateway.contract.ConnectionsView.Traffic;
 import java.util.List;
@@ -20,6 +22,7 @@ final class ConnectionTable {
     static TableView<Row> create() {
         TableView<Row> table = Tables.table("client-connections");
         var name = Tables.text(t("connections.column.name"), 150, Row::name, "muted");
+        var sdk = Tables.text(t("connections.column.sdk"), 110, ConnectionTable::sdk);
         var since = figure("since", 80, row -> Figures.time(row.sinceMillis()));
         var inBytes = rate("in-bytes", 80, rates -> Figures.bytes(Math.round(rates.inBytes())));
         var outBytes = rate("out-bytes", 80, rates -> Figures.bytes(Math.round(rates.outBytes())));
@@ -28,7 +31,8 @@ final class ConnectionTable {
                 .setAll(List.of(
                         Tables.column(t("connections.column.user"), 130, ConnectionTable::drawUser, "strong"),
                         name,
-                        Tables.text(t("connections.column.sdk"), 120, Row::sdk),
+                        Tables.text(t("connections.column.protocol"), 90, ConnectionTable::protocol),
+                        sdk,
                         Tables.text(t("connections.column.address"), 150, Row::address, "mono"),
                         figure("node", 50, row -> Integer.toString(row.node())),
                         since,
@@ -38,9 +42,23 @@ final class ConnectionTable {
                         outBytes,
                         subscriptions,
                         figure("pending", 70, row -> Figures.bytes(row.pendingBytes()))));
-        Tables.makeRoom(table, List.of(subscriptions, since, inBytes, outBytes, name));
+        Tables.makeRoom(table, List.of(subscriptions, since, inBytes, outBytes, sdk, name));
         table.getStyleClass().add("tight");
         return table;
+    }
+
+    /// With its version for MQTT, AMQP and gRPC, whose clients report no SDK.
+    private static String protocol(Row row) {
+        String version = isNats(row) ? "" : row.sdk().replaceFirst("^\\S*", "");
+        return row.protocol().isEmpty() ? Figures.UNKNOWN : ClientText.of(row.protocol()) + version;
+    }
+
+    private static String sdk(Row row) {
+        return isNats(row) ? row.sdk() : "";
+    }
+
+    private static boolean isNats(Row row) {
+        return ClientProtocol.of(row.protocol()).isEmpty();
     }
 
     private static void drawUser(TableCell<Row, Row> cell, Row row) {

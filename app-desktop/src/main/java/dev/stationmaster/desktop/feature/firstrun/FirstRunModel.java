@@ -17,6 +17,7 @@ import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
@@ -45,6 +46,8 @@ public final class FirstRunModel {
     public enum Ports {
         CHECKING,
         FREE,
+        /// The cluster can start, but without a protocol.
+        OPTIONAL_TAKEN,
         TAKEN
     }
 
@@ -144,11 +147,20 @@ public final class FirstRunModel {
                 .onSuccess(found -> {
                     if (question == asked) {
                         checks.setAll(found);
-                        boolean free = found.stream().allMatch(check -> check.finding() == PortCheck.Finding.FREE);
-                        ports.set(free ? Ports.FREE : Ports.TAKEN);
+                        ports.set(summarize(found));
                     }
                 })
                 .onFailure(failure -> problem.set(Optional.of(Problem.of(failure)))));
+    }
+
+    private static Ports summarize(List<PortCheck> found) {
+        List<PortCheck> taken = found.stream()
+                .filter(check -> check.finding() != PortCheck.Finding.FREE)
+                .toList();
+        if (taken.isEmpty()) {
+            return Ports.FREE;
+        }
+        return taken.stream().allMatch(PortCheck::isOptional) ? Ports.OPTIONAL_TAKEN : Ports.TAKEN;
     }
 
     /// Starts the cluster; a second call while it starts does nothing.

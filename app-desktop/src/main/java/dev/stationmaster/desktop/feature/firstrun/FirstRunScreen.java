@@ -247,7 +247,10 @@ public final class FirstRunScreen implements Screen {
         other.setId("free-ports");
         other.selectedProperty().bindBidirectional(model.freePortsProperty());
         other.visibleProperty()
-                .bind(model.portsProperty().isEqualTo(FirstRunModel.Ports.TAKEN).or(model.freePortsProperty()));
+                .bind(model.portsProperty()
+                        .isEqualTo(FirstRunModel.Ports.TAKEN)
+                        .or(model.portsProperty().isEqualTo(FirstRunModel.Ports.OPTIONAL_TAKEN))
+                        .or(model.freePortsProperty()));
         other.managedProperty().bind(other.visibleProperty());
         life.follow(model.portsProperty(), found -> showPorts());
         return new VBox(10, ports, other);
@@ -266,15 +269,22 @@ public final class FirstRunScreen implements Screen {
                 continue;
             }
             Label chip = Labels.text(check.service() + " " + check.port(), "port-chip");
-            chip.setGraphic(new Icon(fine ? Glyph.CHECK : Glyph.CROSS, 11, fine ? "tone-ok" : "tone-bad"));
-            String words = words(check);
+            chip.setGraphic(icon(check));
+            String words = check.isOptional() ? t("first.port.optional", words(check)) : words(check);
             chip.setAccessibleText(check.service() + ": " + words);
             if (!fine) {
-                chip.getStyleClass().add("port-taken");
+                chip.getStyleClass().add(check.isOptional() ? "port-optional" : "port-taken");
                 chip.setText(check.service() + " " + check.port() + " – " + words);
             }
             ports.getChildren().add(chip);
         }
+    }
+
+    private static Icon icon(PortCheck check) {
+        if (check.finding() == PortCheck.Finding.FREE) {
+            return new Icon(Glyph.CHECK, 11, "tone-ok");
+        }
+        return check.isOptional() ? new Icon(Glyph.TRIANGLE, 11, "tone-warn") : new Icon(Glyph.CROSS, 11, "tone-bad");
     }
 
     private static String words(PortCheck check) {

@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.control.PositionBar;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.i18n.ClientText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.i18n.StationName;
@@ -64,6 +65,7 @@ public final class GroupScreen implements Screen {
     private final TableView<GroupView.Member> members = Tables.table("group-members");
     private final TableView<GroupView.InHand> inHand = Tables.table("group-in-hand");
     private final Label damage = Labels.paragraph("", "strip", "strip-bad");
+    private final Label filters = Labels.text("", "key-value");
     private final ResetPane reset;
     private final HBox columns;
     private final VBox root;
@@ -134,7 +136,10 @@ public final class GroupScreen implements Screen {
         damage.setMaxWidth(Double.MAX_VALUE);
         damage.visibleProperty().bind(damage.textProperty().isNotEmpty());
         damage.managedProperty().bind(damage.visibleProperty());
-        root = new VBox(12, head, damage, advice, states);
+        filters.setId("group-filters");
+        filters.visibleProperty().bind(filters.textProperty().isNotEmpty());
+        filters.managedProperty().bind(filters.visibleProperty());
+        root = new VBox(12, head, filters, damage, advice, states);
         root.setId("screen-group");
         life.follow(model.wishProperty(), this::showReset);
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
@@ -181,7 +186,7 @@ public final class GroupScreen implements Screen {
         var bar = Tables.<PartitionRow>column(t("group.bar", PartitionRow.RECENT), 170, GroupScreen::bar);
         var redelivered = count(t("group.redelivered"), 80, GroupView.Partition::redelivered);
         var in = figure(t("group.in"), 60, partition -> Figures.rate(partition.inPerSecond()));
-        var client = Tables.<GroupView.Member>text(t("group.client"), 120, GroupView.Member::client, "muted");
+        var client = Tables.<GroupView.Member>text(t("group.client"), 120, row -> ClientText.of(row.client()), "muted");
         var pulled = Tables.<GroupView.Member>text(t("group.pulled"), 84, row -> ago(row.lastPullMillis()), "figure");
         var delivered = Tables.<GroupView.Member>text(
                 t("group.delivered"), 84, row -> Figures.count(row.delivered()), "figure");
@@ -291,9 +296,13 @@ public final class GroupScreen implements Screen {
                                 "group.settings",
                                 row.members(),
                                 Figures.span(view.settings().ackWaitMillis()),
-                                view.settings().maxDeliver()),
+                                view.settings().maxDeliver() < 0
+                                        ? t("group.unlimited")
+                                        : view.settings().maxDeliver()),
                         "key-value"));
         damage.setText(GroupWords.damage(view.damage()));
+        filters.setText(
+                view.settings().filterCount() == 0 ? "" : t("group.filters", GroupWords.filters(view.settings())));
         pausing.set(doing.pause(row));
         pause.setText(pausing.get().action().text(".button"));
         ordering.set(doing.order(row, view.settings().isStrict()));

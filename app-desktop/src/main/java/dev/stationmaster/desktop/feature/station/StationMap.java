@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.station;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.RailwayPlan;
+import dev.stationmaster.desktop.i18n.ClientText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.StationView;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Turns a station into the plan of its railway map, and into the words that say the same.
@@ -103,14 +105,18 @@ final class StationMap {
     }
 
     private static RailwayPlan.Producer producer(StationView.Producer producer, long nowMillis) {
-        String sdk = producer.lang().isEmpty() ? "" : " · " + sdk(producer);
-        String line = producer.active() ? t("map.connections", producer.connections()) : t("map.gone");
         return new RailwayPlan.Producer(
                 name(producer),
-                line + sdk,
+                connections(producer),
                 flow(producer, nowMillis),
                 producer.partitions(),
                 rejected(List.of(producer), nowMillis));
+    }
+
+    /// `2 connections · MQTT`.
+    static String connections(StationView.Producer producer) {
+        String line = producer.active() ? t("map.connections", producer.connections()) : t("map.gone");
+        return producer.lang().isEmpty() ? line : line + " · " + sdk(producer);
     }
 
     static String name(StationView.Producer producer) {
@@ -157,7 +163,7 @@ final class StationMap {
 
     /// Language and version; a bare number is the protocol's version and says nothing to a person.
     private static String sdk(StationView.Producer producer) {
-        String lang = producer.lang().equals("node.js") ? "Node.js" : producer.lang();
+        String lang = ClientText.of(producer.lang());
         return producer.version().contains(".") ? lang + " " + producer.version() : lang;
     }
 
@@ -202,7 +208,13 @@ final class StationMap {
                 members(group),
                 t("map.lag", Figures.count(group.lag())),
                 group.lag() == 0 ? t("map.caught") : age + trend(group),
-                warned(group));
+                warned(group),
+                protocols(group));
+    }
+
+    /// `MQTT, AMQP`, or `""` if all members use NATS.
+    static String protocols(StationView.Group group) {
+        return group.protocols().stream().map(ClientText::of).collect(Collectors.joining(", "));
     }
 
     static String members(StationView.Group group) {

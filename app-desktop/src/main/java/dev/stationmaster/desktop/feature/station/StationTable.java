@@ -7,6 +7,8 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The facts of the railway map as a table, for those who want or need them so.
 final class StationTable {
@@ -49,7 +51,7 @@ final class StationTable {
             lines.add(new Line(
                     t("map.table.producer"),
                     StationMap.name(producer),
-                    producer.active() ? t("map.connections", producer.connections()) : t("map.gone"),
+                    StationMap.connections(producer),
                     StationMap.rejected(List.of(producer), nowMillis),
                     "",
                     Figures.rate(producer.perSecond())));
@@ -68,7 +70,9 @@ final class StationTable {
             lines.add(new Line(
                     t("map.table.group"),
                     group.name(),
-                    StationMap.members(group) + " · " + StationMap.trend(group),
+                    Stream.of(StationMap.members(group), StationMap.protocols(group), StationMap.trend(group))
+                            .filter(part -> !part.isEmpty())
+                            .collect(Collectors.joining(" · ")),
                     t("map.lag", Figures.count(group.lag())),
                     oldest == null ? "" : t("map.oldest", Figures.span(nowMillis - oldest)),
                     Figures.rate(group.outPerSecond())));

@@ -28,6 +28,7 @@ import javafx.collections.ObservableList;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,23 @@ class ConnectScreenTest {
                 return true;
             });
             assertThat(link.calls).contains("create hello");
+        }
+    }
+
+    @Test
+    void aProtocolThatIsOffShowsTheOptionThatAddsIt() throws Exception {
+        try (FxTaskRunner runner = new FxTaskRunner()) {
+            Region screen = Camera.onFx(() -> open(runner));
+
+            List<String> labels = Camera.onFx(() -> {
+                ((ToggleButton) screen.lookup("#snippet-grpc")).fire();
+                screen.applyCss();
+                return screen.lookupAll(".label").stream()
+                        .map(label -> ((Label) label).getText())
+                        .toList();
+            });
+
+            assertThat(labels).contains("127.0.0.1:1903", "127.0.0.1:5672", "--protocols mqtt,amqp,grpc");
         }
     }
 

@@ -36,6 +36,17 @@ class FirstRunModelTest {
     }
 
     @Test
+    void aTakenMqttPortDoesNotCountAsOneThatTheClusterNeeds() {
+        local.mqttPortTaken = true;
+        model.check();
+        assertThat(model.portsProperty().get()).isEqualTo(Ports.OPTIONAL_TAKEN);
+
+        local.portTaken = true;
+        model.check();
+        assertThat(model.portsProperty().get()).isEqualTo(Ports.TAKEN);
+    }
+
+    @Test
     void startTellsItsStepsAndEndsReady() {
         model.start();
         assertThat(model.phaseProperty().get()).isEqualTo(Phase.READY);

@@ -1,0 +1,55 @@
+package dev.stationmaster.desktop.cluster;
+
+import dev.stationmaster.gateway.contract.ClientProtocol;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// What `--protocols` and `--mqtt-anonymous` ask for. Immutable.
+///
+/// @param protocols empty: the stored ones
+/// @param mqttAnonymous a user, or `""` for none; empty: the stored one
+public record ProtocolChoice(Optional<Set<ClientProtocol>> protocols, Optional<String> mqttAnonymous) {
+    public static final ProtocolChoice UNSPECIFIED = new ProtocolChoice(Optional.empty(), Optional.empty());
+    private static final String NONE = "none";
+
+    /// @throws ClusterException for an invalid username
+    public ProtocolChoice {
+        protocols = protocols.map(Set::copyOf);
+        mqttAnonymous = mqttAnonymous.map(user -> user.toLowerCase(Locale.ROOT));
+        if (!mqttAnonymous.orElse("").matches("[a-z0-9_.-]{0,60}")) {
+            throw ClusterException.wrongUsage("--mqtt-anonymous must be a username of at most 60 characters from a-z,"
+                    + " 0-9, _ . and -, got '" + mqttAnonymous.orElse("") + "'");
+        }
+    }
+
+    /// @param text such as `mqtt,amqp`, or `none`
+    /// @throws ClusterException naming an unknown protocol
+    public static Set<ClientProtocol> parse(String text) {
+        Set<ClientProtocol> protocols = EnumSet.noneOf(ClientProtocol.class);
+        if (!text.strip().equalsIgnoreCase(NONE)) {
+            for (String id : text.split(",", -1)) {
+                protocols.add(ClientProtocol.of(id.strip().toLowerCase(Locale.ROOT))
+                        .orElseThrow(() -> ClusterException.wrongUsage("--protocols must list mqtt, amqp or grpc,"
+                                + " separated by commas, or be none, got '" + text + "'")));
+            }
+        }
+        return protocols;
+    }
+
+    /// The options of `up` that repeat this choice.
+    List<String> arguments() {
+        List<String> arguments = new ArrayList<>();
+        protocols.ifPresent(
+                some -> arguments.add("--protocols=" + (some.isEmpty() ? NONE : String.join(",", ids(some)))));
+        mqttAnonymous.ifPresent(user -> arguments.addAll(List.of("--mqtt-anonymous", user)));
+        return arguments;
+    }
+
+    static List<String> ids(Set<ClientProtocol> protocols) {
+        return protocols.stream().sorted().map(ClientProtocol::id).toList();
+    }
+}
