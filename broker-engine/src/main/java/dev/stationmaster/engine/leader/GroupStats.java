@@ -8,12 +8,16 @@ import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.PartitionView.Stats;
 import dev.stationmaster.engine.stream.StreamConfig.Storage;
 import java.util.Comparator;
+import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Numbers of a group for the product's own statistics; counters run since this node leads. Confined to the group loop.
 final class GroupStats {
+    /// Bounds the reply, because an MQTT session may have hundreds.
+    private static final int FILTERS_MAX = 16;
+
     private static final long MILLI = 1_000_000;
     private static final long LATELY_NANOS = 60_000_000_000L;
 
@@ -86,9 +90,19 @@ final class GroupStats {
             if (consumer.undelivered() > 0 || consumer.state().ackPending() > 0) {
                 addReaderAcks(figures.putArray("readerAcks"), consumer);
             }
+            addFilters(figures, consumer.config().filters(), partition.config().name());
             consumers.add(figures);
         }
         return json;
+    }
+
+    /// Adds nothing for a group that reads its whole partition.
+    private static void addFilters(ObjectNode figures, List<String> filters, String stream) {
+        if (!filters.isEmpty() && !filters.equals(List.of(stream + ".final"))) {
+            filters.stream()
+                    .limit(FILTERS_MAX)
+                    .forEach(figures.put("filterCount", filters.size()).putArray("filters")::add);
+        }
     }
 
     private static ObjectNode consumer(ConsumerDelivery desk) {
