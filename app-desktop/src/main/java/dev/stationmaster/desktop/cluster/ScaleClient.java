@@ -63,14 +63,6 @@ final class ScaleClient {
         return found;
     }
 
-    /// The streams of the protocol servers that have one replica. They sort together, so one page has them all.
-    List<StationsReply.Station> singleReplicaInternalStreams() {
-        StationsRequest request = StationsRequest.after(StationsReply.STREAM + StationsReply.INTERNAL_STREAM);
-        return request(StationsRequest.SUBJECT, request, StationsReply.class).stations().stream()
-                .filter(stream -> StationsReply.isInternal(stream.name()) && stream.replicas() == 1)
-                .toList();
-    }
-
     private <T> T request(String subject, Object body, Class<T> type) {
         try {
             return Json.mapper()

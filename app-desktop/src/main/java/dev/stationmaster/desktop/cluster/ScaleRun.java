@@ -170,22 +170,13 @@ final class ScaleRun {
     }
 
     private void afterMembership() {
-        boolean raises = intent.raiseReplicas() || !internalStreamsToRaise().isEmpty();
-        enter(raises ? intent.withPhase(Phase.RAISE_REPLICAS) : null);
-    }
-
-    /// Raised without being asked: with one replica, the loss of its node would stop MQTT or AMQP on all nodes.
-    private List<StationsReply.Station> internalStreamsToRaise() {
-        return intent.to() < ScalePlanner.RAISED_REPLICAS ? List.of() : client.singleReplicaInternalStreams();
+        enter(intent.raiseReplicas() ? intent.withPhase(Phase.RAISE_REPLICAS) : null);
     }
 
     private void raiseReplicas() {
         if (!raised) {
             report(0, 0, "Raising stations to 3 replicas");
-            internalStreamsToRaise().forEach(this::raise);
-            if (intent.raiseReplicas()) {
-                client.singleReplicaStations().forEach(this::raise);
-            }
+            client.singleReplicaStations().forEach(this::raise);
             raised = true;
         }
         MovesReply reply = client.moves();

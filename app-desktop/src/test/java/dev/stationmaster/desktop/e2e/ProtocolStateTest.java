@@ -1,12 +1,14 @@
 package dev.stationmaster.desktop.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -29,7 +31,9 @@ class ProtocolStateTest {
             ProtocolClients.start(cluster, STATION).close();
 
             run(cluster, "scale", "--nodes", "3");
-            assertThat(internalReplicas(cluster)).isNotEmpty().containsOnly(3);
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() ->
+                            assertThat(internalReplicas(cluster)).isNotEmpty().containsOnly(3));
             assertThat(cluster.status().at("/nodes/2/protocols/mqtt").asString())
                     .startsWith("127.0.0.1:");
             ProtocolClients.assertStateIsKept(cluster, STATION);

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.boot;
 
-import dev.stationmaster.engine.scaling.InternalStreamReplicas;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.account.AllStreams;
 import dev.stationmaster.engine.auth.Access;
@@ -42,6 +41,7 @@ import dev.stationmaster.engine.nodeapi.RaftPage;
 import dev.stationmaster.engine.nodeapi.StepDownApi;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.StreamSink;
+import dev.stationmaster.engine.scaling.InternalStreamReplicas;
 import dev.stationmaster.engine.scaling.ScaleApi;
 import dev.stationmaster.engine.stationapi.ClientRoster;
 import dev.stationmaster.engine.stationapi.LostNodes;

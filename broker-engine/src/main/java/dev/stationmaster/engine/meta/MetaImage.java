@@ -13,10 +13,10 @@ import java.nio.charset.StandardCharsets;
 /// version 1   version:u8 |                                                index:i64 | length:u32 | JSON
 /// version 2   version:u8 | level:u32 | usersRevision:i64 | partial commands | index:i64 | length:u32 | JSON
 /// version 3   as version 2; the JSON also has the fields of feature level 3
-/// version 4   as version 3; stream configurations may have features
+/// version 4   as version 3; stream configurations may have features; also for feature level 5
 /// ```
-/// The version equals the feature level. An earlier release can therefore be started until the level rises; from then
-/// on its version check keeps it away from all data of the node.
+/// The version follows the feature level. An earlier release can therefore be started until the level rises; from then
+/// on its check of version and level keeps it away from all data of the node.
 final class MetaImage {
     private static final int BASE_VERSION = 1;
     private static final int VERSION = 4;

@@ -28,7 +28,8 @@ public final class InternalStreamReplicas {
             for (StreamRef stream : directory.streams()) {
                 if (stream.name().startsWith(StationsReply.INTERNAL_STREAM)
                         && directory.plannedReplicas(stream.id(), stream.replicas()) < REPLICAS) {
-                    moves.changeReplicas(StationsReply.STREAM + stream.name(), REPLICAS, false).join();
+                    moves.changeReplicas(StationsReply.STREAM + stream.name(), REPLICAS, false)
+                            .join();
                 }
             }
         });

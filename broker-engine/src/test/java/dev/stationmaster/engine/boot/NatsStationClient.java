@@ -39,7 +39,8 @@ final class NatsStationClient implements StationTestClient {
                 .errorListener(new ErrorListener() {
                     @Override
                     public void errorOccurred(Connection source, String error) {
-                        outcome.complete(error.contains("Permissions Violation") ? Outcome.NOT_ALLOWED : Outcome.FAILED);
+                        outcome.complete(
+                                error.contains("Permissions Violation") ? Outcome.NOT_ALLOWED : Outcome.FAILED);
                     }
                 })
                 .build());
@@ -51,17 +52,32 @@ final class NatsStationClient implements StationTestClient {
         outcome = result;
         connection
                 .requestWithTimeout(station + "$1.final", payload, ProtocolCluster.TIMEOUT)
-                .whenComplete((ack, failure) ->
-                        result.complete(failure == null && !text(ack).contains("\"error\"") ? Outcome.ACKNOWLEDGED : Outcome.FAILED));
+                .whenComplete((ack, failure) -> result.complete(
+                        failure == null && !text(ack).contains("\"error\"") ? Outcome.ACKNOWLEDGED : Outcome.FAILED));
         return result.get(ProtocolCluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Override
     public boolean join(String station, String group) throws Exception {
         Map<String, Object> member = Map.of(
-                "name", "member", "station_name", station, "connection_id", id, "consumer_type", "application",
-                "consumers_group", group, "username", user, "req_version", 4, "start_consume_from_sequence", 1);
-        String response = text(connection.request("$memphis_consumer_creations", json(member), ProtocolCluster.TIMEOUT));
+                "name",
+                "member",
+                "station_name",
+                station,
+                "connection_id",
+                id,
+                "consumer_type",
+                "application",
+                "consumers_group",
+                group,
+                "username",
+                user,
+                "req_version",
+                4,
+                "start_consume_from_sequence",
+                1);
+        String response =
+                text(connection.request("$memphis_consumer_creations", json(member), ProtocolCluster.TIMEOUT));
         if (response.contains("not allowed")) {
             return false;
         }
@@ -103,8 +119,8 @@ final class NatsStationClient implements StationTestClient {
         public void ack() {
             if (message.getReplyTo() == null) {
                 Headers headers = message.getHeaders();
-                Map<String, Object> ack =
-                        Map.of("id", headers.getFirst("$memphis_pm_id"), "cg_name", headers.getFirst("$memphis_pm_cg_name"));
+                Map<String, Object> ack = Map.of(
+                        "id", headers.getFirst("$memphis_pm_id"), "cg_name", headers.getFirst("$memphis_pm_cg_name"));
                 connection.publish("$memphis_pm_acks", json(ack));
             } else {
                 connection.publish(message.getReplyTo(), new byte[0]);

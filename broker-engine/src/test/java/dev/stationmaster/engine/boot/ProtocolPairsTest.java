@@ -1,18 +1,16 @@
 package dev.stationmaster.engine.boot;
 
-import org.junit.jupiter.api.Test;
-import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
 import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.engine.boot.StationTestClient.Outcome;
 import dev.stationmaster.engine.boot.StationTestClient.Received;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.testing.IntegrationTest;
-import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.ConnectionFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -91,7 +90,11 @@ class ProtocolPairsTest {
 
             assertThat(publisher.publish(station, bytes("\"text\""))).isEqualTo(Outcome.FAILED);
             awaitDeadLetter(station, DeadLetter.Kind.SCHEMA, "\"text\"");
-            assertThat(cluster.nats().jetStreamManagement().getStreamInfo(station + "$1").getStreamState().getMsgCount())
+            assertThat(cluster.nats()
+                            .jetStreamManagement()
+                            .getStreamInfo(station + "$1")
+                            .getStreamState()
+                            .getMsgCount())
                     .isEqualTo(3);
         }
     }
@@ -114,7 +117,8 @@ class ProtocolPairsTest {
             assertThat(mqtt.publish("sensors/room1/temp", bytes("21"))).isEqualTo(Outcome.ACKNOWLEDGED);
             channel.basicPublish("amq.topic", "sensors.room2.humidity", null, bytes("60"));
 
-            assertThat(channel.basicGet("temperatures", true).getEnvelope().getRoutingKey()).isEqualTo("sensors.room1.temp");
+            assertThat(channel.basicGet("temperatures", true).getEnvelope().getRoutingKey())
+                    .isEqualTo("sensors.room1.temp");
             receive(mqtt, "21").ack();
             receive(mqtt, "60").ack();
             assertThat(channel.basicGet("temperatures", true)).isNull();
@@ -122,7 +126,8 @@ class ProtocolPairsTest {
     }
 
     private static Received receive(StationTestClient consumer, String expected) {
-        Received received = until(() -> consumer.receive(Duration.ofSeconds(1)), Optional::isPresent).orElseThrow();
+        Received received = until(() -> consumer.receive(Duration.ofSeconds(1)), Optional::isPresent)
+                .orElseThrow();
         assertThat(received.payload()).isEqualTo(bytes(expected));
         return received;
     }
@@ -137,7 +142,10 @@ class ProtocolPairsTest {
     }
 
     private static <T> T until(Callable<T> value, Predicate<T> condition) {
-        return await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(value, condition);
+        return await().atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(10))
+                .until(value, condition);
     }
 
     private static byte[] bytes(String text) {

@@ -40,7 +40,8 @@ class ProtocolPermissionsTest {
         cluster.addUser("both", TARGETS, TARGETS);
         cluster.addUser("read-only", TARGETS, NONE);
         cluster.addUser("write-only", NONE, TARGETS);
-        cluster.addUser("denied", UserType.APPLICATION, Optional.of(new Permissions(TARGETS, TARGETS, TARGETS, TARGETS)));
+        cluster.addUser(
+                "denied", UserType.APPLICATION, Optional.of(new Permissions(TARGETS, TARGETS, TARGETS, TARGETS)));
     }
 
     @AfterAll
@@ -60,7 +61,8 @@ class ProtocolPermissionsTest {
     @ParameterizedTest
     @MethodSource("rows")
     void onlyTheAllowedUsersHaveAnEffect(List<String> row) throws Exception {
-        TestProtocol protocol = TestProtocol.valueOf(row.getFirst().substring(0, 4).toUpperCase(Locale.ROOT));
+        TestProtocol protocol =
+                TestProtocol.valueOf(row.getFirst().substring(0, 4).toUpperCase(Locale.ROOT));
         boolean publishes = row.get(1).equals("write");
         String station = ("target-" + protocol + "-" + row.get(1)).toLowerCase(Locale.ROOT);
         cluster.createStation(station, 1);
@@ -72,12 +74,18 @@ class ProtocolPermissionsTest {
             effects += isAllowed ? 1 : 0;
 
             assertThat(succeeds(protocol, user, station, publishes)).as(user).isEqualTo(isAllowed);
-            StreamState state = cluster.nats().jetStreamManagement().getStreamInfo(station + "$1").getStreamState();
-            assertThat(publishes ? state.getMsgCount() : state.getConsumerCount()).as(user).isEqualTo(effects);
+            StreamState state = cluster.nats()
+                    .jetStreamManagement()
+                    .getStreamInfo(station + "$1")
+                    .getStreamState();
+            assertThat(publishes ? state.getMsgCount() : state.getConsumerCount())
+                    .as(user)
+                    .isEqualTo(effects);
         }
     }
 
-    private static boolean succeeds(TestProtocol protocol, String user, String station, boolean publishes) throws Exception {
+    private static boolean succeeds(TestProtocol protocol, String user, String station, boolean publishes)
+            throws Exception {
         try (StationTestClient client = protocol.connect(cluster.config(1), user)) {
             return publishes
                     ? client.publish(station, new byte[1]) == StationTestClient.Outcome.ACKNOWLEDGED

@@ -2,11 +2,11 @@ package dev.stationmaster.engine.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.ChildJvm;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.User;
-import dev.stationmaster.engine.ChildJvm;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -50,7 +50,8 @@ public final class ProtocolProcesses implements AutoCloseable {
             processes.put(
                     node,
                     ChildJvm.builder(ProtocolProcesses.class, file.toString(), ProtocolCluster.HASH)
-                            .redirectError(ProcessBuilder.Redirect.appendTo(logs.resolve("node-" + node + ".log").toFile()))
+                            .redirectError(ProcessBuilder.Redirect.appendTo(
+                                    logs.resolve("node-" + node + ".log").toFile()))
                             .start());
         }
         for (int node : nodes) {

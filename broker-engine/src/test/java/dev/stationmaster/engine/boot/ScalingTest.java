@@ -80,7 +80,12 @@ class ScalingTest {
         createStream("$SM_records", 1);
         scale(3, false);
         eventually().until(() -> root.getServerInfo().getConnectURLs().size() == 3);
-        eventually().until(() -> root.jetStreamManagement().getStreamInfo("$SM_records").getConfiguration().getReplicas() == 3);
+        eventually()
+                .until(() -> root.jetStreamManagement()
+                                .getStreamInfo("$SM_records")
+                                .getConfiguration()
+                                .getReplicas()
+                        == 3);
         createStream("REPLICATED", 3);
         createStream("SECOND", 1);
         try (Connection joined = cluster.connect(3)) {

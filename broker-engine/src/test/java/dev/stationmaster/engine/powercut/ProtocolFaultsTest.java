@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.boot.ProtocolProcesses;
 import dev.stationmaster.engine.boot.TestProtocol;
-import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.LongRunOnly;
-import dev.stationmaster.testing.TestRun;
 import dev.stationmaster.testing.StandstillGuard;
+import dev.stationmaster.testing.StartsProcesses;
+import dev.stationmaster.testing.TestRun;
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
 import io.nats.client.IterableConsumer;
@@ -103,9 +103,12 @@ class ProtocolFaultsTest {
         cluster = new ProtocolProcesses(Files.createDirectories(data.resolve("data")), folder);
         cluster.start(ALL);
         byte[] station = JsonMapper.shared()
-                .writeValueAsBytes(Map.of("name", STATION, "username", ProtocolCluster.ROOT, "partitions_number", 1, "replicas", 3));
+                .writeValueAsBytes(Map.of(
+                        "name", STATION, "username", ProtocolCluster.ROOT, "partitions_number", 1, "replicas", 3));
         try (Connection nats = connect()) {
-            assertThat(nats.request("$memphis_station_creations", station, TIMEOUT).getData()).isEmpty();
+            assertThat(nats.request("$memphis_station_creations", station, TIMEOUT)
+                            .getData())
+                    .isEmpty();
         }
         traffic = Arrays.stream(TestProtocol.values())
                 .map(protocol -> new ProtocolTraffic(protocol, cluster.configs(), STATION))
@@ -113,7 +116,8 @@ class ProtocolFaultsTest {
     }
 
     private void awaitProgress() {
-        List<Integer> before = traffic.stream().map(one -> one.acknowledged.size()).toList();
+        List<Integer> before =
+                traffic.stream().map(one -> one.acknowledged.size()).toList();
         for (int i = 0; i < traffic.size(); i++) {
             ProtocolTraffic one = traffic.get(i);
             int wanted = before.get(i) + ACKS_BETWEEN_FAULTS;
@@ -133,9 +137,15 @@ class ProtocolFaultsTest {
             assertThat(stored.stream().filter(acknowledged::contains).toList())
                     .as("what %s published", one.protocol)
                     .isEqualTo(List.copyOf(one.acknowledged));
-            await(one.protocol + " receives every message").atMost(TIMEOUT).until(() -> one.received.containsAll(stored));
-            assertThat(new HashSet<>(stored)).as("only what is stored is delivered").containsAll(one.received);
-            System.out.printf("%d %s, %s: %,d acknowledged, %,d received%n", FAULTS, faults, one.protocol, acknowledged.size(), one.received.size());
+            await(one.protocol + " receives every message")
+                    .atMost(TIMEOUT)
+                    .until(() -> one.received.containsAll(stored));
+            assertThat(new HashSet<>(stored))
+                    .as("only what is stored is delivered")
+                    .containsAll(one.received);
+            System.out.printf(
+                    "%d %s, %s: %,d acknowledged, %,d received%n",
+                    FAULTS, faults, one.protocol, acknowledged.size(), one.received.size());
         }
     }
 
@@ -144,7 +154,8 @@ class ProtocolFaultsTest {
         try (Connection nats = connect()) {
             StreamContext stream = nats.getStreamContext(STREAM);
             long count = stream.getStreamInfo().getStreamState().getMsgCount();
-            try (IterableConsumer messages = stream.createOrderedConsumer(new OrderedConsumerConfiguration()).iterate()) {
+            try (IterableConsumer messages = stream.createOrderedConsumer(new OrderedConsumerConfiguration())
+                    .iterate()) {
                 while (stored.size() < count) {
                     stored.add(new String(messages.nextMessage(TIMEOUT).getData(), StandardCharsets.UTF_8));
                 }
@@ -155,14 +166,18 @@ class ProtocolFaultsTest {
 
     private int leader() throws Exception {
         try (Connection nats = connect()) {
-            String name = nats.jetStreamManagement().getStreamInfo(STREAM).getClusterInfo().getLeader();
+            String name = nats.jetStreamManagement()
+                    .getStreamInfo(STREAM)
+                    .getClusterInfo()
+                    .getLeader();
             return Integer.parseInt(name.replaceAll("\\D", ""));
         }
     }
 
     private Connection connect() throws Exception {
         return Nats.connect(Options.builder()
-                .server("nats://127.0.0.1:" + cluster.configs().getFirst().ports().client())
+                .server("nats://127.0.0.1:"
+                        + cluster.configs().getFirst().ports().client())
                 .userInfo(ProtocolCluster.ROOT, ProtocolCluster.PASSWORD)
                 .connectionTimeout(TIMEOUT)
                 .errorListener(new ErrorListener() {})

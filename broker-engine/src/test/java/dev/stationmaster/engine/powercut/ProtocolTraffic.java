@@ -58,7 +58,8 @@ final class ProtocolTraffic implements AutoCloseable {
     private void publish(StationTestClient client) throws Exception {
         while (isPublishing) {
             String text = protocol + " " + lastNumber.incrementAndGet();
-            if (client.publish(station, text.getBytes(StandardCharsets.UTF_8)) != StationTestClient.Outcome.ACKNOWLEDGED) {
+            if (client.publish(station, text.getBytes(StandardCharsets.UTF_8))
+                    != StationTestClient.Outcome.ACKNOWLEDGED) {
                 return;
             }
             acknowledged.add(text);

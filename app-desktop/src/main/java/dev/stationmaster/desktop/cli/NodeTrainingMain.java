@@ -1,9 +1,8 @@
-package dev.stationmaster.desktop.boot;
+package dev.stationmaster.desktop.cli;
 
-import dev.stationmaster.desktop.cli.CommandLineMain;
 import dev.stationmaster.engine.boot.NodeMain;
 
-/// The JVM that writes `node.aot`: a cluster node, which [NodeRehearsal] loads, and an idle bare broker. Bare brokers
+/// The JVM that writes `node.aot`: a cluster node, which `NodeRehearsal` loads, and an idle bare broker. Bare brokers
 /// use the same cache, so it needs the classes of their start too.
 public final class NodeTrainingMain {
     private NodeTrainingMain() {}
