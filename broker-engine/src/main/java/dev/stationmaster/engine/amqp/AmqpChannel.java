@@ -40,12 +40,16 @@ final class AmqpChannel {
         this.number = number;
         ProtocolContext context = scope.services().context();
         this.content =
-                new ContentAssembler(context.reassembly(), context.stations().payloadBytesMax());
+                new ContentAssembler(context.reassembly(), context.stations().payloadBytesMax(), () -> scope.client().executor().execute(this::onEvicted));
         this.confirms = new Confirms(scope, this);
         this.replies = new DirectReplies(scope, this, unacked);
         this.publisher = new ChannelPublisher(scope, this, confirms, replies);
         this.consumers = new ChannelConsumers(scope, this, unacked);
         this.topology = new TopologyRequests(scope, this, replies);
+    }
+
+    private void onEvicted() {
+        content.checkEviction().ifPresent(failure -> connection.fail(failure, 0));
     }
 
     int number() {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import java.util.Optional;
 import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.engine.stationclient.MessageHeaders;
 import io.netty.buffer.ByteBuf;
@@ -16,6 +17,7 @@ final class ContentAssembler {
     private static final byte[] EMPTY = new byte[0];
 
     private final ReassemblyBudget budget;
+    private final ReassemblyBudget.Reservation reservation;
     private final int messageBytesMax;
     private boolean isActive;
     private String exchange = "";
@@ -33,7 +35,9 @@ final class ContentAssembler {
 
     record Content(Envelope envelope, byte[] body, boolean isMandatory) {}
 
-    ContentAssembler(ReassemblyBudget budget, int messageBytesMax) {
+    /// @param onEvicted runs on any thread; call [#checkEviction] afterwards
+    ContentAssembler(ReassemblyBudget budget, int messageBytesMax, Runnable onEvicted) {
+        this.reservation = budget.newReservation(onEvicted);
         this.budget = budget;
         this.messageBytesMax = messageBytesMax;
     }
@@ -117,13 +121,24 @@ final class ContentAssembler {
     }
 
     private void reserve(long totalBytes) {
-        if (totalBytes > reservedBytes && !budget.tryReserve(totalBytes - reservedBytes)) {
+        if (totalBytes > reservedBytes && !reservation.tryGrow(totalBytes - reservedBytes)) {
             throw AmqpException.limit(
                     ReplyCode.CONTENT_TOO_LARGE,
                     "the node's limit of " + budget.bytesMax()
                             + " bytes for partly received messages is reached; try again later");
         }
         reservedBytes = totalBytes;
+    }
+
+    /// Drops the message if the budget has evicted it.
+    Optional<AmqpException> checkEviction() {
+        if (!reservation.isEvicted()) {
+            return Optional.empty();
+        }
+        reset();
+        return Optional.of(AmqpException.limit(
+                ReplyCode.RESOURCE_ERROR,
+                "a slow message was dropped at the node's limit of " + budget.bytesMax() + " bytes for those"));
     }
 
     /// Call only while the socket is being read.
@@ -136,9 +151,7 @@ final class ContentAssembler {
     }
 
     void reset() {
-        if (reservedBytes > 0) {
-            budget.release(reservedBytes);
-        }
+        reservation.release();
         isActive = false;
         properties = null;
         body = EMPTY;

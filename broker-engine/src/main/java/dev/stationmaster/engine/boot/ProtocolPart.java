@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.amqp.AmqpServer;
 import dev.stationmaster.engine.contract.StationsReply;
@@ -50,7 +51,7 @@ final class ProtocolPart implements AutoCloseable {
     ProtocolPart(NodeConfig config, NodeParts parts) {
         this.config = config;
         this.parts = parts;
-        this.reassembly = new ReassemblyBudget(Math.max(REASSEMBLY_BYTES, 2L * config.maxPayload()));
+        this.reassembly = new ReassemblyBudget(Math.max(REASSEMBLY_BYTES, 2L * config.maxPayload()), Ticker.system());
     }
 
     /// Not called on a bare broker, which has no stations.

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.grpc;
 
+import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.engine.net.LoginDeadline;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.session.ClosedReason;
@@ -12,9 +13,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Sees what grpc-java does with a call out of its handler's sight: it charges a request to the node's reassembly
-/// budget
-/// from its first bytes until it is processed, and counts the call's refusal. Confined to the connection's event loop.
+/// Sees what grpc-java does with a call out of its handler's sight. It charges a request to the reassembly budget from
+/// its first bytes until it is processed, and counts the call's refusal. Confined to the connection's event loop.
 final class CallTracer extends ServerStreamTracer {
     /// Not charged, so that settlements and small messages pass when the budget is used up.
     static final int FREE_BYTES = 16 * 1024;
@@ -33,6 +33,7 @@ final class CallTracer extends ServerStreamTracer {
     private @Nullable StationCall<?> call;
 
     private @Nullable Future<?> deadline;
+    private ReassemblyBudget.@Nullable Reservation reservation;
     private long receivedBytes;
     private long reservedBytes;
 
@@ -74,7 +75,10 @@ final class CallTracer extends ServerStreamTracer {
     }
 
     private void charge(long bytes, StationCall<?> receiver, GrpcConnection open) {
-        if (!context.reassembly().tryReserve(bytes)) {
+        if (reservation == null) {
+            reservation = context.reassembly().newReservation(() -> open.eventLoop().execute(() -> onEvicted(open)));
+        }
+        if (!reservation.tryGrow(bytes)) {
             receiver.end(Status.RESOURCE_EXHAUSTED.withDescription("this node holds its limit of "
                     + context.reassembly().bytesMax() + " bytes of unprocessed requests; retry later"));
             return;
@@ -89,8 +93,18 @@ final class CallTracer extends ServerStreamTracer {
         }
     }
 
+    /// Ending the call would not free the bytes of a client that does not read.
+    private void onEvicted(GrpcConnection open) {
+        if (reservation != null && reservation.isEvicted() && deadline != null) {
+            open.abort(ClosedReason.STALE_CONNECTION, Refusal.LIMIT);
+        }
+    }
+
     @Override
     public void inboundMessageRead(int number, long wireBytes, long uncompressedBytes) {
+        if (reservation != null) {
+            reservation.markComplete();
+        }
         cancelDeadline();
         if (call == null) {
             receivedBytes = 0;
@@ -99,8 +113,8 @@ final class CallTracer extends ServerStreamTracer {
 
     /// The call no longer holds the request.
     void release() {
-        if (reservedBytes > 0) {
-            context.reassembly().release(reservedBytes);
+        if (reservation != null) {
+            reservation.release();
         }
         reservedBytes = 0;
         receivedBytes = 0;

@@ -27,7 +27,7 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
     private final Observer observer;
     private @Nullable ByteBuf partial;
     private @Nullable Future<?> deadline;
-    private long reservedBytes;
+    private ReassemblyBudget.@Nullable Reservation reservation;
     private long bytesBeforeLogin;
     private boolean isLoggedIn;
     private boolean isStopped;
@@ -132,14 +132,25 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
     }
 
     private void reserve(ChannelHandlerContext context, int count, int size) {
-        if (!budget.tryReserve(count)) {
+        if (reservation == null) {
+            reservation = budget.newReservation(() -> context.executor().execute(this::onEvicted));
+        }
+        if (!reservation.tryGrow(count)) {
             throw new MqttException(
                     ReasonCode.QUOTA_EXCEEDED,
                     "partly received packets exceed the node's limit of " + budget.bytesMax() + " bytes");
         }
-        reservedBytes += count;
         if (deadline == null) {
             deadline = context.executor().schedule(() -> onDeadline(size), REASSEMBLY_SECONDS_MAX, TimeUnit.SECONDS);
+        }
+    }
+
+    private void onEvicted() {
+        if (reservation != null && reservation.isEvicted()) {
+            stop();
+            observer.onFramingError(new MqttException(
+                    ReasonCode.QUOTA_EXCEEDED,
+                    "a slow packet was dropped at the node's limit of " + budget.bytesMax() + " bytes for those"));
         }
     }
 
@@ -153,8 +164,9 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
     private @Nullable ByteBuf takePartial() {
         ByteBuf taken = partial;
         partial = null;
-        budget.release(reservedBytes);
-        reservedBytes = 0;
+        if (reservation != null) {
+            reservation.release();
+        }
         if (deadline != null) {
             deadline.cancel(false);
             deadline = null;

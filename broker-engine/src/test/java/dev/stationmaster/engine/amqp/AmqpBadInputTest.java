@@ -187,8 +187,7 @@ class AmqpBadInputTest {
 
     @Test
     void aMessageBeyondTheNodesBudgetClosesOnlyItsChannel() throws Exception {
-        ReassemblyBudget budget = cluster.reassembly(1);
-        assertThat(budget.tryReserve(budget.bytesMax())).isTrue();
+        ReassemblyBudget.Reservation all = cluster.fillReassembly(1);
         try (FrameClient client = FrameClient.open(port, 0)) {
             client.send(
                     publish(1, "target"),
@@ -202,7 +201,19 @@ class AmqpBadInputTest {
                     method(1, new AMQP.Channel.Open.Builder().build()));
             assertThat(client.read().methodId()).isEqualTo(FrameClient.CHANNEL_OPEN_OK);
         } finally {
-            budget.release(budget.bytesMax());
+            all.release();
+        }
+    }
+
+    @Test
+    void aSlowMessageGivesWayToAnotherClientWhenTheBudgetIsFull() throws Exception {
+        try (FrameClient slow = FrameClient.open(port, 0)) {
+            slow.send(publish(1, "target"), header(1, 900_000, NO_PROPERTIES), frame(3, 1, new byte[100_000]));
+            await().atMost(TIMEOUT).until(() -> cluster.reassembly(1).usedBytes() > 0);
+
+            cluster.evictSlowMessages(1);
+
+            assertThat(slow.nextClose()).startsWith("506").contains("slow message");
         }
     }
 

@@ -150,6 +150,23 @@ public final class ProtocolCluster implements AutoCloseable {
         return nodes.get(node).protocols().reassembly();
     }
 
+    /// Takes the node's whole reassembly budget, as a complete message would, until it is released.
+    public ReassemblyBudget.Reservation fillReassembly(int node) {
+        ReassemblyBudget budget = reassembly(node);
+        await().atMost(TIMEOUT).until(() -> budget.usedBytes() == 0);
+        ReassemblyBudget.Reservation all = budget.newReservation(() -> {});
+        assertThat(all.tryGrow(budget.bytesMax())).isTrue();
+        all.markComplete();
+        return all;
+    }
+
+    /// Asks for the whole reassembly budget until the messages that hold some of it have given way.
+    public void evictSlowMessages(int node) {
+        ReassemblyBudget.Reservation all = reassembly(node).newReservation(() -> {});
+        await().atMost(TIMEOUT).pollInSameThread().until(() -> all.tryGrow(reassembly(node).bytesMax()));
+        all.release();
+    }
+
     public MetadataStores stores() {
         return stores;
     }

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.grpc;
 
+import dev.stationmaster.engine.net.ReassemblyBudget;
 import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
 import static dev.stationmaster.engine.grpc.GrpcNode.await;
 import static dev.stationmaster.engine.grpc.Http2Socket.headers;
@@ -204,16 +205,21 @@ class GrpcLimitsTest {
     }
 
     @Test
-    void anUnfinishedRequestIsChargedToTheBudgetUntilItsConnectionCloses() throws Exception {
-        open().write(preface(), headersOfRoot(1, STREAM), Http2Socket.message(1, 1_000_000, new byte[200_000]));
+    void anUnfinishedRequestIsChargedToTheBudgetAndGivesWayWhenThatIsFull() throws Exception {
+        Http2Socket socket = open();
+        socket.write(preface(), headersOfRoot(1, STREAM), Http2Socket.message(1, 1_000_000, new byte[200_000]));
 
         await().until(() -> node.budget().usedBytes() == 200_000 - CallTracer.FREE_BYTES);
+
+        node.cluster().evictSlowMessages(1);
+
+        awaitClose(socket, "Stale Connection");
     }
 
     @Test
     void withoutBudgetLargeRequestsAreRefusedAndSmallOnesPass() {
         long all = node.budget().bytesMax();
-        assertThat(node.budget().tryReserve(all)).isTrue();
+        ReassemblyBudget.Reservation held = node.cluster().fillReassembly(1);
         try {
             Status status = root.startPublish(batch("s", zeros(100_000))).status();
 
@@ -221,7 +227,7 @@ class GrpcLimitsTest {
             assertThat(status.getDescription()).contains(all + " bytes");
             assertThat(root.publish("s", "small").getFirst().hasStored()).isTrue();
         } finally {
-            node.budget().release(all);
+            held.release();
         }
     }
 

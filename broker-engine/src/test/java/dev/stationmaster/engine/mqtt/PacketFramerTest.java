@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.mqtt;
 
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.net.ReassemblyBudget;
@@ -15,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class PacketFramerTest implements PacketFramer.Observer {
-    private final ReassemblyBudget budget = new ReassemblyBudget(10_000);
+    private final AtomicLong nanos = new AtomicLong();
+    private final ReassemblyBudget budget = new ReassemblyBudget(10_000, nanos::get);
     private final List<Integer> sizes = new ArrayList<>();
     private final List<ReasonCode> errors = new ArrayList<>();
 
@@ -71,6 +73,25 @@ class PacketFramerTest implements PacketFramer.Observer {
         assertThat(errors).containsExactly(ReasonCode.QUOTA_EXCEEDED);
 
         first.close();
+        assertThat(budget.usedBytes()).isZero();
+    }
+
+    @Test
+    void theLargestSlowPacketGivesWayToAnotherClient() {
+        EmbeddedChannel small = loggedIn();
+        EmbeddedChannel large = loggedIn();
+        small.writeInbound(Unpooled.wrappedBuffer(packet(15_000), 0, 1_000));
+        large.writeInbound(Unpooled.wrappedBuffer(packet(15_000), 0, 8_900));
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
+
+        loggedIn().writeInbound(Unpooled.wrappedBuffer(packet(8_000), 0, 5_000), Unpooled.wrappedBuffer(packet(8_000)).skipBytes(5_000));
+        small.runPendingTasks();
+        assertThat(sizes).hasSize(1);
+        assertThat(errors).isEmpty();
+
+        large.runPendingTasks();
+        assertThat(errors).containsExactly(ReasonCode.QUOTA_EXCEEDED);
+        small.close();
         assertThat(budget.usedBytes()).isZero();
     }
 
