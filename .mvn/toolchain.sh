@@ -109,7 +109,7 @@ rehearse_node() {
   "$@" dev.stationmaster.desktop.boot.Launcher node stop 1 --data "$stage/data" >"$stage/load" 2>&1 || return 1
   : >"$stage/hold"
   hold | "$@" -XX:TieredStopAtLevel=3 -XX:AOTCacheOutput="$stage/node.aot" \
-    dev.stationmaster.desktop.cli.NodeTrainingMain "$stage/data/run/node-1.json" "$stage/data/bare" \
+    dev.stationmaster.desktop.boot.NodeTrainingMain "$stage/data/run/node-1.json" "$stage/data/bare" \
     >"$stage/node" 2>"$stage/node.log" &
   node=$!
   if await_ready "$stage/node" $node; then

@@ -70,6 +70,8 @@ class DesktopArchitectureTest {
                 .that()
                 .resideInAnyPackage(
                         ROOT + ".feature..", ROOT + ".shell..", ROOT + ".control..", ROOT + ".link..", ROOT + ".boot..")
+                .and()
+                .doNotHaveSimpleName("NodeTrainingMain") // is a node itself, during the build
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                                 "dev.stationmaster.engine.(*)..",

@@ -40,8 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ScalerTest implements Scaler.NodeControl {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private volatile List<StationsReply.Station> streams = List.of();
-
     @TempDir
     Path folder;
 
@@ -93,16 +91,13 @@ class ScalerTest implements Scaler.NodeControl {
     }
 
     @Test
-    void newNodesServeTheProtocolsAndHoldTheInternalStreams() {
-        streams =
-                List.of(station("stream:$SM_mqtt_sessions", 1), station("stream:$SM_other", 3), station("stream:A", 1));
+    void newNodesServeTheProtocols() {
         start(1);
         scaler.scale(new ScaleChange(3, false, false, false));
         finish();
 
         assertThat(nodes.plan().protocolAddresses(3).served()).containsExactly(ClientProtocol.MQTT);
         assertThat(nodes.plan().ports().of(PortKey.MQTT, 1)).isEqualTo(1883);
-        assertThat(raised).containsExactly("stream:$SM_mqtt_sessions");
     }
 
     @Test
@@ -207,11 +202,7 @@ class ScalerTest implements Scaler.NodeControl {
         Object reply = switch (subject) {
             case ScaleRequest.SUBJECT -> respond(Json.mapper().readValue(body, ScaleRequest.class));
             case StationsRequest.SUBJECT ->
-                new StationsReply(
-                        body.contains(StationsReply.INTERNAL_STREAM)
-                                ? streams
-                                : List.of(station("orders", 1), station("billing", 3)),
-                        null);
+                new StationsReply(List.of(station("orders", 1), station("billing", 3)), null);
             case ReplicasRequest.SUBJECT -> {
                 raised.add(Json.mapper().readValue(body, ReplicasRequest.class).name());
                 yield new MovesReply(List.of(), "", "");

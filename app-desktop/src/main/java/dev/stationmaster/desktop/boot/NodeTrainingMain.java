@@ -1,5 +1,6 @@
-package dev.stationmaster.desktop.cli;
+package dev.stationmaster.desktop.boot;
 
+import dev.stationmaster.desktop.cli.CommandLineMain;
 import dev.stationmaster.engine.boot.NodeMain;
 
 /// The JVM that writes `node.aot`: a cluster node, which `NodeRehearsal` loads, and an idle bare broker. Bare brokers
