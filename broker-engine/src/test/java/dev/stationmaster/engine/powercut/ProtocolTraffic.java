@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -45,7 +46,7 @@ final class ProtocolTraffic implements AutoCloseable {
     }
 
     private void reconnect(BooleanSupplier isRunning, Session session) {
-        for (int attempt = protocol.ordinal(); isRunning.getAsBoolean(); attempt++) {
+        for (int attempt = ThreadLocalRandom.current().nextInt(nodes.size()); isRunning.getAsBoolean(); attempt++) {
             try (StationTestClient client = protocol.connect(nodes.get(attempt % nodes.size()), ProtocolCluster.ROOT)) {
                 session.run(client);
             } catch (Exception | AssertionError _) {
