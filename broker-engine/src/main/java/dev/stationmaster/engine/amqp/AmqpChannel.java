@@ -39,8 +39,10 @@ final class AmqpChannel {
         this.connection = connection;
         this.number = number;
         ProtocolContext context = scope.services().context();
-        this.content =
-                new ContentAssembler(context.reassembly(), context.stations().payloadBytesMax(), () -> scope.client().executor().execute(this::onEvicted));
+        this.content = new ContentAssembler(
+                context.reassembly(),
+                context.stations().payloadBytesMax(),
+                () -> scope.client().executor().execute(this::onEvicted));
         this.confirms = new Confirms(scope, this);
         this.replies = new DirectReplies(scope, this, unacked);
         this.publisher = new ChannelPublisher(scope, this, confirms, replies);

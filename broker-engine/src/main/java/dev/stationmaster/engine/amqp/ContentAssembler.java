@@ -1,10 +1,10 @@
 package dev.stationmaster.engine.amqp;
 
-import java.util.Optional;
 import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.engine.stationclient.MessageHeaders;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the frames of the message that a channel is publishing. What it keeps between frames counts against the

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.boot;
 
-import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.amqp.AmqpServer;
 import dev.stationmaster.engine.contract.StationsReply;
@@ -16,6 +15,7 @@ import dev.stationmaster.engine.session.ProtocolMeters;
 import dev.stationmaster.engine.session.SessionServices;
 import dev.stationmaster.engine.stationclient.StationBackend;
 import dev.stationmaster.engine.stationclient.StationServices;
+import dev.stationmaster.engine.time.Ticker;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.stationmaster.engine.grpc;
 
-import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.engine.net.LoginDeadline;
+import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.session.ClosedReason;
 import dev.stationmaster.engine.session.ProtocolMeters.Refusal;
@@ -76,7 +76,8 @@ final class CallTracer extends ServerStreamTracer {
 
     private void charge(long bytes, StationCall<?> receiver, GrpcConnection open) {
         if (reservation == null) {
-            reservation = context.reassembly().newReservation(() -> open.eventLoop().execute(() -> onEvicted(open)));
+            reservation =
+                    context.reassembly().newReservation(() -> open.eventLoop().execute(() -> onEvicted(open)));
         }
         if (!reservation.tryGrow(bytes)) {
             receiver.end(Status.RESOURCE_EXHAUSTED.withDescription("this node holds its limit of "

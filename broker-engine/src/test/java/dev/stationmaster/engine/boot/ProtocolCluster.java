@@ -163,7 +163,9 @@ public final class ProtocolCluster implements AutoCloseable {
     /// Asks for the whole reassembly budget until the messages that hold some of it have given way.
     public void evictSlowMessages(int node) {
         ReassemblyBudget.Reservation all = reassembly(node).newReservation(() -> {});
-        await().atMost(TIMEOUT).pollInSameThread().until(() -> all.tryGrow(reassembly(node).bytesMax()));
+        await().atMost(TIMEOUT)
+                .pollInSameThread()
+                .until(() -> all.tryGrow(reassembly(node).bytesMax()));
         all.release();
     }
 

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.grpc;
 
-import dev.stationmaster.engine.net.ReassemblyBudget;
 import static dev.stationmaster.engine.boot.ProtocolCluster.ROOT;
 import static dev.stationmaster.engine.grpc.GrpcNode.await;
 import static dev.stationmaster.engine.grpc.Http2Socket.headers;
@@ -21,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.grpc.v1.ConsumeRequest;
 import dev.stationmaster.grpc.v1.ConsumeResponse;
 import dev.stationmaster.grpc.v1.Delivery;

@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.mqtt;
 
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.net.ReassemblyBudget;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class PacketFramerTest implements PacketFramer.Observer {
@@ -84,7 +84,10 @@ class PacketFramerTest implements PacketFramer.Observer {
         large.writeInbound(Unpooled.wrappedBuffer(packet(15_000), 0, 8_900));
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
 
-        loggedIn().writeInbound(Unpooled.wrappedBuffer(packet(8_000), 0, 5_000), Unpooled.wrappedBuffer(packet(8_000)).skipBytes(5_000));
+        loggedIn()
+                .writeInbound(
+                        Unpooled.wrappedBuffer(packet(8_000), 0, 5_000),
+                        Unpooled.wrappedBuffer(packet(8_000)).skipBytes(5_000));
         small.runPendingTasks();
         assertThat(sizes).hasSize(1);
         assertThat(errors).isEmpty();
