@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.session.ProtocolConnection;
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.StationClient;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -42,7 +43,7 @@ record ConnectionScope(
 
     /// Runs a declaration, and completes on the event loop.
     <T> CompletableFuture<T> call(Supplier<T> operation) {
-        return Blocking.call(operation, client.executor());
+        return client.onExecutor(BlockingCalls.supply(operation));
     }
 
     CompletableFuture<Void> run(Runnable operation) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.StationClient;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +61,7 @@ final class ExchangeDeclarations {
                 return;
             }
         }
-        throw Blocking.unavailable("exchange '" + name + "' keeps being changed by other clients");
+        throw BlockingCalls.unavailable("exchange '" + name + "' keeps being changed by other clients");
     }
 
     private static Map<String, Object> settingsOf(Exchange exchange) {

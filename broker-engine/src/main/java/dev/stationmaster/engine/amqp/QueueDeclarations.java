@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import com.rabbitmq.client.AMQP;
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.GroupInfo;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
@@ -138,9 +139,11 @@ final class QueueDeclarations {
         rights.requireEither(Rights.STATION, services.router().addressOf(name).station());
         Queue queue = existing(name);
         if (requireRightToClear(queue)) {
-            return Blocking.await(client.admin().purgeStation(queue.station()));
+            return BlockingCalls.await(client.admin().purgeStation(queue.station()));
         }
-        return describe(queue).isEmpty() ? 0 : Blocking.await(client.admin().skipToEnd(queue.station(), queue.group()));
+        return describe(queue).isEmpty()
+                ? 0
+                : BlockingCalls.await(client.admin().skipToEnd(queue.station(), queue.group()));
     }
 
     /// Like RabbitMQ, succeeds if the queue does not exist.
@@ -256,10 +259,10 @@ final class QueueDeclarations {
     }
 
     private Optional<GroupInfo> describe(Queue queue) {
-        return Blocking.await(client.admin().describeGroup(queue.station(), queue.group()));
+        return BlockingCalls.await(client.admin().describeGroup(queue.station(), queue.group()));
     }
 
     private static StationException contended(String name) {
-        return Blocking.unavailable("queue '" + name + "' keeps being changed by other clients");
+        return BlockingCalls.unavailable("queue '" + name + "' keeps being changed by other clients");
     }
 }

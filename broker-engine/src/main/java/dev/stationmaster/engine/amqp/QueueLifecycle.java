@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
@@ -37,7 +38,7 @@ final class QueueLifecycle {
     /// The declared queue of that name. Waits while it is being created or deleted, or its station is missing: either
     /// this node has not heard of the station yet, or the sweep is about to remove the queue.
     Optional<Queue> awaitStable(String name) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Blocking.TIMEOUT_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(BlockingCalls.TIMEOUT_SECONDS);
         while (true) {
             Optional<Queue> queue = topology.queue(name);
             if (queue.isEmpty()
@@ -46,16 +47,16 @@ final class QueueLifecycle {
                 return queue;
             }
             if (System.nanoTime() - deadline > 0) {
-                throw Blocking.unavailable("queue '" + name + "' is still being created or deleted");
+                throw BlockingCalls.unavailable("queue '" + name + "' is still being created or deleted");
             }
-            Blocking.sleep(POLL_INTERVAL);
+            BlockingCalls.backOff(POLL_INTERVAL);
         }
     }
 
     /// @return empty if another client was faster
     Optional<Queue> tryCreate(String name, QueueAddress address, QueueSettings settings, StationClient client) {
         if (address.station().equals(TopicAddress.DEFAULT_STATION)) {
-            Blocking.await(client.admin().declareTopicStation());
+            BlockingCalls.await(client.admin().declareTopicStation());
         }
         Queue.Declarer declarer =
                 new Queue.Declarer(client.identity().user(), client.identity().connectionId(), process);
@@ -68,7 +69,7 @@ final class QueueLifecycle {
         long stationId = Queue.NOT_OWNED;
         try {
             if (claimed.stationId() == Queue.BEING_CREATED
-                    && Blocking.await(client.admin()
+                    && BlockingCalls.await(client.admin()
                             .declareStation(
                                     claimed.station(), claimed.settings().stationSpec()))) {
                 stationId = client.station(claimed.station()).map(Station::id).orElse(Queue.NOT_OWNED);
@@ -93,7 +94,7 @@ final class QueueLifecycle {
     /// A producer without the right to read also creates the group of its own queue.
     void declareGroup(Queue queue, StationClient client) {
         StationClient creator = client.mayRead(queue.station()) ? client : node;
-        Blocking.await(
+        BlockingCalls.await(
                 creator.admin().declareGroup(queue.station(), queue.settings().groupSpec(queue.group())));
     }
 
@@ -119,10 +120,10 @@ final class QueueLifecycle {
         }
         store.delete(store.bindingsWhere(binding -> binding.leadsToQueue(queue.name())));
         if (client.station(queue.station()).filter(queue::owns).isPresent()) {
-            Blocking.await(client.admin().deleteStation(queue.station()));
+            BlockingCalls.await(client.admin().deleteStation(queue.station()));
             awaitGone(queue);
         } else if (queue.stationId() == Queue.NOT_OWNED) {
-            Blocking.await(client.admin().deleteGroup(queue.station(), queue.group()));
+            BlockingCalls.await(client.admin().deleteGroup(queue.station(), queue.group()));
         }
         if (queue.isDeclared()) {
             store.delete(marked.get());
@@ -132,9 +133,9 @@ final class QueueLifecycle {
 
     /// Otherwise the next declaration would take the deleted station for an existing one.
     private void awaitGone(Queue queue) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Blocking.TIMEOUT_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(BlockingCalls.TIMEOUT_SECONDS);
         while (node.station(queue.station()).filter(queue::owns).isPresent() && System.nanoTime() - deadline < 0) {
-            Blocking.sleep(POLL_INTERVAL);
+            BlockingCalls.backOff(POLL_INTERVAL);
         }
     }
 
@@ -145,7 +146,7 @@ final class QueueLifecycle {
         try {
             Optional<Queue> queue = topology.queue(name).filter(condition);
             while (queue.isPresent() && !tryDelete(queue.get(), node)) {
-                Blocking.sleep(POLL_INTERVAL);
+                BlockingCalls.backOff(POLL_INTERVAL);
                 queue = topology.queue(name).filter(condition);
             }
             return true;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.NodeLiveness;
 import dev.stationmaster.engine.stationclient.StationException;
 import java.time.Duration;
@@ -21,7 +22,7 @@ final class Sweeper {
     /// As long as a node may be unreachable, whose consumers are not counted meanwhile.
     private static final Duration UNREACHABLE = Duration.ofSeconds(5);
 
-    private static final Duration STUCK = Duration.ofSeconds(2 * Blocking.TIMEOUT_SECONDS);
+    private static final Duration STUCK = Duration.ofSeconds(2 * BlockingCalls.TIMEOUT_SECONDS);
 
     private final AmqpServices services;
     private final NodeLiveness liveness;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationException;
 import java.util.List;
@@ -51,8 +52,8 @@ final class TopologyStore {
             if (e.kind() != StationException.Kind.CONFLICT) {
                 throw e;
             }
-            Blocking.await(table.get(key))
-                    .ifPresent(winner -> Blocking.await(table.view().reached(winner.revision())));
+            BlockingCalls.await(table.get(key))
+                    .ifPresent(winner -> BlockingCalls.await(table.view().reached(winner.revision())));
             return Optional.empty();
         }
     }
@@ -100,8 +101,8 @@ final class TopologyStore {
     }
 
     private long awaitEverywhere(CompletableFuture<Long> write) {
-        long revision = Blocking.await(write);
-        Blocking.await(table.view().reachedEverywhere(revision));
+        long revision = BlockingCalls.await(write);
+        BlockingCalls.await(table.view().reachedEverywhere(revision));
         return revision;
     }
 }

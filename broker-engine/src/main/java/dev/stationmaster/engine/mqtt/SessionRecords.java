@@ -1,16 +1,18 @@
 package dev.stationmaster.engine.mqtt;
 
-import static dev.stationmaster.engine.mqtt.BlockingCalls.await;
+import static dev.stationmaster.engine.stationclient.BlockingCalls.await;
 
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.mqtt.SessionRecord.Presence;
 import dev.stationmaster.engine.mqtt.SessionRecord.State;
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationAdministration;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.StoredRecord;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +31,8 @@ final class SessionRecords {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionRecords.class);
     private static final int OPEN_ATTEMPTS = 30;
-    private static final long OPEN_BACKOFF_MILLIS = 100;
-    private static final long RELEASE_BACKOFF_MILLIS = 1000;
+    private static final Duration OPEN_BACKOFF = Duration.ofMillis(100);
+    private static final Duration RELEASE_BACKOFF = Duration.ofMillis(1000);
 
     private final StationServices stations;
     private final RecordTable table;
@@ -69,7 +71,7 @@ final class SessionRecords {
                     if (e.kind() != Kind.CONFLICT || attempt == OPEN_ATTEMPTS) {
                         throw e;
                     }
-                    BlockingCalls.backOff(OPEN_BACKOFF_MILLIS);
+                    BlockingCalls.backOff(OPEN_BACKOFF);
                 }
             }
         });
@@ -174,7 +176,7 @@ final class SessionRecords {
                         return;
                     }
                     LOG.debug("Failed to record the end of {}; will retry: {}", name, e.getMessage());
-                    BlockingCalls.backOff(RELEASE_BACKOFF_MILLIS);
+                    BlockingCalls.backOff(RELEASE_BACKOFF);
                 }
             }
         });

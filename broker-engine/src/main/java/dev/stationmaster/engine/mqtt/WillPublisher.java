@@ -1,6 +1,6 @@
 package dev.stationmaster.engine.mqtt;
 
-import static dev.stationmaster.engine.mqtt.BlockingCalls.await;
+import static dev.stationmaster.engine.stationclient.BlockingCalls.await;
 
 import dev.stationmaster.engine.stationclient.PublishResult;
 import dev.stationmaster.engine.stationclient.StationClient;

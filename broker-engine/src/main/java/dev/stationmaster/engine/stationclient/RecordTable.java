@@ -231,7 +231,7 @@ public final class RecordTable {
     /// This node's copy of the whole table, which the first call starts to load. Only for small tables.
     public synchronized RecordView view() {
         if (view == null) {
-            view = new RecordView(services, backend, this, streamName);
+            view = new RecordView(services, this, streamName);
             view.start();
         }
         return view;

@@ -2,11 +2,9 @@ package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.jsapi.ReadPage;
 import dev.stationmaster.engine.jsapi.ReadRequest;
-import dev.stationmaster.engine.message.HeaderBlock;
-import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.StreamRef;
-import dev.stationmaster.engine.router.Subscription;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -30,13 +28,12 @@ public final class RecordView {
     private static final Logger LOG = LoggerFactory.getLogger(RecordView.class);
     private static final long WAIT_MILLIS = 2000;
     private static final long ABSENT_POLL_MILLIS = 250;
-    private static final long PEER_TIMEOUT_MILLIS = 2000;
+    private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
     private static final long CATCH_UP_TIMEOUT_SECONDS = 15;
 
     private final StationServices services;
-    private final StationBackend backend;
     private final RecordTable table;
-    private final String syncPrefix;
+    private final PeerRequests peers;
     private final Map<String, StoredRecord> records = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
 
@@ -57,15 +54,13 @@ public final class RecordView {
         void onChange(String key, Optional<StoredRecord> record);
     }
 
-    RecordView(StationServices services, StationBackend backend, RecordTable table, String streamName) {
+    RecordView(StationServices services, RecordTable table, String streamName) {
         this.services = services;
-        this.backend = backend;
         this.table = table;
-        this.syncPrefix = "_SM.SYNC." + streamName + ".";
+        this.peers = services.servePeers(streamName, this::onSyncRequest);
     }
 
     void start() {
-        backend.router().subscribe(syncPrefix + backend.node(), "", (_, request) -> onSyncRequest(request));
         services.executor().execute(this::read);
         services.scheduler()
                 .scheduleWithFixedDelay(this::read, ABSENT_POLL_MILLIS, ABSENT_POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -109,32 +104,15 @@ public final class RecordView {
 
     /// As [#reached], and also waits up to 2 s for the other reachable nodes that have a view of the table.
     public CompletableFuture<Void> reachedEverywhere(long revision) {
-        List<CompletableFuture<?>> all = new ArrayList<>(List.of(reached(revision)));
-        backend.groups().nodes().forEach(member -> {
-            if (member.node() != backend.node() && backend.router().hasInterest(syncPrefix + member.node())) {
-                all.add(ask(syncPrefix + member.node(), revision));
-            }
-        });
-        return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new));
+        byte[] request = Long.toString(revision).getBytes(StandardCharsets.US_ASCII);
+        return CompletableFuture.allOf(reached(revision), peers.askOthers(request, PEER_TIMEOUT))
+                .thenRunAsync(() -> {}, services.executor());
     }
 
-    private CompletableFuture<Boolean> ask(String subject, long revision) {
-        CompletableFuture<Boolean> response = new CompletableFuture<>();
-        String reply = services.newInbox() + "sync";
-        // The link carries the interest before the request.
-        Subscription inbox = backend.router().subscribe(reply, "", (_, _) -> response.complete(true));
-        byte[] payload = Long.toString(revision).getBytes(StandardCharsets.US_ASCII);
-        backend.router().deliver(subject, new Message(subject, reply, HeaderBlock.NONE, payload));
-        return response.completeOnTimeout(false, PEER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .whenCompleteAsync((_, _) -> backend.router().unsubscribe(inbox), services.executor());
-    }
-
-    private void onSyncRequest(Message request) {
-        String revision = new String(request.payload(), StandardCharsets.US_ASCII);
-        if (revision.matches("\\d{1,18}") && request.hasReply()) {
-            reached(Long.parseLong(revision))
-                    .thenRun(() -> backend.router().deliver(request.reply(), Message.of(request.reply(), new byte[0])));
-        }
+    private CompletableFuture<byte[]> onSyncRequest(byte[] request) {
+        String revision = new String(request, StandardCharsets.US_ASCII);
+        return reached(revision.matches("\\d{1,18}") ? Long.parseLong(revision) : 0)
+                .thenApply(_ -> new byte[0]);
     }
 
     private void read() {
