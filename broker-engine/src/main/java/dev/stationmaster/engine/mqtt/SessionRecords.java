@@ -32,7 +32,7 @@ final class SessionRecords {
     private static final Logger LOG = LoggerFactory.getLogger(SessionRecords.class);
     private static final int OPEN_ATTEMPTS = 30;
     private static final Duration OPEN_BACKOFF = Duration.ofMillis(100);
-    private static final Duration RELEASE_BACKOFF = Duration.ofMillis(1000);
+    private static final Duration RELEASE_BACKOFF = Duration.ofSeconds(1);
 
     private final StationServices stations;
     private final RecordTable table;
