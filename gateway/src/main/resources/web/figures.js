@@ -32,7 +32,7 @@ export function bytes(value) {
     size /= 1000;
     unit++;
   }
-  return `${unit === 0 || size >= 99.5 ? Math.round(size) : short(size, 1)}\u00a0${UNITS[unit]}`;
+  return `${unit === 0 || size >= 99.95 ? Math.round(size) : short(size, 1)}\u00a0${UNITS[unit]}`;
 }
 
 /** `20 ms`, `0.1 s`, `14 s`, `6 min`, `3 h`, `2 d` */

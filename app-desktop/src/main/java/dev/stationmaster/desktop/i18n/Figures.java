@@ -105,7 +105,7 @@ public final class Figures {
             size /= 1000;
             unit++;
         }
-        String number = unit == 0 || size >= 99.5
+        String number = unit == 0 || size >= 99.95
                 ? Long.toString(Math.round(size))
                 : trimmed(String.format(Locale.ROOT, "%.1f", size));
         return number + " " + UNITS[unit];

@@ -47,6 +47,13 @@ class FiguresTest {
     }
 
     @Test
+    void sizesBelowOneHundredKeepTheirDecimal() {
+        assertThat(Figures.bytes(99_500_000L)).isEqualTo("99.5 MB");
+        assertThat(Figures.bytes(99_940_000L)).isEqualTo("99.9 MB");
+        assertThat(Figures.bytes(99_960_000L)).isEqualTo("100 MB");
+    }
+
+    @Test
     void sizesAndSpansTakeTheUnitThatSaysEnough() {
         assertThat(Figures.bytes(412L)).isEqualTo("412 B");
         assertThat(Figures.bytes(118_000_000L)).isEqualTo("118 MB");
