@@ -14,6 +14,8 @@ esac
 case "${1:-} ${2:-}" in
   'node run' | 'gateway run') memory="$memory -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled ${STATIONMASTER_JAVA_OPTIONS:-}" ;;
 esac
+# As in a supervised node: the leak detector records a stack trace for every 128th buffer.
+[ "${1:-}" != broker ] || memory="$memory -Dio.netty.leakDetection.level=disabled"
 # In a locale without letters beyond ASCII, Java would damage what it is told and could not open some folders.
 case $(locale charmap 2>/dev/null) in
   ANSI_X3.4-1968 | US-ASCII | 646) export LC_ALL=C.UTF-8 ;;
