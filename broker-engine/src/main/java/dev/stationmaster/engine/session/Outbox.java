@@ -187,14 +187,25 @@ final class Outbox {
         return false;
     }
 
-    /// Encodes as much of the batch as fits one write.
+    /// Encodes as much of the batch as fits one write, and at least one item. The buffer is sized first, because
+    /// growing it would copy it.
     private int writeSome() {
+        int items = 0;
+        int capacity = 0;
+        for (Outgoing waiting : batch) {
+            int needed = waiting.encodedBytesMax();
+            if (items > 0 && capacity + needed > WRITE_BYTES) {
+                break;
+            }
+            items++;
+            capacity += needed;
+        }
         int counted = 0;
         int messages = 0;
         long bytes = 0;
-        ByteBuf out = channel.alloc().ioBuffer(sizeHint());
-        Outgoing next;
-        while (counted < WRITE_BYTES && (next = batch.poll()) != null) {
+        ByteBuf out = channel.alloc().ioBuffer(capacity);
+        for (int i = 0; i < items; i++) {
+            Outgoing next = batch.remove();
             counted += next.size();
             switch (next) {
                 case Line(byte[] line) -> out.writeBytes(line);
@@ -213,17 +224,6 @@ final class Outbox {
             counters.sent(messages, bytes);
         }
         return counted;
-    }
-
-    private int sizeHint() {
-        long hint = 64;
-        for (Outgoing waiting : batch) {
-            hint += waiting.size() + 64;
-            if (hint >= WRITE_BYTES) {
-                break;
-            }
-        }
-        return (int) Math.min(hint, Integer.MAX_VALUE / 2);
     }
 
     private void release(int counted) {
