@@ -63,15 +63,23 @@ final class PubAck {
     }
 
     private static byte[] stored(String stream, String domain, long sequence, boolean duplicate) {
-        StringBuilder json = new StringBuilder(48 + stream.length());
-        json.append("{\"stream\":\"");
-        escape(json, stream);
-        if (!domain.isEmpty()) {
-            json.append("\", \"domain\":\"");
-            escape(json, domain);
+        String domainField = domain.isEmpty() ? "" : "\", \"domain\":\"" + escaped(domain);
+        String end = duplicate ? ",\"duplicate\": true}" : "}";
+        return ("{\"stream\":\"" + escaped(stream) + domainField + "\", \"seq\":" + sequence + end)
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// Returns the same string if no character needs an escape, which is the usual case.
+    private static String escaped(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == '"' || c == '\\' || c < 0x20) {
+                StringBuilder json = new StringBuilder();
+                escape(json, text);
+                return json.toString();
+            }
         }
-        json.append("\", \"seq\":").append(sequence);
-        return json.append(duplicate ? ",\"duplicate\": true}" : "}").toString().getBytes(StandardCharsets.UTF_8);
+        return text;
     }
 
     private static byte[] refused(String stream, JetStreamError error) {

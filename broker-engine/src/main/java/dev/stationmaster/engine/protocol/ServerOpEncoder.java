@@ -61,8 +61,7 @@ public final class ServerOpEncoder {
         put(' ');
         put(message.subject());
         put(' ');
-        System.arraycopy(sid, 0, line, length, sid.length);
-        length += sid.length;
+        put(sid);
         put(' ');
         if (message.hasReply()) {
             put(message.reply());
@@ -82,20 +81,12 @@ public final class ServerOpEncoder {
     }
 
     private void put(String text) {
-        int count = text.length();
-        byte[] target = line;
-        int at = length;
-        for (int i = 0; i < count; i++) {
-            char c = text.charAt(i);
-            if (c >= 0x80) {
-                byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
-                System.arraycopy(encoded, 0, target, length, encoded.length);
-                length += encoded.length;
-                return;
-            }
-            target[at++] = (byte) c;
-        }
-        length = at;
+        put(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void put(byte[] bytes) {
+        System.arraycopy(bytes, 0, line, length, bytes.length);
+        length += bytes.length;
     }
 
     private void put(int number) {
