@@ -32,10 +32,6 @@ final class Proposer {
     private static final int SMALL_BYTES = 64 * 1024;
 
     private static final int SMALL_UNDER_WAY_MAX = 2;
-    private static final int UNDER_WAY_MAX = 8;
-
-    /// Entries that share a flush, where the log makes one of its own.
-    private static final int ENTRIES_AT_ONCE = 4;
 
     /// Each origin has a window, so only many broken ones come here.
     private static final int QUEUE_MAX = 1024;
@@ -201,10 +197,12 @@ final class Proposer {
             }
             tickWanted = false;
             List<List<Batch>> entries = new ArrayList<>();
+            // Half of the limit, so that the next entries are written while these are applied.
+            int entriesMax = log.entriesInFlightMax() / 2;
             do {
                 entries.add(nextEntry());
                 underWay++;
-            } while (entries.size() < ENTRIES_AT_ONCE && !queue.isEmpty() && mayGo());
+            } while (entries.size() < entriesMax && !queue.isEmpty() && mayGo());
             return entries;
         } finally {
             lock.unlock();
@@ -235,7 +233,7 @@ final class Proposer {
         if (queue.isEmpty()) {
             return tickWanted && underWay == 0;
         }
-        return underWay < (queuedBytes >= SMALL_BYTES ? UNDER_WAY_MAX : SMALL_UNDER_WAY_MAX);
+        return underWay < (queuedBytes >= SMALL_BYTES ? log.entriesInFlightMax() : SMALL_UNDER_WAY_MAX);
     }
 
     private void submit(List<List<Batch>> entries) {

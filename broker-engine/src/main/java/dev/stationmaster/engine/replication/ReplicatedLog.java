@@ -22,6 +22,11 @@ public interface ReplicatedLog {
         entries.forEach(this::propose);
     }
 
+    /// How many large entries may be proposed and not yet applied.
+    default int entriesInFlightMax() {
+        return 8;
+    }
+
     /// Proves that this node still leads: answers true on any thread when it did at some moment after the call.
     void confirmLeadership(Consumer<Boolean> answer);
 

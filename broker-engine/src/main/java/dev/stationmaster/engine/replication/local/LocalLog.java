@@ -73,6 +73,12 @@ final class LocalLog implements ReplicatedLog {
         }
     }
 
+    /// More than for a Raft log, because entries that are proposed together share one fsync.
+    @Override
+    public int entriesInFlightMax() {
+        return 16;
+    }
+
     /// Nobody is told of any of them before all are on disk.
     ///
     /// @return empty when that failed
