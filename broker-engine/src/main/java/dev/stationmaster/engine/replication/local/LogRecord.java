@@ -18,6 +18,7 @@ record LogRecord(long term, long index, long flushed, byte[] header, Payloads pa
 
     /// Of an earlier version, whose slots grew and could have any length.
     static final int MAGIC_OF_GROWING = 0x534D_4C31; // "SML1"
+    private static final byte MAGIC_FIRST_BYTE = 'S';
     private static final int CRC_AT = 36;
     static final int ALIGNMENT = 8;
 
@@ -57,6 +58,21 @@ record LogRecord(long term, long index, long flushed, byte[] header, Payloads pa
         int body = fixed.getInt(fixed.position() + 4);
         int header = fixed.getInt(fixed.position() + 32);
         return body < 0 || body > bodyBytesMax || header < 0 || header > body ? 0 : length(body, 0);
+    }
+
+    /// Advances a heap buffer in steps of [#ALIGNMENT] to the next position at which a record may begin.
+    ///
+    /// @return whether there is one with [#FIXED] bytes left
+    static boolean seekHeader(ByteBuffer in, int bodyBytesMax) {
+        byte[] bytes = in.array();
+        int base = in.arrayOffset();
+        int last = in.limit() - FIXED;
+        for (int at = in.position(); at <= last; at += ALIGNMENT) {
+            if (bytes[base + at] == MAGIC_FIRST_BYTE && lengthAt(in.position(at), bodyBytesMax) != 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Reads a whole record at the buffer's position; null when its checksum is wrong. Moves nothing.

@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// One file of the log. It is used again and again: what a former use left behind has lower indices, so a reader that
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// not touch the file system's journal.
 final class LogSlot {
     static final int BYTES = 16 << 20;
+    static final int SCAN_BYTES = 64 * 1024;
     private static final int GROWTH = 256 * 1024;
     private static final ByteBuffer ZEROS = LogWriter.aligned(GROWTH);
 
@@ -36,6 +40,8 @@ final class LogSlot {
     private volatile long firstIndex = -1;
     private long appendedIndex = -1;
     private volatile long lastIndex = -1;
+
+    private record Located(int offset, LogRecord record) {}
 
     private LogSlot(Path path, FileChannel channel) throws IOException {
         this.path = path;
@@ -148,20 +154,10 @@ final class LogSlot {
     ///
     /// @return whether there is one
     boolean skipTo(long index, int bodyBytesMax) throws IOException {
-        int found = -1;
-        long term = -1;
-        ByteBuffer rest = readAt(position, BYTES - position);
-        for (int at = 0; at + LogRecord.FIXED <= rest.limit(); at += LogRecord.ALIGNMENT) {
-            LogRecord record = recordAt(rest, at, bodyBytesMax);
-            if (record != null && record.index() == index && record.term() > term) {
-                found = at;
-                term = record.term();
-            }
-        }
-        if (found >= 0) {
-            position += found;
-        }
-        return found >= 0;
+        Optional<Located> newest = scanBehind(bodyBytesMax, record -> record.index() == index).stream()
+                .max(Comparator.comparingLong(found -> found.record().term()));
+        newest.ifPresent(found -> position = found.offset());
+        return newest.isPresent();
     }
 
     void flush() throws IOException {
@@ -182,25 +178,37 @@ final class LogSlot {
 
     /// Valid records of a higher index than this, wherever they lie behind the position.
     List<LogRecord> readAllBehind(int bodyBytesMax, long index) throws IOException {
-        List<LogRecord> found = new ArrayList<>();
-        ByteBuffer rest = readAt(position, BYTES - position);
-        for (int at = 0; at + LogRecord.FIXED <= rest.limit(); at += LogRecord.ALIGNMENT) {
-            LogRecord record = recordAt(rest, at, bodyBytesMax);
-            if (record != null && record.index() > index) {
-                found.add(record);
+        return scanBehind(bodyBytesMax, record -> record.index() > index).stream()
+                .map(Located::record)
+                .toList();
+    }
+
+    /// The wanted valid records from the position on, in file order. Every start of a log scans a slot, so this reads
+    /// in chunks: the JDK would keep a direct buffer as large as a single read.
+    private List<Located> scanBehind(int bodyBytesMax, Predicate<LogRecord> wanted) throws IOException {
+        List<Located> found = new ArrayList<>();
+        // Chunks overlap, so that each header is complete in one of them.
+        ByteBuffer chunk = ByteBuffer.allocate(SCAN_BYTES + LogRecord.FIXED - LogRecord.ALIGNMENT);
+        for (int start = position; start < BYTES; start += SCAN_BYTES) {
+            fill(chunk.clear(), start);
+            while (LogRecord.seekHeader(chunk, bodyBytesMax)) {
+                int offset = start + chunk.position();
+                LogRecord record = read(offset, bodyBytesMax);
+                if (record != null && wanted.test(record)) {
+                    found.add(new Located(offset, record));
+                }
+                chunk.position(chunk.position() + LogRecord.ALIGNMENT);
             }
         }
         return found;
     }
 
-    private static @Nullable LogRecord recordAt(ByteBuffer bytes, int at, int bodyBytesMax) {
-        int length = LogRecord.lengthAt(bytes.position(at), bodyBytesMax);
-        return length == 0 || length > bytes.remaining() ? null : LogRecord.read(bytes);
-    }
-
     /// Bytes from an offset; fewer where the file ends.
     ByteBuffer readAt(int offset, int bytes) throws IOException {
-        ByteBuffer into = ByteBuffer.allocate(bytes);
+        return fill(ByteBuffer.allocate(bytes), offset);
+    }
+
+    private ByteBuffer fill(ByteBuffer into, int offset) throws IOException {
         while (into.hasRemaining() && channel.read(into, offset + (long) into.position()) >= 0) {
             // The loop's condition reads.
         }

@@ -101,6 +101,24 @@ class LogFilesTest {
     }
 
     @Test
+    void findsTheRecordAfterACorruptOneAtEveryOffsetAroundAChunkBoundary() throws IOException {
+        int boundary = LogSlot.SCAN_BYTES;
+        for (int length = boundary - 2 * LogRecord.FIXED; length <= boundary + 8; length += LogRecord.ALIGNMENT) {
+            Files.deleteIfExists(slot(0));
+            try (LogFiles log = open(Position.NONE, new ArrayList<>())) {
+                append(log, 0, 1);
+                log.append(new byte[0], Payloads.of(new byte[length - LogRecord.FIXED]));
+                log.write(true);
+                log.flush();
+                append(log, 2, 1);
+            }
+            flip(slot(0), new LogRecord(1, 0, -1, header(0), payload(0)).length() + LogRecord.FIXED);
+            assertThatThrownBy(() -> open(Position.NONE, new ArrayList<>()), "a corrupt record of %d bytes", length)
+                    .hasMessageContaining("entry 1 is corrupt");
+        }
+    }
+
+    @Test
     void refusesToOpenWhenTheFirstRecordOfASlotThatWasFlushedIsBroken() throws IOException {
         try (LogFiles log = open(Position.NONE, new ArrayList<>())) {
             append(log, 0, 10);
