@@ -2,6 +2,7 @@ package dev.stationmaster.engine.storage;
 
 import dev.stationmaster.engine.subject.SubjectDictionary;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Subjects of a segment on the heap: of the one that grows, and of sealed ones with few subjects.
@@ -43,6 +44,14 @@ final class MemorySubjects implements SegmentSubjects {
             latest = name;
         }
         return name;
+    }
+
+    /// Like [#name(String)] for UTF-8 bytes, which are decoded only if they differ from the previous subject.
+    Name name(byte[] bytes, int from, int to) {
+        Name name = latest;
+        return name != null && Arrays.equals(name.bytes, 0, name.bytes.length, bytes, from, to)
+                ? name
+                : name(new String(bytes, from, to - from, StandardCharsets.UTF_8));
     }
 
     void onRecord(Name name, int slot) {

@@ -76,17 +76,17 @@ final class RecordFormat {
     boolean isWhole(byte[] bytes, int start, int length) {
         return isHead(bytes, start)
                 && length(bytes, start) == length
-                && ByteBuffer.wrap(bytes).getInt(start + length - 4) == checksum(bytes, start, length - 4);
+                && intAt(bytes, start + length - 4) == checksum(bytes, start, length - 4);
     }
 
     /// Whether the first bytes are an undamaged head.
     boolean isHead(byte[] bytes, int start) {
-        return ByteBuffer.wrap(bytes).getInt(start + HEAD - 4) == checksum(bytes, start, HEAD - 4)
+        return intAt(bytes, start + HEAD - 4) == checksum(bytes, start, HEAD - 4)
                 && length(bytes, start) >= OVERHEAD + subjectLength(bytes, start);
     }
 
     static int length(byte[] bytes, int start) {
-        return ByteBuffer.wrap(bytes).getInt(start) & ~HEADERS;
+        return intAt(bytes, start) & ~HEADERS;
     }
 
     static boolean hasHeaders(byte[] bytes, int start) {
@@ -94,11 +94,11 @@ final class RecordFormat {
     }
 
     static long sequence(byte[] bytes, int start) {
-        return ByteBuffer.wrap(bytes).getLong(start + 4);
+        return longAt(bytes, start + 4);
     }
 
     static long time(byte[] bytes, int start) {
-        return ByteBuffer.wrap(bytes).getLong(start + 12);
+        return longAt(bytes, start + 12);
     }
 
     static String subject(byte[] bytes, int start) {
@@ -111,7 +111,16 @@ final class RecordFormat {
     }
 
     private static int subjectLength(byte[] bytes, int start) {
-        return ByteBuffer.wrap(bytes).getShort(start + 20) & 0xFFFF;
+        return (bytes[start + 20] & 0xFF) << 8 | (bytes[start + 21] & 0xFF);
+    }
+
+    /// Without a `ByteBuffer`: a start reads millions of fields before the JIT compiler would remove its allocation.
+    private static int intAt(byte[] bytes, int at) {
+        return bytes[at] << 24 | (bytes[at + 1] & 0xFF) << 16 | (bytes[at + 2] & 0xFF) << 8 | (bytes[at + 3] & 0xFF);
+    }
+
+    private static long longAt(byte[] bytes, int at) {
+        return (long) intAt(bytes, at) << 32 | (intAt(bytes, at + 4) & 0xFFFF_FFFFL);
     }
 
     private int checksum(byte[] bytes, int start, int size) {

@@ -88,9 +88,10 @@ final class SegmentScan {
     }
 
     private void add(int at, long offset, int length, int slot) {
-        boolean hasSubject = RecordFormat.headersAt(window.bytes(), at) + 4 <= length;
-        MemorySubjects.Name subject =
-                subjects.name(hasSubject ? RecordFormat.subject(window.bytes(), at) : UNKNOWN_SUBJECT);
+        int subjectEnd = RecordFormat.headersAt(window.bytes(), at);
+        MemorySubjects.Name subject = subjectEnd + 4 <= length
+                ? subjects.name(window.bytes(), at + RecordFormat.HEAD, at + subjectEnd)
+                : subjects.name(UNKNOWN_SUBJECT);
         subjects.onRecord(subject, slot);
         index.add(SegmentIndex.entry(offset, false, RecordFormat.hasHeaders(window.bytes(), at)), subject.number);
     }
