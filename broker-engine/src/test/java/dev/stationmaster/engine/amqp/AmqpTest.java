@@ -56,6 +56,19 @@ class AmqpTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         cluster = ProtocolCluster.start(folder, 3);
+        // The first declaration creates the topology stream, and times out if that waits long for a Raft election.
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(AmqpTest::declareAndDeleteQueue);
+    }
+
+    private static void declareAndDeleteQueue() throws Exception {
+        Connection connection = Clients.connect(cluster, 1, ROOT);
+        try {
+            Channel channel = Clients.confirming(connection);
+            declare(channel, "warm-up");
+            channel.queueDelete("warm-up");
+        } finally {
+            connection.abort();
+        }
     }
 
     @AfterAll
