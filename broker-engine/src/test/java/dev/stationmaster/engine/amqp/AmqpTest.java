@@ -56,7 +56,7 @@ class AmqpTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         cluster = ProtocolCluster.start(folder, 3);
-        // The first declaration creates the topology stream, and times out if that waits long for a Raft election.
+        // The first declaration creates the topology stream, which can time out on a busy machine.
         await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(AmqpTest::declareAndDeleteQueue);
     }
 
