@@ -10,19 +10,18 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
-import dev.stationmaster.engine.meta.MetaClient.Result;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.engine.time.Ticker;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,6 @@ public final class RecordTable {
 
     static final Duration TOMBSTONE_TTL = Duration.ofMinutes(10);
     static final int PAGE_BYTES = 128 * 1024;
-    private static final int SHOWN_ATTEMPTS = 1000;
 
     private final StationServices services;
     private final StationBackend backend;
@@ -201,24 +199,14 @@ public final class RecordTable {
             return CompletableFuture.completedFuture(stream);
         }
         if (creation == null || creation.isDone()) {
-            creation = backend.meta().createStream(config()).thenCompose(result -> awaitShown(result, SHOWN_ATTEMPTS));
+            StreamCreation steps = new StreamCreation(
+                    streamName,
+                    () -> backend.meta().createStream(config()),
+                    () -> Optional.ofNullable(stream()),
+                    Ticker.system());
+            creation = BlockingCalls.supply(steps::run);
         }
         return creation;
-    }
-
-    /// Another node may have created it at the same moment.
-    private CompletableFuture<StreamRef> awaitShown(Result<StreamRef> result, int attempts) {
-        StreamRef stream = stream();
-        if (stream != null) {
-            return CompletableFuture.completedFuture(stream);
-        }
-        if (attempts == 0) {
-            String reason = result instanceof Result.Failed<?>(JetStreamError error) ? error.description() : "timeout";
-            return CompletableFuture.failedFuture(
-                    new StationException(Kind.UNAVAILABLE, "failed to create stream " + streamName + ": " + reason));
-        }
-        return CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS))
-                .thenCompose(_ -> awaitShown(result, attempts - 1));
     }
 
     private StreamConfig config() {
