@@ -39,12 +39,6 @@ public final class Origin {
     /// A batch is closed at this size, so that a full one is an entry by itself and is not copied together with others.
     static final int BATCH_BYTES = 480 * 1024;
 
-    /// With less gathered than this, two batches under way are enough.
-    private static final int SMALL_BYTES = 64 * 1024;
-
-    private static final int SMALL_UNDER_WAY_MAX = 2;
-    private static final int UNDER_WAY_MAX = 16;
-
     private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(4300);
     private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -82,6 +76,7 @@ public final class Origin {
 
     private final GroupId group;
     private final int node;
+    private final BatchWindow window;
     private final IntSupplier leader;
     private final Sender sender;
     private final LongSupplier ticker;
@@ -98,6 +93,9 @@ public final class Origin {
     private final ArrayDeque<BatchBuilder> full = new ArrayDeque<>();
     private @Nullable BatchBuilder emptied;
     private long gatheredBytes;
+
+    /// The pump is woken when [#gatheredBytes] reaches this. Below it, the response to a batch in flight wakes it.
+    private long bytesRequired = 1;
 
     // Confined to the pump.
     private final ArrayDeque<Sealed> sealed = new ArrayDeque<>();
@@ -125,6 +123,7 @@ public final class Origin {
             LongConsumer latencyNanos) {
         this.group = group;
         this.node = node;
+        this.window = new BatchWindow(group, node);
         this.leader = leader;
         this.sender = sender;
         this.ticker = ticker;
@@ -174,9 +173,9 @@ public final class Origin {
         if (headerBytes < 0 || headerBytes + payload.length > CommandLimits.BYTES_MAX) {
             return addEncoded(CommandCodec.header(command), payload, lasting, handler);
         }
-        boolean wanted = begin(headerBytes + payload.length);
+        begin(headerBytes + payload.length);
         open.add(command, handler, ticker.getAsLong());
-        return end(lasting) || wanted;
+        return end(lasting);
     }
 
     private boolean addEncoded(byte[] header, byte[] payload, boolean lasting, OutcomeHandler handler) {
@@ -185,23 +184,21 @@ public final class Origin {
             oversized.add(new Oversized(handler, CommandLimits.refusal(header, bytes)));
             return true;
         }
-        boolean wanted = begin(bytes);
+        begin(bytes);
         open.addRaw(header, payload, handler, ticker.getAsLong());
-        return end(lasting) || wanted;
+        return end(lasting);
     }
 
     private long bytesBefore;
 
-    /// Whether the pump must look: it left nothing behind that it would come back for.
-    private boolean begin(int bytes) {
-        boolean nothing = open.isEmpty() && full.isEmpty();
+    private void begin(int bytes) {
         if (!open.isEmpty() && open.bytes() + bytes > BATCH_BYTES) {
             closeOpen();
         }
         bytesBefore = open.bytes();
-        return nothing;
     }
 
+    /// @return whether the pump can now send a batch
     private boolean end(boolean lasting) {
         if (lasting) {
             open.markLasting();
@@ -214,7 +211,7 @@ public final class Origin {
         if (bytes >= BATCH_BYTES) {
             closeOpen();
         }
-        return before / SMALL_BYTES != gatheredBytes / SMALL_BYTES;
+        return before < bytesRequired && gatheredBytes >= bytesRequired;
     }
 
     private void closeOpen() {
@@ -326,12 +323,13 @@ public final class Origin {
     }
 
     private void seal() {
-        while (sealed.size() < UNDER_WAY_MAX) {
+        while (true) {
             synchronized (lock) {
-                BatchBuilder next = full.isEmpty() ? open : full.peekFirst();
-                if (next.isEmpty() || (next.bytes() < SMALL_BYTES && sealed.size() >= SMALL_UNDER_WAY_MAX)) {
+                bytesRequired = window.bytesRequired(sealed.size());
+                if (gatheredBytes < bytesRequired) {
                     return;
                 }
+                BatchBuilder next = full.isEmpty() ? open : full.peekFirst();
                 gatheredBytes -= next.bytes();
                 sealed.add(take(next, nextNumber++));
                 if (next != open) {
@@ -381,8 +379,8 @@ public final class Origin {
         if (oldest == null) {
             return at;
         }
-        boolean unsent = sealed.stream().anyMatch(one -> !one.sent);
-        if (unsent) {
+        // Batches are sent in order.
+        if (!sealed.getLast().sent) {
             return Math.min(at, Math.max(now + RETRY_NANOS, notBeforeTicks));
         }
         return Math.min(at, oldest.sentTicks + RESEND_NANOS);
@@ -485,6 +483,7 @@ public final class Origin {
                     left.add(take(builder, 0));
                 }
             }
+            gatheredBytes = 0;
         }
         left.forEach(one -> answerAll(one, new Outcome.Unknown(one.everSent, "this node is shutting down")));
     }

@@ -10,6 +10,11 @@ public record GroupId(String name) {
         }
     }
 
+    /// Whether this is the single-replica group of that node.
+    public boolean isOnlyOn(int node) {
+        return name.equals("r1-" + node);
+    }
+
     @Override
     public String toString() {
         return name;

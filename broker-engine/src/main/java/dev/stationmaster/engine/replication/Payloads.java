@@ -28,7 +28,9 @@ public final class Payloads {
     }
 
     public static Payloads of(List<byte[]> arrays) {
-        return join(arrays.stream().map(Payloads::of).toList());
+        return arrays.size() == 1
+                ? of(arrays.getFirst())
+                : join(arrays.stream().map(Payloads::of).toList());
     }
 
     /// All of them, in order.

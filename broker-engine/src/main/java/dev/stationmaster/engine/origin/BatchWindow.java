@@ -1,0 +1,29 @@
+package dev.stationmaster.engine.origin;
+
+import dev.stationmaster.engine.replication.GroupId;
+
+/// When an [Origin] may send another batch: the more are in flight, the more bytes must be waiting. It uses no timer,
+/// so a command is delayed only while an earlier batch is in flight. Immutable.
+final class BatchWindow {
+    private static final int IN_FLIGHT_MAX = 16;
+    private static final int LARGE_BYTES = 64 * 1024;
+
+    /// With a log on this node there is no round trip to overlap, and a second batch of less than a disk block costs
+    /// more in fsyncs and thread wake-ups than it saves.
+    private static final int LOCAL_SECOND_BYTES = 4 * 1024;
+
+    private final int secondBytes;
+
+    BatchWindow(GroupId group, int node) {
+        this.secondBytes = group.isOnlyOn(node) ? LOCAL_SECOND_BYTES : 1;
+    }
+
+    /// The waiting bytes that the next batch requires; [Long#MAX_VALUE] while the window is full.
+    long bytesRequired(int batchesInFlight) {
+        return switch (batchesInFlight) {
+            case 0 -> 1;
+            case 1 -> secondBytes;
+            default -> batchesInFlight < IN_FLIGHT_MAX ? LARGE_BYTES : Long.MAX_VALUE;
+        };
+    }
+}
