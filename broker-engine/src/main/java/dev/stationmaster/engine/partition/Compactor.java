@@ -6,7 +6,9 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -88,9 +90,13 @@ final class Compactor {
             startErasureRound();
         }
         long droppedBytes = deletedStreamBytes;
+        List<Partition> candidates = new ArrayList<>();
         for (Partition stream : streams.values()) {
             stream.compaction().scan();
             droppedBytes += stream.compaction().droppedBytes();
+            if (stream.files().needsCompaction()) {
+                candidates.add(stream);
+            }
         }
         checkpointNeeded |= droppedBytes >= DROPPED_BYTES_MIN || scans >= checkpointRetryScan;
         if (checkpointNeeded) {
@@ -104,8 +110,8 @@ final class Compactor {
         }
         // Starts behind the current stream, so that all get their turn.
         long after = current == null ? Long.MIN_VALUE : current.streamId();
-        streams.values().stream().filter(stream -> stream.streamId() > after).forEach(queue::add);
-        streams.values().stream().filter(stream -> stream.streamId() < after).forEach(queue::add);
+        candidates.stream().filter(stream -> stream.streamId() > after).forEach(queue::add);
+        candidates.stream().filter(stream -> stream.streamId() < after).forEach(queue::add);
         if (idle) {
             startNext();
         }
@@ -187,8 +193,7 @@ final class Compactor {
     private boolean hasPendingErasures() {
         return logErasure.isPending()
                 || streams.values().stream()
-                        .anyMatch(
-                                stream -> !stream.compaction().pendingErasures().isEmpty());
+                        .anyMatch(stream -> stream.compaction().hasPendingErasures());
     }
 
     /// `logPending:u8 | (streamId:i64 | sequence:i64)*`, with a byte 1 before each pair and a byte 0 after the last.

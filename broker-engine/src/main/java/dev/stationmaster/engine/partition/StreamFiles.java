@@ -76,6 +76,10 @@ final class StreamFiles implements StoredMessages, MessageIds {
         return log.compaction().tryStart(segmentBytes, spareDiskBytes);
     }
 
+    boolean needsCompaction() {
+        return log.compaction().hasCandidate(segmentBytes);
+    }
+
     SegmentCompaction.Progress compact(StreamState stream, int budgetBytes) {
         LiveMessages live = new LiveMessages() {
             @Override

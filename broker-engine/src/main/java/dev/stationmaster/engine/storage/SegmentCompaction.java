@@ -87,6 +87,10 @@ public final class SegmentCompaction {
         return erased.stream().map(Segment::firstSequence).sorted().toList();
     }
 
+    public boolean hasPendingErasures() {
+        return !erased.isEmpty();
+    }
+
     /// Makes the segments with messages erased so far candidates for [#tryStart].
     public void scheduleErasures() {
         erasureDue.addAll(erased);
@@ -101,7 +105,9 @@ public final class SegmentCompaction {
     /// scans: retention is about to drop the one, and the other is still being filled.
     public void scan() {
         scans++;
-        postponedUntilScan.values().removeIf(until -> until <= scans);
+        if (!postponedUntilScan.isEmpty()) {
+            postponedUntilScan.values().removeIf(until -> until <= scans);
+        }
         Observed first = segments.isEmpty() ? Observed.NONE : Observed.of(segments.getFirst());
         Observed last = segments.isEmpty() ? Observed.NONE : Observed.of(segments.getLast());
         headIdle = first.equals(head);
@@ -116,9 +122,7 @@ public final class SegmentCompaction {
     /// @param spareBytes disk space that the copy may take
     public boolean tryStart(int segmentBytes, long spareBytes) {
         for (int at = 0; rewrite == null && at < segments.size(); at++) {
-            Segment segment = segments.get(at);
-            boolean wanted = erasureDue.contains(segment) || isSparse(at, segmentBytes);
-            if (wanted && !postponedUntilScan.containsKey(segment)) {
+            if (isCandidate(at, segmentBytes)) {
                 List<Segment> sources = withSmallNeighbours(at, segmentBytes / 64);
                 if (sources.stream().mapToLong(SegmentCompaction::copyBytesMax).sum() <= spareBytes) {
                     rewrite = new SegmentRewrite(log, sources, first -> log.newSegment(nextNumber++, first));
@@ -126,6 +130,22 @@ public final class SegmentCompaction {
             }
         }
         return rewrite != null;
+    }
+
+    /// Whether a segment needs a rewrite.
+    public boolean hasCandidate(int segmentBytes) {
+        for (int at = 0; at < segments.size(); at++) {
+            if (isCandidate(at, segmentBytes)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isCandidate(int at, int segmentBytes) {
+        Segment segment = segments.get(at);
+        boolean wanted = erasureDue.contains(segment) || isSparse(at, segmentBytes);
+        return wanted && !postponedUntilScan.containsKey(segment);
     }
 
     private boolean isSparse(int at, int segmentBytes) {
