@@ -4,12 +4,17 @@ import dev.stationmaster.desktop.cli.CommandLineMain;
 import io.nats.client.Connection;
 import io.nats.client.JetStream;
 import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamManagement;
 import io.nats.client.JetStreamOptions;
 import io.nats.client.Nats;
+import io.nats.client.Subscription;
 import io.nats.client.api.StreamConfiguration;
+import io.nats.client.impl.Headers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
 
 /// The load of the node whose JVM writes down what it needs; see `rehearse_node` in `.mvn/toolchain.sh`. The node has
 /// just come back and follows; then it is made to lead. What it never did here is compiled late and slow in every
@@ -17,6 +22,7 @@ import java.time.Duration;
 public final class NodeRehearsal {
     private static final String STREAM = "rehearsal";
     private static final int SINGLE_MESSAGES = 600;
+    private static final int SCHEDULES = 100;
     private static final Duration WAIT = Duration.ofSeconds(30);
 
     private NodeRehearsal() {}
@@ -40,6 +46,7 @@ public final class NodeRehearsal {
                     + connection.getServerInfo().getServerName() + "\"}}";
             connection.request("$JS.API.STREAM.LEADER.STEPDOWN." + STREAM, heir.getBytes(StandardCharsets.UTF_8), WAIT);
             publishOneByOne(connection.jetStream(patient));
+            fireSchedules(connection, patient);
             connection.jetStreamManagement(patient).deleteStream(STREAM);
         } finally {
             connection.close();
@@ -54,6 +61,27 @@ public final class NodeRehearsal {
     private static void publishOneByOne(JetStream stream) throws IOException, JetStreamApiException {
         for (int i = 0; i < SINGLE_MESSAGES; i++) {
             stream.publish(STREAM, new byte[256]);
+        }
+    }
+
+    /// Untrained, the first occurrence of a schedule waits for its classes to load.
+    private static void fireSchedules(Connection connection, JetStreamOptions options)
+            throws IOException, InterruptedException, JetStreamApiException {
+        JetStreamManagement management = connection.jetStreamManagement(options);
+        management.updateStream(
+                StreamConfiguration.builder(management.getStreamInfo(STREAM).getConfiguration())
+                        .addSubjects(STREAM + ".*")
+                        .allowMessageSchedules()
+                        .build());
+        JetStream stream = connection.jetStream(options);
+        Subscription fired = stream.subscribe(STREAM + ".due");
+        for (int i = 0; i < SCHEDULES; i++) {
+            Headers headers = new Headers()
+                    .add("Nats-Schedule", "@at " + Instant.now().plusMillis(5))
+                    .add("Nats-Schedule-Target", STREAM + ".due");
+            stream.publish(STREAM + "." + i, headers, new byte[256]);
+            Objects.requireNonNull(fired.nextMessage(WAIT), "a schedule did not fire")
+                    .ack();
         }
     }
 
