@@ -10,13 +10,9 @@ case ${1:-} in
   '' | --data* | --api*) memory="-Xms128m -Xmx512m" ;;
   *) memory="-Xms12m -Xmx256m" ;;
 esac
-# As in a supervised node: the leak detector records a stack trace for every 128th buffer, and Netty's events would load
-# the flight recorder at start-up.
-netty="-Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false"
-# Without a supervisor, this JVM is the broker, the node or the gateway.
+# Without a supervisor, this JVM is the node or the gateway.
 case "${1:-} ${2:-}" in
-  'broker '*) memory="$memory $netty" ;;
-  'node run' | 'gateway run') memory="$memory -XX:+ExitOnOutOfMemoryError $netty ${STATIONMASTER_JAVA_OPTIONS:-}" ;;
+  'node run' | 'gateway run') memory="$memory -XX:+ExitOnOutOfMemoryError ${STATIONMASTER_JAVA_OPTIONS:-}" ;;
 esac
 # In a locale without letters beyond ASCII, Java would damage what it is told and could not open some folders.
 case $(locale charmap 2>/dev/null) in

@@ -21,6 +21,9 @@ public final class Launcher {
         if (isService || (words.length > 0 && List.of("up", "broker").contains(words[0]))) {
             ProcessLog.tellMore();
         }
+        if (isService || (words.length > 0 && words[0].equals("broker"))) {
+            disableNettyDiagnostics();
+        }
         if (words.length > 0 && words[0].equals("up") && OperatingSystem.current() != OperatingSystem.WINDOWS) {
             // Else Java starts processes by a helper among its files, and that of an upgraded runtime refuses it.
             System.setProperty("jdk.lang.Process.launchMechanism", "FORK");
@@ -33,6 +36,13 @@ public final class Launcher {
                 ? console(List.of(words))
                 : CommandLineMain.run(words, System.out, System.err);
         System.exit(code);
+    }
+
+    /// As in a supervised node: the leak detector records a stack trace for every 128th buffer, and Netty's events load
+    /// the flight recorder at startup. Netty reads both properties once, so this must precede its first use.
+    private static void disableNettyDiagnostics() {
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
+        System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     }
 
     private static int console(List<String> arguments) {

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.tools.attach.VirtualMachine;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestPorts;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -77,6 +79,38 @@ class LauncherTest {
             assertThat(up.exitValue()).isZero();
         } finally {
             up.destroy();
+        }
+    }
+
+    @Test
+    void aBrokerStartedWithoutAShellScriptDisablesNettyDiagnostics() throws Exception {
+        assertThat(brokerProperties())
+                .containsEntry("io.netty.leakDetection.level", "disabled")
+                .containsEntry("io.netty.jfr.enabled", "false");
+    }
+
+    @Test
+    void aJvmOptionOverridesTheNettyDefault() throws Exception {
+        assertThat(brokerProperties("-Dio.netty.leakDetection.level=paranoid"))
+                .containsEntry("io.netty.leakDetection.level", "paranoid");
+    }
+
+    /// The system properties of a running bare broker.
+    private Properties brokerProperties(String... jvmOptions) throws Exception {
+        List<String> arguments = new ArrayList<>(List.of(jvmOptions));
+        arguments.addAll(
+                List.of(Launcher.class.getName(), "broker", "--json", "--port", "0", "--store", home.toString()));
+        Process broker = java(arguments);
+        try {
+            assertThat(broker.inputReader().readLine()).contains("ready");
+            VirtualMachine jvm = VirtualMachine.attach(Long.toString(broker.pid()));
+            try {
+                return jvm.getSystemProperties();
+            } finally {
+                jvm.detach();
+            }
+        } finally {
+            broker.destroyForcibly().waitFor();
         }
     }
 
