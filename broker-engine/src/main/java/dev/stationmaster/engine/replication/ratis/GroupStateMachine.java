@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.replication.ratis;
 
+import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.Payloads;
@@ -52,6 +53,10 @@ final class GroupStateMachine extends BaseStateMachine {
         this.group = group;
         this.names = names;
         this.replica = replica;
+    }
+
+    boolean isMeta() {
+        return group.equals(GroupId.META.name());
     }
 
     /// The division is closed on purpose from now on.

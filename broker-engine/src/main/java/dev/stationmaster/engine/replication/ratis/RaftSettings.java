@@ -50,7 +50,7 @@ final class RaftSettings {
         // Ratis counts a joining peer as silent for one election timeout before it sends the first request.
         RaftServerConfigKeys.setStagingTimeout(
                 properties, millis(timeouts.electionMax().plusSeconds(5)));
-        // Raised timeouts do not delay the start of a cluster. Pre-vote keeps a restarted node from deposing a leader.
+        // Raised timeouts do not delay the first election. Pre-vote keeps a restarted node from deposing a leader.
         NodeConfig.Timeouts first = timeouts.electionMin().compareTo(NodeConfig.Timeouts.DEFAULT.electionMin()) > 0
                 ? NodeConfig.Timeouts.DEFAULT
                 : timeouts;

@@ -74,6 +74,7 @@ public final class RatisLogs implements ReplicatedLogs {
     private final Worker peerReplacement;
     private volatile DiskIds diskIds = DiskIds.UNKNOWN;
     private volatile @Nullable RaftGroupId opening;
+    private volatile long heartbeatMillisMax = RepeatingGrpc.HEARTBEAT_MILLIS_MAX;
 
     /// Guarded by `this`.
     private boolean replacesPeers;
@@ -109,6 +110,7 @@ public final class RatisLogs implements ReplicatedLogs {
         this.properties = RaftSettings.of(config, clusterPort);
         RaftConfigKeys.Rpc.setType(properties, new RepeatingGrpc());
         Parameters parameters = new Parameters();
+        RepeatingGrpc.setHeartbeatMillisMax(parameters, () -> heartbeatMillisMax);
         PeerTls.of(config).ifPresent(tls -> RaftTls.configure(parameters, tls, names));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
@@ -131,6 +133,11 @@ public final class RatisLogs implements ReplicatedLogs {
         } catch (IOException e) {
             throw new ReplicationException("the Raft server of node " + config.node() + " cannot be built", e);
         }
+    }
+
+    /// For tests of what must not depend on a periodic heartbeat.
+    void setHeartbeatIntervalMax(Duration interval) {
+        heartbeatMillisMax = interval.toMillis();
     }
 
     /// Whether this node has a Raft log of the group on its disk.

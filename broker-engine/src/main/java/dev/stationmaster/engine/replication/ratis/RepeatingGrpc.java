@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.replication.ratis;
 
+import java.util.function.LongSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -10,6 +11,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 
 /// Ratis over gRPC, with senders that repeat an entry until the follower has confirmed it.
@@ -18,6 +20,14 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 /// confirm it. With one of three nodes down, a new leader's first entry is then never committed, and its group
 /// stands still (RATIS-976). Ratis makes this by the name of the class.
 public final class RepeatingGrpc implements RpcType {
+    static final long HEARTBEAT_MILLIS_MAX = 150;
+
+    private static final String HEARTBEAT_PARAMETER = "stationmaster.heartbeat.millis.max";
+
+    static void setHeartbeatMillisMax(Parameters parameters, LongSupplier millis) {
+        parameters.put(HEARTBEAT_PARAMETER, millis, LongSupplier.class);
+    }
+
     @Override
     public String name() {
         return RepeatingGrpc.class.getName();
@@ -25,19 +35,44 @@ public final class RepeatingGrpc implements RpcType {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
+        LongSupplier heartbeatMillisMax = parameters.getNonNull(HEARTBEAT_PARAMETER, LongSupplier.class);
         return new GrpcFactory(parameters) {
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-                return new Sender(server, state, follower);
+                return new Sender(server, state, follower, heartbeatMillisMax);
             }
         };
     }
 
     private static final class Sender extends GrpcLogAppender {
-        private static final long HEARTBEAT_MILLIS_MAX = 150;
+        private final LongSupplier heartbeatMillisMax;
+        private final boolean announcesCommits;
 
-        Sender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+        /// Used by the sender's thread only.
+        private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
+
+        Sender(RaftServer.Division server, LeaderState state, FollowerInfo follower, LongSupplier heartbeatMillisMax) {
             super(server, state, follower);
+            this.heartbeatMillisMax = heartbeatMillisMax;
+            announcesCommits = server.getStateMachine() instanceof GroupStateMachine machine && machine.isMeta();
+        }
+
+        /// Ratis sends a commit index only with the next entry or heartbeat. A metadata change is answered when all
+        /// nodes have applied it, so the meta group sends a heartbeat at once. In a data group that would add a
+        /// request to each publish, and no client waits for it.
+        private boolean hasCommitToAnnounce() {
+            if (!announcesCommits || hasPendingDataRequests() || hasAppendEntries()) {
+                return false;
+            }
+            long commit = getRaftLog().getLastCommittedIndex();
+            FollowerInfo follower = getFollower();
+            return commit > announcedCommit && commit > follower.getCommitIndex() && commit <= follower.getMatchIndex();
+        }
+
+        /// Ratis drops a wake-up that arrives while the sender is busy.
+        @Override
+        public long getWaitTimeMs() {
+            return hasCommitToAnnounce() ? 0 : super.getWaitTimeMs();
         }
 
         /// Ratis sends a heartbeat after half the minimum election timeout. Followers learn of a commit from it, so a
@@ -45,10 +80,10 @@ public final class RepeatingGrpc implements RpcType {
         @Override
         public long getHeartbeatWaitTimeMs() {
             FollowerInfo follower = getFollower();
-            long untilDue =
-                    HEARTBEAT_MILLIS_MAX - follower.getLastRpcResponseTime().elapsedTimeMs();
-            long untilRepeat = HEARTBEAT_MILLIS_MAX / 2
-                    - follower.getLastHeartbeatSendTime().elapsedTimeMs();
+            long interval = heartbeatMillisMax.getAsLong();
+            long untilDue = interval - follower.getLastRpcResponseTime().elapsedTimeMs();
+            long untilRepeat =
+                    interval / 2 - follower.getLastHeartbeatSendTime().elapsedTimeMs();
             return Math.min(super.getHeartbeatWaitTimeMs(), Math.max(untilDue, untilRepeat));
         }
 
@@ -72,6 +107,10 @@ public final class RepeatingGrpc implements RpcType {
                 throws RaftLogIOException {
             if (!hasPendingDataRequests() && !hasAppendEntries()) {
                 repeatUnconfirmed();
+            }
+            if (hasCommitToAnnounce()) {
+                announcedCommit = getRaftLog().getLastCommittedIndex();
+                return super.newAppendEntriesRequest(callId, true);
             }
             return super.newAppendEntriesRequest(callId, isHeartbeat);
         }

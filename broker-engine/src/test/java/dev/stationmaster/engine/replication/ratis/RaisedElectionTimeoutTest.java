@@ -2,6 +2,7 @@ package dev.stationmaster.engine.replication.ratis;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.testing.IntegrationTest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,8 +17,7 @@ class RaisedElectionTimeoutTest {
 
     @Test
     void neitherTheFirstElectionNorCommitsOnFollowersWaitForTheTimeout(@TempDir Path directory) throws Exception {
-        try (ThreeLogs group = new ThreeLogs()) {
-            group.start(directory, TIMEOUT, TIMEOUT);
+        try (ThreeLogs group = ThreeLogs.startWithLeader(new GroupId("r3-1"), directory, TIMEOUT)) {
             int leader = group.awaitLeader();
             for (int entries = 1; entries <= 3; entries++) {
                 group.propose(leader, entries);

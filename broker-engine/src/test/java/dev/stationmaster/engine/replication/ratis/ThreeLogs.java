@@ -20,11 +20,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /// The three replicas of one group in this process, each connected to each other through a [StallingProxy].
 final class ThreeLogs implements AutoCloseable {
     static final List<Integer> NODES = List.of(1, 2, 3);
 
+    private static final int START_ATTEMPTS = 7;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     /// Shorter than in other tests, because these wait for elections.
@@ -35,6 +37,36 @@ final class ThreeLogs implements AutoCloseable {
     private final Map<Integer, CountingReplica> replicas = new HashMap<>();
     /// By the node that connects, then by the node that it connects to.
     private final Map<Integer, Map<Integer, StallingProxy>> ways = new HashMap<>();
+
+    private final GroupId group;
+
+    ThreeLogs() {
+        this(GroupId.META);
+    }
+
+    private ThreeLogs(GroupId group) {
+        this.group = group;
+    }
+
+    /// Starts a group whose election timeout outlasts the test, and waits for its first leader. After a split vote the
+    /// next election would wait for that timeout, so a group without a leader is replaced.
+    static ThreeLogs startWithLeader(GroupId id, Path directory, Duration timeout) throws Exception {
+        for (int attempt = 1; attempt <= START_ATTEMPTS; attempt++) {
+            ThreeLogs group = new ThreeLogs(id);
+            group.start(directory.resolve("attempt-" + attempt), timeout, timeout);
+            try {
+                await().atMost(Duration.ofSeconds(5L * attempt)).until(() -> group.leader() != 0);
+                return group;
+            } catch (ConditionTimeoutException _) {
+                group.close();
+            }
+        }
+        throw new AssertionError("No first election succeeded in " + START_ATTEMPTS + " groups");
+    }
+
+    void setHeartbeatIntervalMax(Duration interval) {
+        servers.values().forEach(server -> server.setHeartbeatIntervalMax(interval));
+    }
 
     @Override
     public void close() throws IOException {
@@ -93,7 +125,7 @@ final class ThreeLogs implements AutoCloseable {
         start(directory, ELECTION_TIMEOUT, PATIENCE);
     }
 
-    void start(Path directory, Duration electionTimeout, Duration silenceTimeout) throws Exception {
+    private void start(Path directory, Duration electionTimeout, Duration silenceTimeout) throws Exception {
         Map<Integer, Integer> ports = new HashMap<>();
         NODES.forEach(node -> ports.put(node, TestPorts.next()));
         for (int node : NODES) {
@@ -109,7 +141,7 @@ final class ThreeLogs implements AutoCloseable {
             servers.put(node, server);
             replicas.put(node, replica);
             server.start();
-            logs.put(node, server.open(GroupId.META, NODES, replica));
+            logs.put(node, server.open(group, NODES, replica));
         }
     }
 
