@@ -108,14 +108,15 @@ await_ready() {
 rehearse_node() {
   "$@" dev.stationmaster.desktop.boot.Launcher node stop 1 --data "$stage/data" >"$stage/load" 2>&1 || return 1
   : >"$stage/hold"
-  hold | "$@" -XX:TieredStopAtLevel=3 -XX:AOTCacheOutput="$stage/node.aot" \
+  hold | STATIONMASTER_LOGIN_TIMEOUT_MS=30000 "$@" -XX:TieredStopAtLevel=3 -XX:AOTCacheOutput="$stage/node.aot" \
     dev.stationmaster.desktop.boot.NodeTrainingMain "$stage/data/run/node-1.json" "$stage/data/bare" \
     >"$stage/node" 2>"$stage/node.log" &
   node=$!
   if await_ready "$stage/node" $node; then
     client=$(sed -n 's/.*"id":1,[^}]*"client":"\([^"]*\)".*/\1/p' "$stage/cluster")
     "$@" -XX:TieredStopAtLevel=1 dev.stationmaster.desktop.boot.NodeRehearsal "nats://root:memphis@$client" \
-      >>"$stage/load" 2>&1 || true
+      >>"$stage/load" 2>&1 ||
+      echo "The training load failed, so brokers will warm up more slowly; see target/rehearsal/load" >&2
   fi
   rm "$stage/hold"
   wait $node || true

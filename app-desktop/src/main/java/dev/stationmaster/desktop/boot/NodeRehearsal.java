@@ -7,6 +7,7 @@ import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.JetStreamOptions;
 import io.nats.client.Nats;
+import io.nats.client.Options;
 import io.nats.client.Subscription;
 import io.nats.client.api.StreamConfiguration;
 import io.nats.client.impl.Headers;
@@ -30,7 +31,11 @@ public final class NodeRehearsal {
     /// @param words the node's client address with a login, as a URL
     public static void main(String[] words) throws IOException, InterruptedException, JetStreamApiException {
         String node = words[0];
-        Connection connection = Nats.connect(node);
+        Connection connection = Nats.connect(Options.builder()
+                .server(node)
+                .ignoreDiscoveredServers()
+                .connectionTimeout(WAIT)
+                .build());
         try {
             JetStreamOptions patient =
                     JetStreamOptions.builder().requestTimeout(WAIT).build();
