@@ -13,13 +13,20 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class DesktopArchitectureTest {
     private static final String ROOT = "dev.stationmaster.desktop";
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    private static JavaClasses imported = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(ROOT);
+
+    /// A retained class graph lengthens every later full collection in this JVM.
+    @AfterAll
+    static void releaseClasses() {
+        imported = null;
+    }
 
     @Test
     void supervisorAndCommandLineKnowNoJavaFx() {
@@ -31,7 +38,7 @@ class DesktopArchitectureTest {
                 .resideInAnyPackage("javafx..", ROOT + ".shell..", ROOT + ".feature..", ROOT + ".control..")
                 .because("they run where there is no display")
                 .allowEmptyShould(true)
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -46,7 +53,7 @@ class DesktopArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("javafx.scene..", "javafx.stage..")
                 .because("they are tested without a toolkit")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -61,7 +68,7 @@ class DesktopArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("java.util.concurrent")
                 .because("all work off the FX thread goes through background tasks")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -80,7 +87,7 @@ class DesktopArchitectureTest {
                         .and(not(resideInAnyPackage(
                                 "dev.stationmaster.engine.contract..", "dev.stationmaster.engine.input"))))
                 .because("the console talks to a cluster through its API")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -92,7 +99,7 @@ class DesktopArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("jfx.incubator..")
                 .because("what an incubator gives may change with each release")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -104,7 +111,7 @@ class DesktopArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("java.net.http..")
                 .because("console and command line have one client, with one idea of patience")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -115,14 +122,14 @@ class DesktopArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(ROOT + ".feature..", ROOT + ".shell..", ROOT + ".link..")
-                .check(CLASSES);
+                .check(imported);
         classes()
                 .that()
                 .resideInAPackage(ROOT + ".link..")
                 .should()
                 .onlyDependOnClassesThat()
                 .resideOutsideOfPackages(ROOT + ".feature..", ROOT + ".shell..", ROOT + ".control..")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -136,7 +143,7 @@ class DesktopArchitectureTest {
                 .callMethodWhere(target(nameMatching("subscribe|addListener"))
                         .and(target(owner(assignableTo("javafx.beans.Observable")))))
                 .because("subscriptions are taken through the screen's Lifetime")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -144,7 +151,7 @@ class DesktopArchitectureTest {
         slices().matching(ROOT + ".feature.(*)..")
                 .should()
                 .notDependOnEachOther()
-                .check(CLASSES);
-        slices().matching(ROOT + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+                .check(imported);
+        slices().matching(ROOT + ".(*)..").should().beFreeOfCycles().check(imported);
     }
 }

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,12 @@ class GatewayArchitectureTest {
                 .resideInAPackage(library)
                 .because(because)
                 .check(classes);
+    }
+
+    /// A retained class graph lengthens every later full collection in this JVM.
+    @AfterAll
+    static void releaseClasses() {
+        classes = null;
     }
 
     @Test

@@ -6,12 +6,19 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class ArchitectureTest {
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    private static JavaClasses imported = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("dev.stationmaster.metadata");
+
+    /// A retained class graph lengthens every later full collection in this JVM.
+    @AfterAll
+    static void releaseClasses() {
+        imported = null;
+    }
 
     @Test
     void roomsBesideTheFaceHaveNoCycles() {
@@ -19,7 +26,7 @@ class ArchitectureTest {
                 .should()
                 .beFreeOfCycles()
                 .because("the face names all rooms in its factories, but the rooms stay apart")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -31,7 +38,7 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.jdbi..", "com.zaxxer..", "org.flywaydb..")
                 .because("stores are used through their interfaces")
-                .check(CLASSES);
+                .check(imported);
         noClasses()
                 .that()
                 .resideOutsideOfPackages("..metadata.postgres..", "..metadata.embedded..")
@@ -39,7 +46,7 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.sql..", "org.postgresql..")
                 .because("SQL is beside the stores")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -51,6 +58,6 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .areAssignableTo(ProcessBuilder.class)
                 .because("a store must not fork")
-                .check(CLASSES);
+                .check(imported);
     }
 }

@@ -10,12 +10,19 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.engine.boot.QuorumRecovery;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class CommandPathTest {
-    private static final JavaClasses CLASSES = new ClassFileImporter()
+    private static JavaClasses imported = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("dev.stationmaster.desktop.cluster", "dev.stationmaster.desktop.cli");
+
+    /// A retained class graph lengthens every later full collection in this JVM.
+    @AfterAll
+    static void releaseClasses() {
+        imported = null;
+    }
 
     @Test
     void noToolkitOnTheCommandLine() {
@@ -24,7 +31,7 @@ class CommandPathTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("javafx..", "org.controlsfx..", "dev.stationmaster.desktop.shell..")
                 .because("the command line and the supervisor start without a display")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -39,7 +46,7 @@ class CommandPathTest {
                 .orShould()
                 .accessField(System.class, "err")
                 .because("Output escapes the text of users and servers")
-                .check(CLASSES);
+                .check(imported);
     }
 
     @Test
@@ -57,7 +64,7 @@ class CommandPathTest {
                                 "dev.stationmaster.engine.contract..", "dev.stationmaster.engine.input..")))
                         .and(not(belongToAnyOf(ClusterStorage.class, QuorumRecovery.class))))
                 .because("they are other processes; only the files of stopped nodes are handled here")
-                .check(CLASSES);
+                .check(imported);
         noClasses()
                 .that()
                 .resideInAPackage("..cluster..")
@@ -65,6 +72,6 @@ class CommandPathTest {
                 .dependOnClassesThat()
                 .resideInAPackage("..cli..")
                 .because("the command line is over the supervisor")
-                .check(CLASSES);
+                .check(imported);
     }
 }
