@@ -1,12 +1,13 @@
 // What the end-to-end tests do through the npm clients: node client.cjs COMMAND '{"host":…,"port":…,…}'.
 // Prints one line of JSON on stdout at the end; everything that the libraries print themselves goes to stderr.
 console.log = console.warn = console.info = console.error;
+const { setTimeout: sleep } = require("node:timers/promises");
 const { memphis } = require("memphis-dev");
 const nats = require("nats");
 
 const options = JSON.parse(process.argv[3]);
 const { host = "127.0.0.1", port, user = "root", password = "memphis", station, count = 0, window = 500 } = options;
-const sdk = () => memphis.connect({ host, port, username: user, password, reconnect: true, maxReconnect: 10 });
+const sdk = () => memphis.connect({ host, port, username: user, password, reconnect: true, maxReconnect: 10, timeoutMs: 30000 });
 const raw = () => nats.connect({ servers: `${host}:${port}`, user, pass: password, maxReconnectAttempts: 20 });
 const payload = (i) => Buffer.from(`message ${i} `.padEnd(options.size ?? 64, "."));
 const number = (data) => Number(Buffer.from(data).toString().split(" ")[1]);
@@ -18,6 +19,23 @@ async function produce(connection) {
     for (let i = from; i < Math.min(from + window, count); i++)
       batch.push(producer.produce({ message: payload(i), asyncProduce: false }));
     await Promise.all(batch);
+  }
+}
+
+// A slow machine exceeds the broker's or the client's publish timeout with a large message, which may then be stored
+// or not. Resends it with the same id until it is acknowledged or stored, and returns the number of timeouts.
+async function produceUntilStored(connection, producer, message, msgId) {
+  const deadline = Date.now() + 180000;
+  for (let timeouts = 0; ; timeouts++) {
+    try {
+      await producer.produce({ message, msgId, asyncProduce: false });
+      return timeouts;
+    } catch (error) {
+      if (!/^TIMEOUT$|the outcome is unknown/.test(error.message) || Date.now() > deadline) throw error;
+    }
+    await sleep(5000);
+    const reply = await connection.brokerManager.request(`$JS.API.STREAM.INFO.${station}$1`, nats.Empty, { timeout: 30000 });
+    if (nats.JSONCodec().decode(reply.data).state?.messages > 0) return timeouts + 1;
   }
 }
 
@@ -119,14 +137,15 @@ const commands = {
     const headers = nats.headers();
     headers.set("$memphis_connectionId", connection.connectionId);
     headers.set("$memphis_producedBy", "flow");
+    headers.set("msg-id", "fits");
     const room = limit - headers.encode().length;
     const body = Buffer.alloc(room, "x");
     body.write("first");
     body.write("last", room - 4);
-    await producer.produce({ message: body, asyncProduce: false });
+    const timeouts = await produceUntilStored(connection, producer, body, "fits");
     let refusal = null;
     try {
-      await producer.produce({ message: Buffer.alloc(room + 1), asyncProduce: false });
+      await producer.produce({ message: Buffer.alloc(room + 1), msgId: "over", asyncProduce: false });
     } catch (error) {
       refusal = error.message;
     }
@@ -137,7 +156,7 @@ const commands = {
     const same = messages.length === 1 && Buffer.compare(Buffer.from(messages[0].getData()), body) === 0;
     messages.forEach((message) => message.ack());
     await connection.close();
-    return { limit, room, refusal, delivered: messages.length, same };
+    return { limit, room, timeouts, refusal, delivered: messages.length, same };
   },
 };
 

@@ -11,6 +11,7 @@ const [port, stationName, consumerGroup] = process.argv.slice(2);
     port: Number(port),
     username: "root",
     password: "memphis",
+    timeoutMs: 30000,
   });
   const consumer = await connection.consumer({
     stationName,

@@ -10,7 +10,7 @@ console.log = console.warn = console.info = console.error;
 const { memphis } = createRequire(import.meta.url)('memphis-dev');
 const { api, port, node, gatewayPid, size } = JSON.parse(process.argv[2]);
 const station = `parcels${size}`;
-const sdk = () => memphis.connect({ host: '127.0.0.1', port, username: 'root', password: 'memphis' });
+const sdk = () => memphis.connect({ host: '127.0.0.1', port, username: 'root', password: 'memphis', timeoutMs: 30000 });
 
 /** Has all of a batch acknowledged but for what `settles` refuses. */
 async function reader(settles, deliveries) {

@@ -98,6 +98,7 @@ const commands = {
       caFile,
       certFile: `${files}/client.pem`,
       keyFile: `${files}/client-key.pem`,
+      timeoutMs: 30000,
     });
     const producer = await sdk.producer({ stationName: 'orders', producerName: 'failover' });
     const first = (await info()).state.last_seq + 1;

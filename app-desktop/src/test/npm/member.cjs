@@ -8,7 +8,7 @@ const [host, port] = address.split(":");
 let isFirst = true;
 
 (async () => {
-  const connection = await memphis.connect({ host, port: Number(port), username: "root", password: "memphis" });
+  const connection = await memphis.connect({ host, port: Number(port), username: "root", password: "memphis", timeoutMs: 30000 });
   const consumer = await connection.consumer({ stationName, consumerGroup, consumerName, batchSize: 1, pullIntervalMs: 50 });
   consumer.on("message", (message) => {
     if (isFirst) process.stdout.write("reading\n");

@@ -17,7 +17,7 @@ function headersOf(message) {
 }
 
 async function main() {
-  const connection = await memphis.connect({ host: "127.0.0.1", port, username: "root", password: "memphis" });
+  const connection = await memphis.connect({ host: "127.0.0.1", port, username: "root", password: "memphis", timeoutMs: 30000 });
   const producer = await connection.producer({ stationName: station, producerName: "round-trip" });
   for (const { key, headers, payload } of messages) {
     const message = Buffer.from(payload, "base64");

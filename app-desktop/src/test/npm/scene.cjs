@@ -9,7 +9,7 @@ const replicas = Number(process.argv[4] ?? 1);
 const customers = ["Ada Lovelace", "Grace Hopper", "Radia Perlman", "Barbara Liskov", "Karen Spärck Jones"];
 let order = 0;
 
-const sdk = () => memphis.connect({ host, port: Number(port), username: "root", password: "memphis" });
+const sdk = () => memphis.connect({ host, port: Number(port), username: "root", password: "memphis", timeoutMs: 30000 });
 const body = () =>
   Buffer.from(
     JSON.stringify({ order: 17000 + ++order, customer: customers[order % customers.length], total: Math.round(order * 790) % 30000 / 100 })

@@ -4,7 +4,7 @@ const { memphis } = require("memphis-dev");
 
 async function main() {
   const connection = await memphis.connect({
-    host: "127.0.0.1", port: Number(process.argv[2]), username: "root", password: "memphis",
+    host: "127.0.0.1", port: Number(process.argv[2]), username: "root", password: "memphis", timeoutMs: 30000,
   });
   const stationName = "sdk-schedules";
   const producer = await connection.producer({ stationName, producerName: "scheduler" });
