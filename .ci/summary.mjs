@@ -4,6 +4,7 @@ import { join } from "node:path";
 
 const SLOWEST_COUNT = 20;
 const LOG_LINES_MAX = 200;
+const REASON_CHARACTERS_MAX = 600;
 
 /** Prints failures, skips, times and one closing line. Returns whether the run passed. */
 export function printSummary(run, jobs) {
@@ -71,6 +72,7 @@ const simpleName = (className) => className.split(".").pop();
 const timed = ({ name, seconds }) => `${seconds.toFixed(0).padStart(5)} s  ${name}`;
 
 function describe({ kind, className, name, reason }) {
-  const firstLine = reason.trim().replace("Assumption failed: ", "").split("\n")[0].slice(0, 300);
-  return `${simpleName(className)}${kind === "class" ? "" : `.${name}`}: ${firstLine || "no reason given"}`;
+  // The first line of a failed assertion is often only its description.
+  const text = reason.trim().replace("Assumption failed: ", "").replace(/\s+/g, " ").slice(0, REASON_CHARACTERS_MAX);
+  return `${simpleName(className)}${kind === "class" ? "" : `.${name}`}: ${text || "no reason given"}`;
 }
