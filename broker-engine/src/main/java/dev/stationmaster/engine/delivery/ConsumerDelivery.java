@@ -4,6 +4,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.contract.DeliveryEvents.Kind;
+import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -12,6 +13,8 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.metrics.NodeMeter;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
+import dev.stationmaster.engine.replication.Outcome;
+import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
@@ -23,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 /// The leader's active side of one consumer: what it delivers next, what clients say about it, and its one timer.
 /// [PullDelivery] and [PushDelivery] say who gets it. Confined to the group loop.
 public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery {
+    private static final Outcome NOT_FOUND = new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
+    private static final Outcome STOPPED =
+            new Outcome.Refused(JetStreamErrors.JETSTREAM_SYSTEM_TEMPORARILY_UNAVAILABLE);
+
     private static final long ACK_SAMPLE_INTERVAL_NANOS = 1_000_000;
 
     /// Messages delivered in one turn before others on the loop get theirs.
@@ -476,17 +483,28 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     /// Ends these deliveries because the consumer is to stand elsewhere: what they would put on record from now
     /// on belongs to its old place. All that was settled until now is recorded first.
     public final void retire(Runnable then) {
+        retire(then, _ -> {});
+    }
+
+    /// @param failed is called instead of `then` if the progress is refused or the consumer is closed first
+    public final void retire(Runnable then, OutcomeHandler failed) {
         retired = true;
-        recorder.flushThen(() -> {
-            recorder.close();
-            then.run();
-        });
+        recorder.flushThen(
+                () -> {
+                    recorder.close(STOPPED);
+                    then.run();
+                },
+                failed);
     }
 
     /// As [#retire], but waiting pulls and the pin pass to the deliveries that follow the reset.
     public final void retireForRestart(Runnable then) {
+        retireForRestart(then, _ -> {});
+    }
+
+    public final void retireForRestart(Runnable then, OutcomeHandler failed) {
         restarting = true;
-        retire(then);
+        retire(then, failed);
     }
 
     final boolean isRestarting() {
@@ -563,7 +581,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             if (timer != null) {
                 timer.cancel();
             }
-            recorder.close();
+            recorder.close(reason == CloseReason.DELETED ? NOT_FOUND : STOPPED);
             postponed.close();
             onClosed(reason);
         }

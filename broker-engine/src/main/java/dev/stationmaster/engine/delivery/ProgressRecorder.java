@@ -4,9 +4,11 @@ import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.replication.Outcome;
+import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.stream.StreamConfig.Storage;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,7 @@ final class ProgressRecorder {
     private static final int UNDER_WAY_MAX = 4;
 
     /// Somebody who is told once this record and all before it are applied.
-    private record Waiter(long record, Runnable applied) {}
+    private record Waiter(long record, Runnable applied, OutcomeHandler failed) {}
 
     private final GroupScope context;
     private final long streamId;
@@ -93,20 +95,25 @@ final class ProgressRecorder {
     /// Sends at once; `applied` runs when everything up to now is applied and outlives a power cut, never when
     /// leadership is lost before.
     void flushThen(Runnable applied) {
+        flushThen(applied, _ -> {});
+    }
+
+    /// @param failed is called instead of `applied` if the progress is refused or this recorder is closed first
+    void flushThen(Runnable applied, OutcomeHandler failed) {
         if (!replicated) {
             if (!draft.isEmpty()) {
                 take();
             }
             applied.run();
         } else if (!draft.isEmpty() || unflushed) {
-            waiters.addLast(new Waiter(next, applied));
+            waiters.addLast(new Waiter(next, applied, failed));
             if (!pausing) {
                 flush();
             }
         } else if (underWay.isEmpty()) {
             applied.run();
         } else {
-            waiters.addLast(new Waiter(next - 1, applied));
+            waiters.addLast(new Waiter(next - 1, applied, failed));
         }
     }
 
@@ -155,7 +162,7 @@ final class ProgressRecorder {
         switch (outcome) {
             case Outcome.Unknown _ -> takeBack(number, progress);
             // The stream or the consumer takes nothing any more: nobody hears that something counted.
-            case Outcome.Refused _ -> waiters.removeIf(waiter -> waiter.record() >= number);
+            case Outcome.Refused _ -> failWaiters(number, outcome);
             case Outcome.Done _, Outcome.Stored _, Outcome.Duplicate _ -> {
                 tellWaiters();
                 changed();
@@ -179,7 +186,7 @@ final class ProgressRecorder {
     private void letWaitFor(long record, long first) {
         for (int left = waiters.size(); left > 0; left--) {
             Waiter waiter = waiters.removeFirst();
-            waiters.addLast(waiter.record() < first ? waiter : new Waiter(record, waiter.applied()));
+            waiters.addLast(waiter.record() < first ? waiter : new Waiter(record, waiter.applied(), waiter.failed()));
         }
     }
 
@@ -188,6 +195,14 @@ final class ProgressRecorder {
         while (!waiters.isEmpty() && waiters.getFirst().record() < firstOpen) {
             waiters.removeFirst().applied().run();
         }
+    }
+
+    private void failWaiters(long firstRecord, Outcome outcome) {
+        List<Waiter> failed = waiters.stream()
+                .filter(waiter -> waiter.record() >= firstRecord)
+                .toList();
+        waiters.removeIf(waiter -> waiter.record() >= firstRecord);
+        failed.forEach(waiter -> waiter.failed().onOutcome(outcome));
     }
 
     private void flushAt(long ticks) {
@@ -216,10 +231,11 @@ final class ProgressRecorder {
         timerTicks = Long.MAX_VALUE;
     }
 
-    void close() {
+    /// @param outcome is passed to the remaining waiters
+    void close(Outcome outcome) {
         closed = true;
         cancelTimer();
         underWay.clear();
-        waiters.clear();
+        failWaiters(0, outcome);
     }
 }

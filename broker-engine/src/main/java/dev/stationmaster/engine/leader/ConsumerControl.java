@@ -54,7 +54,9 @@ final class ConsumerControl {
         }
         long streamId = stream.partition().streamId();
         String name = consumer.name();
-        consumer.retire(() -> propose(stream, name, new MoveConsumer(streamId, name, position.get()), then));
+        consumer.retire(
+                () -> propose(stream, name, new MoveConsumer(streamId, name, position.get()), then),
+                outcome -> abort(stream, consumer, outcome, then));
     }
 
     /// Restarts any consumer at a stream sequence, with consumer sequence 1. Waiting pulls are kept. A replicated
@@ -69,11 +71,21 @@ final class ConsumerControl {
             long streamId = stream.partition().streamId();
             String name = consumer.name();
             consumer.retireForRestart(
-                    () -> propose(stream, name, new ResetConsumer(streamId, name, sequence.getAsLong()), then));
+                    () -> propose(stream, name, new ResetConsumer(streamId, name, sequence.getAsLong()), then),
+                    outcome -> abort(stream, consumer, outcome, then));
         } else {
             stream.restartEphemeral(consumer, sequence.getAsLong());
             then.accept(Outcome.Done.EMPTY);
         }
+    }
+
+    /// Ends a reset that was never proposed. A consumer that is still open resumes its deliveries.
+    private static void abort(
+            StreamDelivery stream, ConsumerDelivery consumer, Outcome outcome, Consumer<Outcome> then) {
+        if (consumer.equals(stream.consumer(consumer.name()))) {
+            stream.reopen(consumer.name());
+        }
+        then.accept(outcome);
     }
 
     private static void propose(StreamDelivery stream, String name, PartitionCommand command, Consumer<Outcome> then) {

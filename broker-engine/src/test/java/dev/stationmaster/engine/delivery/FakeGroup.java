@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupRequest;
@@ -123,6 +124,11 @@ public final class FakeGroup implements GroupScope, Partitions {
         }
     }
 
+    /// Refuses the oldest proposal instead of applying it.
+    public void refuseNext(JetStreamError error) {
+        proposals.removeFirst().handler().onOutcome(new Outcome.Refused(error));
+    }
+
     public void advance(long millis) {
         long target = ticks + millis * 1_000_000;
         while (!timers.isEmpty() && timers.peek().at <= target) {
@@ -177,6 +183,7 @@ public final class FakeGroup implements GroupScope, Partitions {
                 side.carryOut(new Effect.ConsumerMoved(partition, move.consumer()));
                 return new Outcome.Done(before);
             }
+            case PartitionCommand.Progress progress when partition.consumer(progress.consumer()) == null -> {}
             case PartitionCommand.Progress progress ->
                 partition.apply(progress.consumer(), progress.progress(), exhausted -> {
                     var message = partition.load(exhausted.sequence());
