@@ -83,7 +83,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("4MB"));
-        // gRPC hands over the entries of a stream one after the other: no further thread is needed for their order.
+        // FollowerRequestOrder orders appends without another thread, and without waiting for each fsync in turn.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         // Else each quiet moment writes and flushes one more entry, which only tells how far was committed.

@@ -4,6 +4,7 @@ import java.util.function.LongSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -37,6 +38,11 @@ public final class RepeatingGrpc implements RpcType {
     public RpcFactory newFactory(Parameters parameters) {
         LongSupplier heartbeatMillisMax = parameters.getNonNull(HEARTBEAT_PARAMETER, LongSupplier.class);
         return new GrpcFactory(parameters) {
+            @Override
+            public GrpcServices newRaftServerRpc(RaftServer server) {
+                return super.newRaftServerRpc(FollowerRequestOrder.decorate(server));
+            }
+
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
                 return new Sender(server, state, follower, heartbeatMillisMax);

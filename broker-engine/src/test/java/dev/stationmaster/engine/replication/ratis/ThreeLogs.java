@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -134,8 +135,10 @@ final class ThreeLogs implements AutoCloseable {
                 own.put(other, new StallingProxy(ports.getOrDefault(other, 0)));
             }
             ways.put(node, own);
+            IntUnaryOperator clusterPort =
+                    other -> other == node ? ports.get(node) : own.get(other).port();
             RatisLogs server = new RatisLogs(
-                    config(directory, node, ports, own).withTimeouts(TestTimeouts.NODE.withElection(electionTimeout)),
+                    config(directory, node, clusterPort).withTimeouts(TestTimeouts.NODE.withElection(electionTimeout)),
                     silenceTimeout);
             CountingReplica replica = new CountingReplica();
             servers.put(node, server);
@@ -145,18 +148,11 @@ final class ThreeLogs implements AutoCloseable {
         }
     }
 
-    private NodeConfig config(Path directory, int node, Map<Integer, Integer> ports, Map<Integer, StallingProxy> own)
-            throws IOException {
+    /// @param clusterPort the port at which this node reaches each node
+    static NodeConfig config(Path directory, int node, IntUnaryOperator clusterPort) throws IOException {
         List<NodeConfig.Member> members = IntStream.rangeClosed(1, 3)
-                .mapToObj(other -> new NodeConfig.Member(
-                        other,
-                        "disk" + other,
-                        "127.0.0.1",
-                        1,
-                        other == node
-                                ? ports.getOrDefault(other, 0)
-                                : own.get(other).port(),
-                        1))
+                .mapToObj(other ->
+                        new NodeConfig.Member(other, "disk" + other, "127.0.0.1", 1, clusterPort.applyAsInt(other), 1))
                 .toList();
         return new NodeConfig(
                 node,
@@ -165,7 +161,7 @@ final class ThreeLogs implements AutoCloseable {
                 "secret",
                 Files.createDirectories(directory.resolve("node-" + node)),
                 "127.0.0.1",
-                new NodeConfig.Ports(-1, -1, -1, ports.getOrDefault(node, 0), -1),
+                new NodeConfig.Ports(-1, -1, -1, clusterPort.applyAsInt(node), -1),
                 members,
                 NodeConfig.Sync.ALWAYS,
                 Duration.ofSeconds(1),

@@ -1,0 +1,89 @@
+package dev.stationmaster.engine.replication.ratis;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+
+/// Orders the appends and votes of each replica across gRPC calls. Thread-safe.
+///
+/// Ratis 3.3 validates an append under the replica's lock, but adds it to the log outside that lock. gRPC orders only
+/// the requests of one stream, and streams overlap after a reconnect or an election. Without this class:
+/// - One of two concurrent appends throws and counts as in progress forever, so the follower never starts an election.
+/// - A resent entry is acknowledged while its first copy still waits for fsync.
+/// - A follower can acknowledge an entry and also vote for a candidate that lacks it.
+///
+/// Heartbeats and pre-votes never wait here. This is a decorator and not a gRPC interceptor, because an interceptor
+/// does not learn when an append on a cancelled stream completes.
+final class FollowerRequestOrder implements InvocationHandler {
+    private final RaftServer server;
+
+    /// A reopened group has a new division, which must not wait for appends to the closed one. Guarded by itself.
+    private final Map<RaftServer.Division, Replica> replicas = new WeakHashMap<>();
+
+    private FollowerRequestOrder(RaftServer server) {
+        this.server = server;
+    }
+
+    static RaftServer decorate(RaftServer server) {
+        return (RaftServer) Proxy.newProxyInstance(
+                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new FollowerRequestOrder(server));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+        Object request = arguments == null ? null : arguments[0];
+        if (request instanceof AppendEntriesRequestProto append
+                && method.getName().equals("appendEntriesAsync")) {
+            return append.getEntriesCount() == 0
+                    ? server.appendEntriesAsync(append)
+                    : replica(append.getServerRequest()).append(append);
+        }
+        if (request instanceof RequestVoteRequestProto vote && !vote.getPreVote()) {
+            return replica(vote.getServerRequest()).vote(vote);
+        }
+        try {
+            return method.invoke(server, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
+    }
+
+    private Replica replica(RaftRpcRequestProto header) throws IOException {
+        RaftServer.Division division = server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
+        synchronized (replicas) {
+            return replicas.computeIfAbsent(division, _ -> new Replica());
+        }
+    }
+
+    private final class Replica {
+        private CompletableFuture<?> lastReply = CompletableFuture.completedFuture(null);
+
+        /// Holds the lock until the entries are queued for writing, so several appends still share one fsync.
+        synchronized CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
+                throws IOException {
+            CompletableFuture<AppendEntriesReplyProto> reply = server.appendEntriesAsync(request);
+            if (!lastReply.isDone()) {
+                reply = reply.thenCombine(lastReply, (own, _) -> own);
+            }
+            lastReply = reply;
+            return reply;
+        }
+
+        synchronized RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+            return server.requestVote(request);
+        }
+    }
+}

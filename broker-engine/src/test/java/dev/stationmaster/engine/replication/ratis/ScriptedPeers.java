@@ -1,0 +1,104 @@
+package dev.stationmaster.engine.replication.ratis;
+
+import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.replication.GroupId;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.ProtoUtils;
+
+/// Sends Raft requests to node 1's replica of the meta group: appends as node 2, and vote requests as node 3.
+final class ScriptedPeers implements AutoCloseable {
+    static final int LEADER = 2;
+
+    private static final int CANDIDATE = 3;
+    private static final long TERM = 1;
+
+    private final RaftNames names;
+    private final ManagedChannel channel;
+
+    ScriptedPeers(NodeConfig config, int port) {
+        names = new RaftNames(config);
+        channel =
+                NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
+    }
+
+    /// A request that commits nothing; a heartbeat if `count` is 0.
+    AppendEntriesRequestProto entries(long firstIndex, int count) {
+        var request = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header(LEADER))
+                .setLeaderTerm(TERM)
+                .setLeaderCommit(-1);
+        if (firstIndex > 0) {
+            request.setPreviousLog(position(firstIndex - 1));
+        }
+        for (int i = 0; i < count; i++) {
+            request.addEntries(LogEntryProto.newBuilder()
+                    .setTerm(TERM)
+                    .setIndex(firstIndex + i)
+                    .setMetadataEntry(MetadataProto.getDefaultInstance()));
+        }
+        return request.build();
+    }
+
+    /// Sends on a new stream, as a leader does after an error.
+    CompletableFuture<AppendEntriesReplyProto.AppendResult> append(AppendEntriesRequestProto request) {
+        var result = new CompletableFuture<AppendEntriesReplyProto.AppendResult>();
+        RaftServerProtocolServiceGrpc.newStub(channel)
+                .appendEntries(new StreamObserver<>() {
+                    @Override
+                    public void onNext(AppendEntriesReplyProto reply) {
+                        result.complete(reply.getResult());
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        result.completeExceptionally(failure);
+                    }
+
+                    @Override
+                    public void onCompleted() {}
+                })
+                .onNext(request);
+        return result.orTimeout(2, TimeUnit.MINUTES);
+    }
+
+    /// Whether node 1 votes, in the next term, for a candidate whose log ends at this index.
+    boolean requestVote(long lastIndex) {
+        return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(2, TimeUnit.MINUTES)
+                .requestVote(RequestVoteRequestProto.newBuilder()
+                        .setServerRequest(header(CANDIDATE))
+                        .setCandidateTerm(TERM + 1)
+                        .setCandidateLastEntry(position(lastIndex))
+                        .build())
+                .getServerReply()
+                .getSuccess();
+    }
+
+    private RaftRpcRequestProto.Builder header(int sender) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(names.peer(sender).getId().toByteString())
+                .setReplyId(names.peer(1).getId().toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(names.groupId(GroupId.META)));
+    }
+
+    private static TermIndexProto.Builder position(long index) {
+        return TermIndexProto.newBuilder().setTerm(TERM).setIndex(index);
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}
