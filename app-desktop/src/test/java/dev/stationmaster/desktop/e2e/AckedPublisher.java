@@ -1,5 +1,7 @@
 package dev.stationmaster.desktop.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.nats.client.Connection;
 import io.nats.client.JetStream;
 import io.nats.client.api.PublishAck;
@@ -14,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 
 /// Publishes numbered messages from a thread of its own and remembers the sequence that each acknowledgement named.
 ///
@@ -30,6 +33,7 @@ final class AckedPublisher implements AutoCloseable {
     private final Thread thread;
     private volatile boolean running = true;
     private volatile Duration pause = Duration.ZERO;
+    private volatile String lastError = "none";
     private int next;
 
     AckedPublisher(List<Integer> ports, String station, int firstId, boolean retry) {
@@ -69,6 +73,9 @@ final class AckedPublisher implements AutoCloseable {
             sent = CompletableFuture.failedFuture(e); // the client is between two servers
         }
         sent.whenComplete((ack, fault) -> {
+            if (fault != null) {
+                lastError = fault.toString();
+            }
             if (ack != null) {
                 acked.put(id, ack.getSeqno());
                 window.release();
@@ -83,6 +90,18 @@ final class AckedPublisher implements AutoCloseable {
     /// Number → sequence, as acknowledged so far.
     Map<Integer, Long> acked() {
         return acked;
+    }
+
+    /// Waits for `count` further acks. A timeout reports the client's state and its last error.
+    void awaitAcks(int count, String phase) {
+        int before = acked.size();
+        Awaitility.await(phase)
+                .atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(acked.size() - before)
+                        .as(
+                                "acks; %s to %s; last error: %s",
+                                connection.getStatus(), connection.getConnectedUrl(), lastError)
+                        .isGreaterThanOrEqualTo(count));
     }
 
     /// The first number that was not given out.

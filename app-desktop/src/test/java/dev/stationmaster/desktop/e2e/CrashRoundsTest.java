@@ -2,12 +2,10 @@ package dev.stationmaster.desktop.e2e;
 
 import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.TestRun;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /// Seeded rounds: everything killed at once in the middle of publishing, then compared with what was acknowledged.
@@ -29,9 +27,7 @@ class CrashRoundsTest {
             int ackedBeforeKill = ACKED_MIN + random.nextInt(ACKED_SPREAD);
             try (AckedPublisher publisher =
                     new AckedPublisher(List.of(cluster.clientPort(1)), "crash", nextId, false)) {
-                Awaitility.await()
-                        .atMost(Duration.ofMinutes(3))
-                        .until(() -> publisher.acked().size() >= ackedBeforeKill);
+                publisher.awaitAcks(ackedBeforeKill, "before the kill");
                 cluster.killEverything();
                 publisher.close();
                 acked.putAll(publisher.acked());

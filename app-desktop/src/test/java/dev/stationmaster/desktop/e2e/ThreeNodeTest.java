@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -64,17 +63,17 @@ class ThreeNodeTest {
         List<Integer> ports =
                 IntStream.rangeClosed(1, 3).mapToObj(cluster::clientPort).toList();
         try (AckedPublisher publisher = new AckedPublisher(ports, "kills", 0, true)) {
-            awaitMore(publisher, 500);
+            publisher.awaitAcks(500, "before the first kill");
             int first = ClusterView.leader(cluster.clientPort(1), "kills");
             cluster.killNode(first);
-            awaitMore(publisher, 500);
+            publisher.awaitAcks(500, "after the first kill");
 
             publisher.pace(Duration.ofMillis(TestRun.isLong() ? 0 : 50));
             cluster.startNode(first);
             publisher.pace(Duration.ZERO);
             // The quorum now needs the node that has just returned.
             cluster.killNode(first % 3 + 1);
-            awaitMore(publisher, 500);
+            publisher.awaitAcks(500, "after the second kill");
             publisher.stop();
             Stored.holdsAll(publisher.acked(), RawClient.readAll(cluster.clientPort(first), "kills$1"));
         }
@@ -89,7 +88,7 @@ class ThreeNodeTest {
                 IntStream.rangeClosed(1, 3).mapToObj(cluster::clientPort).toList();
         List<JsonNode> pids = cluster.status().get("nodes").findValues("pid");
         try (AckedPublisher publisher = new AckedPublisher(ports, "restarts", 0, true)) {
-            awaitMore(publisher, 500);
+            publisher.awaitAcks(500, "before the restart");
             publisher.stop();
             Product.Result restart = Product.run(
                     Duration.ofMinutes(6),
@@ -112,12 +111,5 @@ class ThreeNodeTest {
         assertThat(report.path("storedTwice").path("count").asInt(-1)).isZero();
         assertThat(report.path("killed").asInt()).isBetween(1, 3);
         assertThat(report.path("longestPauseMillis").asLong()).isPositive();
-    }
-
-    private static void awaitMore(AckedPublisher publisher, int count) {
-        int goal = publisher.acked().size() + count;
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(3))
-                .until(() -> publisher.acked().size() >= goal);
     }
 }
