@@ -8,6 +8,8 @@ import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// Heartbeats and pre-votes never wait here. This is a decorator and not a gRPC interceptor, because an interceptor
 /// does not learn when an append on a cancelled stream completes.
 final class FollowerRequestOrder implements InvocationHandler {
+    private static final Executor FSYNC_POLL = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
+
     private final RaftServer server;
 
     /// A reopened group has a new division, which must not wait for appends to the closed one. Guarded by itself.
@@ -47,12 +51,10 @@ final class FollowerRequestOrder implements InvocationHandler {
         Object request = arguments == null ? null : arguments[0];
         if (request instanceof AppendEntriesRequestProto append
                 && method.getName().equals("appendEntriesAsync")) {
-            return append.getEntriesCount() == 0
-                    ? server.appendEntriesAsync(append)
-                    : replica(append.getServerRequest()).append(append);
+            return append(append);
         }
         if (request instanceof RequestVoteRequestProto vote && !vote.getPreVote()) {
-            return replica(vote.getServerRequest()).vote(vote);
+            return replica(division(vote.getServerRequest())).vote(vote);
         }
         try {
             return method.invoke(server, arguments);
@@ -61,8 +63,41 @@ final class FollowerRequestOrder implements InvocationHandler {
         }
     }
 
-    private Replica replica(RaftRpcRequestProto header) throws IOException {
-        RaftServer.Division division = server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
+    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        if (request.getEntriesCount() == 0) {
+            return server.appendEntriesAsync(request);
+        }
+        RaftServer.Division division = division(request.getServerRequest());
+        return replica(division).append(request).thenCompose(reply -> {
+            CompletableFuture<AppendEntriesReplyProto> result = new CompletableFuture<>();
+            completeAfterFsync(division, request.getLeaderTerm(), reply, result);
+            return result;
+        });
+    }
+
+    /// After a truncation, Ratis reports an entry as written if the entry that it replaces was fsynced. Only then does
+    /// this wait; the log has no callback for its flush index.
+    private static void completeAfterFsync(
+            RaftServer.Division division,
+            long term,
+            AppendEntriesReplyProto reply,
+            CompletableFuture<AppendEntriesReplyProto> result) {
+        if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS
+                || division.getRaftLog().getFlushIndex() >= reply.getMatchIndex()) {
+            result.complete(reply);
+        } else if (division.getInfo().isAlive() && division.getInfo().getCurrentTerm() == term) {
+            FSYNC_POLL.execute(() -> completeAfterFsync(division, term, reply, result));
+        } else {
+            result.completeExceptionally(new IOException(
+                    "the replica closed or its term changed while entry " + reply.getMatchIndex() + " awaited fsync"));
+        }
+    }
+
+    private RaftServer.Division division(RaftRpcRequestProto header) throws IOException {
+        return server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
+    }
+
+    private Replica replica(RaftServer.Division division) {
         synchronized (replicas) {
             return replicas.computeIfAbsent(division, _ -> new Replica());
         }

@@ -95,7 +95,7 @@ class FollowerRequestOrderTest {
     void aResentEntryIsAcknowledgedOnlyAfterItsFsync() {
         fsync.open = new CompletableFuture<>();
         var first = peers.append(peers.entries(1, 1));
-        await().atMost(TIMEOUT).until(() -> follower.status().lastIndex() == 1);
+        awaitLastIndex(1);
 
         var resent = peers.append(peers.entries(1, 1));
         assertThat(peers.append(peers.entries(1, 0)).join())
@@ -105,6 +105,28 @@ class FollowerRequestOrderTest {
 
         fsync.open.complete(null);
         assertThat(List.of(first.join(), resent.join())).containsOnly(SUCCESS);
+    }
+
+    @Test
+    void anEntryThatReplacesAnotherIsAcknowledgedOnlyAfterItsFsync() {
+        assertThat(peers.append(peers.entries(1, 2)).join()).isEqualTo(SUCCESS);
+        // The writer is blocked, so that both replacements are queued when it continues.
+        var earlierFsync = new CompletableFuture<Void>();
+        fsync.open = earlierFsync;
+        var _ = peers.append(peers.entries(3, 1));
+        await().atMost(TIMEOUT).until(() -> earlierFsync.getNumberOfDependents() > 0);
+        var first = peers.append(peers.replacement(1));
+        awaitLastIndex(1);
+        var second = peers.append(peers.replacement(2));
+        awaitLastIndex(2);
+
+        fsync.open = new CompletableFuture<>();
+        earlierFsync.complete(null);
+        await().atMost(TIMEOUT).until(() -> fsync.open.getNumberOfDependents() > 0);
+        assertThatThrownBy(() -> first.get(500, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+
+        fsync.open.complete(null);
+        assertThat(List.of(first.join(), second.join())).containsOnly(SUCCESS);
     }
 
     /// Between validating an append and adding it to the log, a candidate waits for its own election to end.
@@ -121,6 +143,10 @@ class FollowerRequestOrderTest {
         assertThat(append.join()).isEqualTo(SUCCESS);
         assertThat(granted).as("vote for a log without the acknowledged entry").isFalse();
         assertThat(peers.requestVote(1)).as("vote for a log with it").isTrue();
+    }
+
+    private void awaitLastIndex(long index) {
+        await().atMost(TIMEOUT).until(() -> follower.status().lastIndex() == index);
     }
 
     private void awaitElection() {

@@ -51,6 +51,14 @@ final class ScriptedPeers implements AutoCloseable {
         return request.build();
     }
 
+    /// One entry from the leader of the next term, whose log differs from index 1 on.
+    AppendEntriesRequestProto replacement(long index) {
+        var request = entries(index, 1).toBuilder().setLeaderTerm(TERM + 1);
+        request.getEntriesBuilder(0).setTerm(TERM + 1);
+        request.getPreviousLogBuilder().setTerm(index == 1 ? TERM : TERM + 1);
+        return request.build();
+    }
+
     /// Sends on a new stream, as a leader does after an error.
     CompletableFuture<AppendEntriesReplyProto.AppendResult> append(AppendEntriesRequestProto request) {
         var result = new CompletableFuture<AppendEntriesReplyProto.AppendResult>();
