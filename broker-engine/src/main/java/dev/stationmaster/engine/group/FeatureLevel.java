@@ -14,7 +14,7 @@ public final class FeatureLevel {
     public static final int BASE = 1;
 
     /// The highest level of this program. docs/storage-formats.md lists what each level adds.
-    public static final int SUPPORTED = 5;
+    public static final int SUPPORTED = 6;
 
     private final AtomicInteger current = new AtomicInteger(BASE);
 

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 /// version 1   version:u8 |                                                index:i64 | length:u32 | JSON
 /// version 2   version:u8 | level:u32 | usersRevision:i64 | partial commands | index:i64 | length:u32 | JSON
 /// version 3   as version 2; the JSON also has the fields of feature level 3
-/// version 4   as version 3; stream configurations may have features; also for feature level 5
+/// version 4   as version 3; stream configurations may have features; also for feature levels 5 and 6
 /// ```
 /// The version follows the feature level. An earlier release can therefore be started until the level rises; from then
 /// on its check of version and level keeps it away from all data of the node.
