@@ -132,7 +132,14 @@ final class HostedGroup implements LocalReplica.Host {
             replica.remove();
             replica = newReplica();
             held = false;
+            forgetAnnouncedLeader();
         }
+    }
+
+    /// The next replica starts with an empty log, from the first term.
+    private synchronized void forgetAnnouncedLeader() {
+        toldLeader = 0;
+        toldTerm = 0;
     }
 
     /// Whether this node is a member and has yet to apply a Raft configuration of exactly the members.
@@ -204,7 +211,8 @@ final class HostedGroup implements LocalReplica.Host {
             }
             return;
         }
-        if (term > hintedTerm || (term == hintedTerm && leader != 0)) {
+        // A group of one has one sender, so its hints arrive in order. Its terms restart when the disk is replaced.
+        if (replicas.holders().size() == 1 || term > hintedTerm || (term == hintedTerm && leader != 0)) {
             hintedTerm = term;
             hintedLeader = leader;
         }
@@ -214,6 +222,10 @@ final class HostedGroup implements LocalReplica.Host {
         pause.onLinkDown(peer, System.nanoTime());
         if (hintedLeader == peer) {
             hintedLeader = 0;
+        }
+        if (hintedLeader == 0 && replicas.holders().contains(peer)) {
+            // Terms are comparable only within one log, and the member may return with another.
+            hintedTerm = 0;
         }
     }
 

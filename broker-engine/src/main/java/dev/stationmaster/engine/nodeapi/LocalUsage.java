@@ -67,6 +67,7 @@ public final class LocalUsage {
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(_ -> null)
                 .join();
+        lastUsage.keySet().retainAll(held.stream().map(GroupStatus::group).toList());
         boolean complete = held.stream().allMatch(status -> lastUsage.containsKey(status.group()));
         ReplicaUsage sum = lastUsage.values().stream().reduce(ReplicaUsage.NONE, ReplicaUsage::plus);
         long replicated = held.stream()
@@ -77,7 +78,8 @@ public final class LocalUsage {
 
     private synchronized void addErrors(GroupStatus status, long count) {
         TermErrors last = lastErrors.get(status.group());
-        long counted = last == null || last.term() < status.term() ? 0 : last.count();
+        // A group that scaling has removed and created again counts its terms from the start.
+        long counted = last == null || last.term() != status.term() ? 0 : last.count();
         if (count > counted) {
             errors += count - counted;
             lastErrors.put(status.group(), new TermErrors(status.term(), count));
