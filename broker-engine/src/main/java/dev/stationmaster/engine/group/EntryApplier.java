@@ -19,6 +19,7 @@ final class EntryApplier {
 
     private final GroupMachine machine;
     private final OriginSessions sessions;
+    private final AppliedHash hash = new AppliedHash();
     private long groupTimeNanos;
 
     EntryApplier(GroupMachine machine, OriginSessions sessions) {
@@ -28,6 +29,10 @@ final class EntryApplier {
 
     /// What a batch came to; for the leader, who answers the origin after the entry.
     record Result(int origin, long session, long number, BatchReply.Kind kind, long value, byte[] outcomes) {}
+
+    AppliedHash hash() {
+        return hash;
+    }
 
     long groupTimeNanos() {
         return groupTimeNanos;
@@ -55,6 +60,7 @@ final class EntryApplier {
         if (groupTimeNanos >= machine.nextDueNanos()) {
             machine.expire(groupTimeNanos);
         }
+        hash.onEntry(position, groupTimeNanos);
         return results;
     }
 
@@ -69,11 +75,12 @@ final class EntryApplier {
         int commandsEnd = in.position() + commandBytes;
         int payloadsEnd = payloads.position() + payloadBytes;
         machine.onBatch(origin);
+        int checksum = checksum(in.slice(in.position(), commandBytes), payloads, payloadBytes);
+        hash.onBatch(origin, session, number, checksum);
         Result result;
         if (origin == 0) {
             result = new Result(0, session, number, BatchReply.Kind.APPLIED, 0, run(index, in, payloads, count));
         } else {
-            int checksum = checksum(in.slice(in.position(), commandBytes), payloads, payloadBytes);
             result = switch (sessions.judge(origin, session, number, checksum)) {
                 case Verdict.Apply(boolean newSession) -> {
                     if (newSession) {
@@ -112,14 +119,24 @@ final class EntryApplier {
             ByteBuffer payload = payloads.next(commands.getInt());
             commandEnd += commands.position();
             commands.limit(commandEnd);
-            int at = commands.position();
-            Outcome outcome = Admission.isRefused(commands.get(at) & 0xFF, commands.get(at + 1) & 0xFF)
-                    ? Admission.OUTCOME
-                    : machine.apply(commands, payload, groupTimeNanos, index);
+            Outcome outcome = applyCommand(index, commands, payload);
+            hash.onOutcome(outcome);
             outcomes.add(outcome);
             commands.limit(commands.capacity()).position(commandEnd);
         }
         return outcomes.toBytes();
+    }
+
+    private Outcome applyCommand(long index, ByteBuffer command, ByteBuffer payload) {
+        int kind = command.get(command.position()) & 0xFF;
+        int version = command.get(command.position() + 1) & 0xFF;
+        if (AppliedHash.isStart(kind, version)) {
+            hash.start();
+            return Outcome.Done.EMPTY;
+        }
+        return Admission.isRefused(kind, version)
+                ? Admission.OUTCOME
+                : machine.apply(command, payload, groupTimeNanos, index);
     }
 
     private void requireKnown(Position position, ByteBuffer in) {
@@ -142,6 +159,7 @@ final class EntryApplier {
                 int commandKind = in.get() & 0xFF;
                 int commandVersion = in.get() & 0xFF;
                 if (!Admission.isRefused(commandKind, commandVersion)
+                        && !AppliedHash.isStart(commandKind, commandVersion)
                         && !machine.understands(commandKind, commandVersion)) {
                     throw new UnknownEntryException("entry " + position.index() + " holds a command of kind "
                             + commandKind + " version " + commandVersion

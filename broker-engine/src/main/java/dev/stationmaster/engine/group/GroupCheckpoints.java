@@ -29,6 +29,9 @@ final class GroupCheckpoints {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCheckpoints.class);
     private static final int IMAGE_VERSION = 2;
 
+    /// Has the [AppliedHash] after the group time; written once that has begun.
+    private static final int HASH_IMAGE_VERSION = 3;
+
     /// Has no checksums of batches.
     private static final int FIRST_IMAGE_VERSION = 1;
 
@@ -94,8 +97,11 @@ final class GroupCheckpoints {
             file.makeDurable();
             CheckpointFile.Content content = found.get();
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(content.image()));
-            int version = Fields.readVersion(in, IMAGE_VERSION, "the checkpoint image");
+            int version = Fields.readVersion(in, HASH_IMAGE_VERSION, "the checkpoint image");
             applier.restoreGroupTime(in.readLong());
+            if (version >= HASH_IMAGE_VERSION) {
+                applier.hash().restore(in);
+            }
             sessions.restore(in, version > FIRST_IMAGE_VERSION);
             machine.restore(in);
             durable = new Position(content.term(), content.index());
@@ -195,8 +201,12 @@ final class GroupCheckpoints {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream(16 * 1024);
             DataOutputStream out = new DataOutputStream(bytes);
-            out.writeByte(IMAGE_VERSION);
+            int version = applier.hash().isStarted() ? HASH_IMAGE_VERSION : IMAGE_VERSION;
+            out.writeByte(version);
             out.writeLong(applier.groupTimeNanos());
+            if (version >= HASH_IMAGE_VERSION) {
+                applier.hash().writeImage(out);
+            }
             sessions.writeImage(out);
             machine.writeImage(out);
             out.flush();

@@ -52,6 +52,7 @@ final class GroupLoop implements LogReplica, GroupScope {
     private final GroupMachine machine;
     private final OriginSessions sessions = new OriginSessions();
     private final EntryApplier applier;
+    private final HashSampler hashes;
     private final GroupClock clock;
     private final LoopQueue queue = new LoopQueue();
     private final LoopTimers timers = new LoopTimers();
@@ -160,6 +161,7 @@ final class GroupLoop implements LogReplica, GroupScope {
                 () -> GroupClock.nanos(runtime.wallClock().now()));
         this.machine = factory.create(this, directory);
         this.applier = new EntryApplier(machine, sessions);
+        this.hashes = new HashSampler(this, machine, applier.hash());
         this.held = new HeldEntries(() -> !broken && machine.isApplyBlocked(), ticker);
         this.leaderCommands = new LeaderCommands(group, this);
         this.retention = listener.newLogRetention();
@@ -492,6 +494,10 @@ final class GroupLoop implements LogReplica, GroupScope {
         }
     }
 
+    HashSampler hashes() {
+        return hashes;
+    }
+
     Proposer proposer() {
         Proposer current = proposer;
         if (current == null) {
@@ -711,6 +717,7 @@ final class GroupLoop implements LogReplica, GroupScope {
         }
         applied = entry.position();
         lastEntryTicks = ticker.nanos();
+        hashes.onApplied();
         checkpoints.onApplied(entry.bytes());
         reportHeap(machine.heapBytes());
         if (leading) {
@@ -772,6 +779,7 @@ final class GroupLoop implements LogReplica, GroupScope {
                 // What was committed before may still wait in the queue.
                 onLeaderReady(open.term());
             }
+            hashes.maybeProposeStart();
             boolean quiet = ticker.nanos() - lastEntryTicks >= TICK_NANOS;
             if (leading && quiet && machine.nextDueNanos() <= clock.now()) {
                 proposer().tick();

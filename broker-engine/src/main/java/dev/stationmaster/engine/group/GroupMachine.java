@@ -63,6 +63,11 @@ public interface GroupMachine {
     /// Part of apply, called at the end of an entry when its time has reached [#nextDueNanos()].
     default void expire(long groupTimeNanos) {}
 
+    /// Adds a summary of the state that is equal on all replicas at one index, whenever they were restored. Called
+    /// between entries, every few seconds, so it must not read files. Nodes of two releases compare it: a change of
+    /// what it covers needs a new version of the method in `DivergenceCheck`.
+    default void hashState(RollingHash hash) {}
+
     /// Writes the whole state. Called on the loop, between entries.
     void writeImage(DataOutput out) throws IOException;
 

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.meta;
 import dev.stationmaster.engine.group.GroupMachine;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
+import dev.stationmaster.engine.group.RollingHash;
 import dev.stationmaster.engine.replication.Outcome;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -94,6 +96,18 @@ public final class MetaMachine implements GroupMachine {
         directory.show(state, lastIndex);
         context.features().raiseTo(state.featureLevel());
         onApplied.accept(lastIndex);
+    }
+
+    @Override
+    public void hashState(RollingHash hash) {
+        hash.add(lastIndex).add(state.featureLevel()).add(state.users().version());
+        for (MetaState.Owner owner : state.owners()) {
+            hash.add(owner.id()).add(owner.name()).add(owner.phase().name()).add(owner.createdNanos());
+            owner.streams()
+                    .forEach(stream -> hash.add(stream.id()).add(stream.group().name()));
+        }
+        state.users().byName().keySet().forEach(hash::add);
+        new TreeMap<>(state.schemas()).forEach((name, schema) -> hash.add(name).add(schema.number()));
     }
 
     @Override

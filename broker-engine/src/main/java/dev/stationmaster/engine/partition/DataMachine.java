@@ -5,6 +5,7 @@ import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.group.GroupMachine;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
+import dev.stationmaster.engine.group.RollingHash;
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.replication.CommandCodec;
@@ -641,6 +642,11 @@ public final class DataMachine implements GroupMachine, Partitions {
             due = Math.min(due, nextDueNanos(held));
         }
         dueNanos = due;
+    }
+
+    @Override
+    public void hashState(RollingHash hash) {
+        streams.values().forEach(held -> StreamHash.add(held.partition, hash));
     }
 
     @Override

@@ -83,6 +83,10 @@ public final class SteppedReplica {
         return loop.answerReplica(request);
     }
 
+    HashReport hashReport() {
+        return loop.hashes().report();
+    }
+
     public void requestCheckpoint() {
         loop.execute(loop::requestCheckpoint);
     }

@@ -84,6 +84,7 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
         if (checkpoint >= 0) {
             timeline.count(FaultKind.RESTART_FROM_CHECKPOINT);
             observer.onRestored(checkpoint);
+            compareHashes();
         }
         int quorum = simulation.seams.commitQuorum(simulation.brokers.size() / 2 + 1);
         log = new SimulatedLog(this, timeline, broker.store, replica.asLogReplica(), quorum);
@@ -245,6 +246,13 @@ final class BrokerProcess implements SteppedReplica.Host, SimulatedLog.Host {
     public void onEntryDone(Position position) {
         if (isAlive() && appliedIndex() == position.index()) {
             observer.onApplied(position.index());
+            compareHashes();
+        }
+    }
+
+    private void compareHashes() {
+        if (!simulation.hashes.agreesWith(replica)) {
+            timeline.fail(Invariant.REPLICAS_EQUAL, "node " + node() + " has another hash at index " + appliedIndex());
         }
     }
 

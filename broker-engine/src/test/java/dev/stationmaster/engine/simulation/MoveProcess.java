@@ -5,6 +5,7 @@ import dev.stationmaster.engine.delivery.RecordingBudget;
 import dev.stationmaster.engine.group.GroupMachine;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
+import dev.stationmaster.engine.group.HashHistory;
 import dev.stationmaster.engine.group.ReplicaHealth;
 import dev.stationmaster.engine.group.SteppedReplica;
 import dev.stationmaster.engine.ingest.PublishRoutes;
@@ -307,7 +308,15 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
         }
 
         @Override
-        public void onEntryDone(Position position) {}
+        public void onEntryDone(Position position) {
+            if (!simulation
+                    .hashes
+                    .computeIfAbsent(group, _ -> new HashHistory())
+                    .agreesWith(replica)) {
+                timeline.fail(
+                        Invariant.REPLICAS_EQUAL, "node " + node + " has another hash of " + group + " at " + position);
+            }
+        }
 
         @Override
         public boolean refusesProposal() {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.simulation;
 
+import dev.stationmaster.engine.group.HashHistory;
 import dev.stationmaster.engine.meta.MetaCommands;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.Partitions;
@@ -33,6 +34,7 @@ final class MoveSimulation {
     private static final long PROGRESS_NANOS = 45 * Timeline.SECOND;
 
     final Timeline timeline;
+    final Map<GroupId, HashHistory> hashes = new HashMap<>();
     final SimulatedNetwork network;
     final MoveWorkload workload;
 

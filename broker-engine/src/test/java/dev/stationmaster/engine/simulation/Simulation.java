@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.simulation;
 
+import dev.stationmaster.engine.group.HashHistory;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
@@ -24,6 +25,7 @@ final class Simulation {
     final Seams seams;
     final SimulatedNetwork network;
     final InvariantChecker checker;
+    final HashHistory hashes = new HashHistory();
     final TimedChecker timedChecker;
     final List<SimulatedBroker> brokers = new ArrayList<>();
 
