@@ -176,6 +176,11 @@ public final class ConsumerState {
         return ahead;
     }
 
+    /// Keeps the remaining delay of each nak when group time is corrected.
+    public void shiftDelays(long stepNanos) {
+        due.replaceAll((_, nanos) -> Math.max(1, nanos + Math.min(stepNanos, Long.MAX_VALUE - Math.max(0, nanos))));
+    }
+
     /// Group time at which a delayed nak is due, 0 for none.
     public long dueNanos(long sequence) {
         return due.getOrDefault(sequence, 0L);

@@ -32,6 +32,9 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     private static final long ACK_SAMPLE_INTERVAL_NANOS = 1_000_000;
 
+    /// A pause ends by group time, which can jump while the monotonic clock stands still.
+    private static final long PAUSE_RECHECK_NANOS = 1_000_000_000L;
+
     /// Messages delivered in one turn before others on the loop get theirs.
     static final int TURN = 512;
 
@@ -563,7 +566,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
 
     private long pauseEndsAt() {
         long left = pauseLeftNanos();
-        return left == 0 ? Long.MAX_VALUE : context.ticker() + left;
+        return left == 0 ? Long.MAX_VALUE : context.ticker() + Math.min(left, PAUSE_RECHECK_NANOS);
     }
 
     private long inactiveAt() {

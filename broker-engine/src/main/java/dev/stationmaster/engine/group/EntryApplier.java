@@ -8,6 +8,7 @@ import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeCodec;
 import dev.stationmaster.engine.replication.Payloads;
+import dev.stationmaster.engine.time.TimeCorrection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ final class EntryApplier {
     private final GroupMachine machine;
     private final OriginSessions sessions;
     private final AppliedHash hash = new AppliedHash();
-    private long groupTimeNanos;
+    private final GroupTime time = new GroupTime();
 
     EntryApplier(GroupMachine machine, OriginSessions sessions) {
         this.machine = machine;
@@ -35,11 +36,11 @@ final class EntryApplier {
     }
 
     long groupTimeNanos() {
-        return groupTimeNanos;
+        return time.nanos();
     }
 
-    void restoreGroupTime(long nanos) {
-        groupTimeNanos = nanos;
+    GroupTime time() {
+        return time;
     }
 
     /// Applies a whole entry.
@@ -48,8 +49,11 @@ final class EntryApplier {
     List<Result> apply(Position position, ByteBuffer header, Payloads payload) {
         requireKnown(position, header.duplicate());
         ByteBuffer in = header.duplicate();
-        in.position(2);
-        groupTimeNanos = Math.max(groupTimeNanos, in.getLong());
+        TimeCorrection correction = time.advance(EntryHeader.readTime(in));
+        if (correction != null) {
+            machine.correctTime(correction);
+        }
+        long groupTimeNanos = time.nanos();
         int batches = in.getInt();
         List<Result> results = new ArrayList<>(batches);
         Payloads.Reader payloads = payload.reader();
@@ -136,17 +140,17 @@ final class EntryApplier {
         }
         return Admission.isRefused(kind, version)
                 ? Admission.OUTCOME
-                : machine.apply(command, payload, groupTimeNanos, index);
+                : machine.apply(command, payload, time.nanos(), index);
     }
 
     private void requireKnown(Position position, ByteBuffer in) {
         int kind = in.get() & 0xFF;
         int version = in.get() & 0xFF;
-        if (kind != EntryHeader.KIND || version != EntryHeader.VERSION) {
+        if (kind != EntryHeader.KIND || version < EntryHeader.FIRST_VERSION || version > EntryHeader.VERSION) {
             throw new UnknownEntryException("entry " + position.index() + " is of kind " + kind + " version " + version
-                    + "; this release supports kind " + EntryHeader.KIND + " version " + EntryHeader.VERSION);
+                    + "; this release supports kind " + EntryHeader.KIND + " up to version " + EntryHeader.VERSION);
         }
-        in.getLong();
+        EntryHeader.readTime(in);
         int batches = in.getInt();
         for (int i = 0; i < batches; i++) {
             in.position(in.position() + 4 + 8 + 8 + 8);

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.group;
 
+import dev.stationmaster.engine.group.EntryTime.Source;
 import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.replication.Payloads;
 import java.nio.ByteBuffer;
@@ -10,10 +11,14 @@ import java.util.List;
 /// Header: `kind:u8 | version:u8 | time:i64 | batches:u32`, then for each batch `origin:u32 | session:i64 | number:i64
 /// | acknowledged:i64 | count:u32 | commandBytes:u32 | payloadBytes:u32 | commands`. Payload: the batches' payloads in
 /// order. Origin 0 is the leader itself; its session is the term, and its batches are never repeated.
+///
+/// Version 2 has `agreed:u8 | steps:i64` after the time; see [EntryTime].
 final class EntryHeader {
     static final int KIND = 1;
-    static final int VERSION = 1;
-    static final int FIXED = 1 + 1 + 8 + 4;
+    static final int VERSION = 2;
+    static final int FIRST_VERSION = 1;
+    private static final int ADDED_IN_VERSION_2 = 1 + 8;
+    static final int FIXED = 1 + 1 + 8 + ADDED_IN_VERSION_2 + 4;
     static final int BATCH_FIXED = 4 + 8 + 8 + 8 + 4 + 4 + 4;
 
     private EntryHeader() {}
@@ -26,9 +31,28 @@ final class EntryHeader {
         return length;
     }
 
+    /// Reads a header of a known version from its start up to the number of batches.
+    static EntryTime readTime(ByteBuffer in) {
+        int version = in.position(1).get();
+        long nanos = in.getLong();
+        return version == FIRST_VERSION
+                ? EntryTime.unrecorded(nanos)
+                : new EntryTime(nanos, in.get() == 0 ? Source.MONOTONIC : Source.AGREED, in.getLong());
+    }
+
+    /// A header of version 1.
     static byte[] header(long groupTimeNanos, List<Batch> batches) {
-        ByteBuffer out = ByteBuffer.allocate(length(batches));
-        out.put((byte) KIND).put((byte) VERSION).putLong(groupTimeNanos).putInt(batches.size());
+        return header(EntryTime.unrecorded(groupTimeNanos), batches);
+    }
+
+    static byte[] header(EntryTime time, List<Batch> batches) {
+        boolean recorded = time.source() != Source.UNRECORDED;
+        ByteBuffer out = ByteBuffer.allocate(length(batches) - (recorded ? 0 : ADDED_IN_VERSION_2));
+        out.put((byte) KIND).put((byte) (recorded ? VERSION : FIRST_VERSION)).putLong(time.nanos());
+        if (recorded) {
+            out.put((byte) (time.source() == Source.AGREED ? 1 : 0)).putLong(time.stepsNanos());
+        }
+        out.putInt(batches.size());
         for (Batch batch : batches) {
             out.putInt(batch.origin()).putLong(batch.session()).putLong(batch.number());
             out.putLong(batch.acknowledgedUpTo()).putInt(batch.count());

@@ -32,6 +32,9 @@ final class GroupCheckpoints {
     /// Has the [AppliedHash] after the group time; written once that has begun.
     private static final int HASH_IMAGE_VERSION = 3;
 
+    /// Has the whole [GroupTime], then whether a hash follows; written once an entry of version 2 was applied.
+    private static final int CLOCK_IMAGE_VERSION = 4;
+
     /// Has no checksums of batches.
     private static final int FIRST_IMAGE_VERSION = 1;
 
@@ -97,9 +100,9 @@ final class GroupCheckpoints {
             file.makeDurable();
             CheckpointFile.Content content = found.get();
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(content.image()));
-            int version = Fields.readVersion(in, HASH_IMAGE_VERSION, "the checkpoint image");
-            applier.restoreGroupTime(in.readLong());
-            if (version >= HASH_IMAGE_VERSION) {
+            int version = Fields.readVersion(in, CLOCK_IMAGE_VERSION, "the checkpoint image");
+            applier.time().read(in, version >= CLOCK_IMAGE_VERSION);
+            if (version >= CLOCK_IMAGE_VERSION ? in.readBoolean() : version == HASH_IMAGE_VERSION) {
                 applier.hash().restore(in);
             }
             sessions.restore(in, version > FIRST_IMAGE_VERSION);
@@ -201,10 +204,15 @@ final class GroupCheckpoints {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream(16 * 1024);
             DataOutputStream out = new DataOutputStream(bytes);
-            int version = applier.hash().isStarted() ? HASH_IMAGE_VERSION : IMAGE_VERSION;
+            boolean hashed = applier.hash().isStarted();
+            int version =
+                    applier.time().isRecorded() ? CLOCK_IMAGE_VERSION : hashed ? HASH_IMAGE_VERSION : IMAGE_VERSION;
             out.writeByte(version);
-            out.writeLong(applier.groupTimeNanos());
-            if (version >= HASH_IMAGE_VERSION) {
+            applier.time().write(out);
+            if (version >= CLOCK_IMAGE_VERSION) {
+                out.writeBoolean(hashed);
+            }
+            if (hashed) {
                 applier.hash().writeImage(out);
             }
             sessions.writeImage(out);

@@ -131,6 +131,11 @@ final class GroupLoop implements LogReplica, GroupScope {
 
         FeatureLevel features();
 
+        /// Called once for each loop.
+        default ClusterClock clock(GroupRuntime runtime) {
+            return ClusterClock.standalone(runtime.ticker(), runtime.wallClock());
+        }
+
         /// See [GroupScope#requestSnapshot].
         void onSnapshotNeeded(String reason);
 
@@ -155,10 +160,7 @@ final class GroupLoop implements LogReplica, GroupScope {
         this.node = node;
         this.groupOfOne = groupOfOne;
         this.listener = listener;
-        this.clock = new GroupClock(
-                group.name(),
-                ticker::nanos,
-                () -> GroupClock.nanos(runtime.wallClock().now()));
+        this.clock = new GroupClock(group, ticker, listener.clock(runtime), listener::features);
         this.machine = factory.create(this, directory);
         this.applier = new EntryApplier(machine, sessions);
         this.hashes = new HashSampler(this, machine, applier.hash());
@@ -275,6 +277,12 @@ final class GroupLoop implements LogReplica, GroupScope {
         return node;
     }
 
+    @Override
+    public long progressNanos() {
+        return applier.time().progressNanos();
+    }
+
+    /// From any thread.
     @Override
     public long groupTimeNanos() {
         return applier.groupTimeNanos();
@@ -738,7 +746,7 @@ final class GroupLoop implements LogReplica, GroupScope {
             return;
         }
         LOG.info("[group {}] Node {} is the leader in term {}", group, node, term);
-        clock.start(applier.groupTimeNanos());
+        clock.start(applier.time());
         leaderCommands.onLeaderReady(term);
         if (right != null) {
             right.onLeaderReady();
@@ -781,7 +789,7 @@ final class GroupLoop implements LogReplica, GroupScope {
             }
             hashes.maybeProposeStart();
             boolean quiet = ticker.nanos() - lastEntryTicks >= TICK_NANOS;
-            if (leading && quiet && machine.nextDueNanos() <= clock.now()) {
+            if (leading && quiet && clock.needsTick(applier.time(), machine.nextDueNanos())) {
                 proposer().tick();
             }
         });

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.group;
 
 import dev.stationmaster.engine.replication.Outcome;
+import dev.stationmaster.engine.time.TimeCorrection;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -38,7 +39,7 @@ public interface GroupMachine {
     ///
     /// @param command the command, from its kind byte, between position and limit; valid during the call only
     /// @param payload the payload that belongs to it (may be empty), between position and limit; the same
-    /// @param groupTimeNanos time of the entry, never falling
+    /// @param groupTimeNanos time of the entry; it falls only after [#correctTime]
     /// @param index Raft index of the entry
     Outcome apply(ByteBuffer command, ByteBuffer payload, long groupTimeNanos, long index);
 
@@ -67,6 +68,9 @@ public interface GroupMachine {
     /// between entries, every few seconds, so it must not read files. Nodes of two releases compare it: a change of
     /// what it covers needs a new version of the method in `DivergenceCheck`.
     default void hashState(RollingHash hash) {}
+
+    /// Part of apply, called before the commands of the entry that corrects group time.
+    default void correctTime(TimeCorrection correction) {}
 
     /// Writes the whole state. Called on the loop, between entries.
     void writeImage(DataOutput out) throws IOException;

@@ -23,10 +23,15 @@ public interface GroupScope {
     /// Time of the last applied entry, since 1970; the only time that state may depend on.
     long groupTimeNanos();
 
+    /// Group time plus all that it was ever set back by. A replica with a higher value has applied more entries.
+    default long progressNanos() {
+        return groupTimeNanos();
+    }
+
     /// Group time as this leader would stamp it now.
     long leaderTimeNanos();
 
-    /// This node's wall clock, since 1970. Unlike group time it follows jumps, as after a suspend.
+    /// The wall clock that the nodes agree on, since 1970. Group time may be slightly ahead of it.
     default long wallClockNanos() {
         return leaderTimeNanos();
     }

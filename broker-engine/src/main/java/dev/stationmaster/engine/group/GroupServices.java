@@ -29,6 +29,7 @@ record GroupServices(
         MemoryAdmission memory,
         FeatureLevel features,
         PeerDamage peerDamage,
+        ClusterClock clock,
         OriginPump pump,
         Checkpointer checkpointer,
         AtomicLong waitingBytes,

@@ -47,6 +47,7 @@ final class HostedGroup implements LocalReplica.Host {
     private volatile boolean held;
 
     private final DamageHandover damageHandover = new DamageHandover();
+    private final DamageHandover clockHandover = new DamageHandover();
 
     /// What other nodes told, for groups that this node has no part in or whose leader it does not know.
     private volatile int hintedLeader;
@@ -278,6 +279,7 @@ final class HostedGroup implements LocalReplica.Host {
     void turn() {
         leaveToOneWithRoom();
         checkDamage();
+        checkClock();
         replica.maintain(System.nanoTime());
         if (!parked.isEmpty()) {
             parked.retry(System.nanoTime(), this::trySend);
@@ -340,6 +342,33 @@ final class HostedGroup implements LocalReplica.Host {
             LOG.warn("[group {}] this replica is damaged; transferring leadership to node {}", id, successor);
             own.handOver(successor, done -> {});
         }
+    }
+
+    private void checkClock() {
+        GroupLoop own = replica.loop();
+        if (own == null) {
+            return;
+        }
+        boolean unfit = !node.clock().agrees() && own.isLeader();
+        int successor = clockHandover.successor(
+                System.nanoTime(),
+                unfit,
+                unfit ? peers() : List.of(),
+                peer -> node.clock().isKnownToAgree(peer)
+                        && node.peerDamage().isKnownIntact(peer, id)
+                        && !room.isFull(peer));
+        if (successor != 0) {
+            LOG.warn(
+                    "[group {}] No majority agrees with this node's clock; transferring leadership to node {}",
+                    id,
+                    successor);
+            own.handOver(successor, _ -> {});
+        }
+    }
+
+    @Override
+    public ClusterClock clock(GroupRuntime runtime) {
+        return node.clock();
     }
 
     /// While others have room, the group goes on without this node's.

@@ -15,6 +15,7 @@ import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicatedLogs;
 import dev.stationmaster.engine.time.Ticker;
+import dev.stationmaster.engine.time.WallClock;
 import dev.stationmaster.engine.worker.TimedStep;
 import dev.stationmaster.engine.worker.Worker;
 import java.time.Duration;
@@ -54,6 +55,7 @@ public final class NodeGroups implements GroupHost {
     private final MemoryAdmission memory;
     private final FeatureLevel features = new FeatureLevel();
     private final PeerDamage peerDamage;
+    private final ClusterClock clock;
     private final GroupServices services;
     private volatile List<NodeConfig.Member> nodes;
     private volatile GroupLayout layout;
@@ -119,6 +121,7 @@ public final class NodeGroups implements GroupHost {
         this.peers = new PeerRpc(transport);
         this.memory = new MemoryAdmission(config, this::nodes, peers, Ticker.system());
         this.peerDamage = new PeerDamage(peers, Ticker.system(), this::damagedGroups);
+        this.clock = new ClusterClock(peers, this::otherNodes, Ticker.system(), WallClock.system());
         this.services = new GroupServices(
                 config,
                 this::nodes,
@@ -130,6 +133,7 @@ public final class NodeGroups implements GroupHost {
                 memory,
                 features,
                 peerDamage,
+                clock,
                 pump,
                 checkpointer,
                 waitingBytes,
@@ -264,6 +268,17 @@ public final class NodeGroups implements GroupHost {
     @Override
     public FeatureLevel features() {
         return features;
+    }
+
+    public ClusterClock clock() {
+        return clock;
+    }
+
+    private List<Integer> otherNodes() {
+        return nodes.stream()
+                .map(NodeConfig.Member::node)
+                .filter(node -> node != config.node())
+                .toList();
     }
 
     public NodeMetrics metrics() {
@@ -517,6 +532,7 @@ public final class NodeGroups implements GroupHost {
             onDisk(config.node(), disk.isFull());
         }
         memory.turn();
+        clock.turn();
         groups.values().forEach(HostedGroup::turn);
         resume();
     }

@@ -36,6 +36,8 @@ final class Proposer {
     /// Each origin has a window, so only many broken ones come here.
     private static final int QUEUE_MAX = 1024;
 
+    private static final long CLOCK_RECHECK_NANOS = 10_000_000L;
+
     private record Key(int origin, long session, long number) {
         static Key of(Batch batch) {
             return new Key(batch.origin(), batch.session(), batch.number());
@@ -87,7 +89,7 @@ final class Proposer {
     boolean hasWork() {
         lock.lock();
         try {
-            return mayGo();
+            return mayGo() && clock.isReady();
         } finally {
             lock.unlock();
         }
@@ -192,8 +194,12 @@ final class Proposer {
     private List<List<Batch>> nextEntries() throws InterruptedException {
         lock.lock();
         try {
-            while (!mayGo()) {
-                work.await();
+            while (!mayGo() || !clock.isReady()) {
+                if (mayGo()) {
+                    var _ = work.awaitNanos(CLOCK_RECHECK_NANOS);
+                } else {
+                    work.await();
+                }
             }
             tickWanted = false;
             List<List<Batch>> entries = new ArrayList<>();
@@ -274,7 +280,7 @@ final class Proposer {
 
     private Proposal proposal(Answer answer) {
         List<Batch> batches = answer.batches;
-        byte[] header = EntryHeader.header(clock.now(), batches);
+        byte[] header = EntryHeader.header(clock.stamp(), batches);
         boolean lasting = batches.stream().anyMatch(Batch::lasting);
         return new Proposal(header, EntryHeader.payload(batches), lasting, answer);
     }

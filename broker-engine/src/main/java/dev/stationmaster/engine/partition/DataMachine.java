@@ -42,6 +42,7 @@ import dev.stationmaster.engine.storage.FlushTarget;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.engine.time.TimeCorrection;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -622,6 +623,13 @@ public final class DataMachine implements GroupMachine, Partitions {
 
     private long nextDueNanos(Held held) {
         return moves.isMoving(held.partition.streamId()) ? Long.MAX_VALUE : held.partition.nextDueNanos();
+    }
+
+    @Override
+    public void correctTime(TimeCorrection correction) {
+        moves.correctTime(correction);
+        streams.values().forEach(held -> PartitionTimes.correct(held.partition, correction));
+        dueNanos = 0;
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.PartitionCommand.BeginImport;
 import dev.stationmaster.engine.replication.PartitionCommand.ImportPart;
 import dev.stationmaster.engine.replication.PartitionCommand.MoveStep;
+import dev.stationmaster.engine.time.TimeCorrection;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -90,6 +91,10 @@ final class GroupMoves {
     long directoryEpoch(long streamId) {
         MoveRecord move = find(streamId);
         return move == null ? 0 : move.directoryEpoch;
+    }
+
+    void correctTime(TimeCorrection correction) {
+        moves.values().forEach(move -> move.timeFloorNanos = correction.correct(move.timeFloorNanos));
     }
 
     /// The time of a message that is stored now.

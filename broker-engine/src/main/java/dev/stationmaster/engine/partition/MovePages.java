@@ -3,7 +3,9 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.sequence.SequenceSet;
+import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.storage.IdLog;
+import dev.stationmaster.engine.storage.SegmentRecord;
 import dev.stationmaster.engine.stream.MessageIds;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamState;
@@ -14,6 +16,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +56,7 @@ final class MovePages {
                 through = Math.min(message == 0 ? throughMax : message, throughMax);
                 through = id == null ? through : Math.min(through, id.sequence());
                 if (message == through) {
-                    writeMessage(out, source.loadUnlessLost(message));
+                    writeMessage(out, readUnlessLost(source, message));
                 }
                 if (id != null && id.sequence() == through) {
                     writeId(out, id);
@@ -65,7 +68,19 @@ final class MovePages {
         });
     }
 
-    private static void writeMessage(DataOutput out, @Nullable StoredMessage message) throws IOException {
+    /// Reads the record, for its uncorrected time: the corrections move with the stream's state.
+    private static @Nullable SegmentRecord readUnlessLost(Partition source, long sequence) {
+        try {
+            return Objects.requireNonNull(source.files().log().read(sequence), "a moving message has no record");
+        } catch (DamagedRecordException e) {
+            if (e.isAwaitingRepair()) {
+                throw e;
+            }
+            return null;
+        }
+    }
+
+    private static void writeMessage(DataOutput out, @Nullable SegmentRecord message) throws IOException {
         if (message == null) {
             out.writeByte(LOST);
             return;

@@ -25,7 +25,7 @@ final class PublishRate {
 
     private void advance(long timeNanos) {
         long now = timeNanos / WINDOW_NANOS;
-        if (now > window) {
+        if (now > window || now < window - 1) {
             previousBytes = now == window + 1 ? currentBytes : 0;
             currentBytes = 0;
             window = now;

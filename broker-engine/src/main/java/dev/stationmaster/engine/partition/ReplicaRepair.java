@@ -97,7 +97,7 @@ final class ReplicaRepair {
 
     private byte[] records(@Nullable StreamRepair stream, ByteBuffer in) {
         // The asker has the stream, so a replica that is ahead of it and has none has deleted it.
-        Answer withoutStream = group.groupTimeNanos() > in.getLong() ? Answer.REMOVED : Answer.UNKNOWN;
+        Answer withoutStream = group.progressNanos() > in.getLong() ? Answer.REMOVED : Answer.UNKNOWN;
         List<Answer> answers = new ArrayList<>();
         long bytes = 0;
         while (in.hasRemaining()

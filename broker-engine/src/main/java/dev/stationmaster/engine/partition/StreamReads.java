@@ -60,6 +60,7 @@ final class StreamReads {
     StreamReads(StreamState stream, StreamFiles files) {
         this.stream = stream;
         this.files = files;
+        files.segments().correctTimesWith(stream::correctedTime);
     }
 
     @Nullable
@@ -86,7 +87,11 @@ final class StreamReads {
                     "message " + sequence + " of " + stream.config().name() + " has no record");
         }
         return new StoredMessage(
-                record.sequence(), record.timeNanos(), record.subject(), record.headers(), record.payload());
+                record.sequence(),
+                stream.correctedTime(sequence, record.timeNanos()),
+                record.subject(),
+                record.headers(),
+                record.payload());
     }
 
     @Nullable

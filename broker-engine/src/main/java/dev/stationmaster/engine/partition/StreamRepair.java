@@ -182,7 +182,7 @@ final class StreamRepair implements RecordDamage.Repairer {
                 finish();
                 return;
             }
-            byte[] request = RepairProtocol.recordsRequest(partition.streamId(), group.groupTimeNanos(), batch);
+            byte[] request = RepairProtocol.recordsRequest(partition.streamId(), group.progressNanos(), batch);
             for (int peer : peers) {
                 group.askReplica(peer, request, reply -> guarded(() -> onReply(peer, reply)));
             }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongBinaryOperator;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -56,6 +57,7 @@ public final class SegmentLog {
     private final Path directory;
     private final long streamId;
     private final StaleFiles stale = new StaleFiles();
+    private LongBinaryOperator correctedTime = (_, storedNanos) -> storedNanos;
     private final RecordFormat format = new RecordFormat();
     private final ReadWindow records = new ReadWindow();
     private final ReadWindow heads = new ReadWindow();
@@ -266,7 +268,17 @@ public final class SegmentLog {
                 }
             }
         }
-        return segment.lastTime();
+        return lastTimeOf(segment);
+    }
+
+    private long lastTimeOf(Segment segment) {
+        return correctedTime.applyAsLong(segment.lastSequence(), segment.lastTime());
+    }
+
+    /// Sets the function from a sequence and its stored time to the time that lookups and searches use. Records that
+    /// are read keep their stored time.
+    public void correctTimesWith(LongBinaryOperator correction) {
+        correctedTime = correction;
     }
 
     private long timeOf(Segment segment, long sequence) {
@@ -277,7 +289,7 @@ public final class SegmentLog {
         if (!format.isHead(heads.bytes(), at) || RecordFormat.sequence(heads.bytes(), at) != sequence) {
             throw new DamagedRecordException(sequence, segment.file().path(), offset);
         }
-        return RecordFormat.time(heads.bytes(), at);
+        return correctedTime.applyAsLong(sequence, RecordFormat.time(heads.bytes(), at));
     }
 
     public String subjectOf(long sequence) {
@@ -327,7 +339,7 @@ public final class SegmentLog {
     public long endOfSegmentNotAfter(long sequence, long timeNanos) {
         Segment segment = require(sequence);
         return segment.isSealed()
-                        && segment.lastTime() <= timeNanos
+                        && lastTimeOf(segment) <= timeNanos
                         && segment.subjects().size() == 1
                 ? segment.lastSequence()
                 : 0;
@@ -447,7 +459,7 @@ public final class SegmentLog {
         int low = 0;
         for (int high = segments.size(); low < high; ) {
             int middle = (low + high) >>> 1;
-            if (segments.get(middle).lastTime() < timeNanos) {
+            if (lastTimeOf(segments.get(middle)) < timeNanos) {
                 low = middle + 1;
             } else {
                 high = middle;

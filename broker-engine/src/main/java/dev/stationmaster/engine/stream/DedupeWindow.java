@@ -25,23 +25,27 @@ final class DedupeWindow {
 
     private static final class Table {
         final long file;
+        final long firstSequence;
         final long firstTime;
+        long lastSequence;
         long lastTime;
         int size;
         long[] slots = new long[64];
 
-        Table(long file, long firstTime) {
+        Table(long file, long firstSequence, long firstTime) {
+            this.firstSequence = firstSequence;
             this.file = file;
             this.firstTime = firstTime;
             this.lastTime = firstTime;
         }
 
-        void add(long hashHigh, long timeNanos) {
+        void add(long hashHigh, long sequence, long timeNanos) {
             if (size >= slots.length / 2) {
                 grow();
             }
             put(slots, fingerprint(hashHigh), size + 1);
             size++;
+            lastSequence = sequence;
             lastTime = timeNanos;
         }
 
@@ -71,10 +75,12 @@ final class DedupeWindow {
 
     private final MessageIds ids;
     private final int idsMax;
+    private final CorrectedTimes times;
     private final Deque<Table> tables = new ArrayDeque<>();
     private int size;
 
-    DedupeWindow(MessageIds ids, int idsMax) {
+    DedupeWindow(MessageIds ids, int idsMax, CorrectedTimes times) {
+        this.times = times;
         this.ids = ids;
         this.idsMax = idsMax;
     }
@@ -91,6 +97,15 @@ final class DedupeWindow {
         return bytes;
     }
 
+    /// The lowest sequence with an ID, [Long#MAX_VALUE] for none.
+    long firstSequence() {
+        return tables.isEmpty() ? Long.MAX_VALUE : tables.getFirst().firstSequence;
+    }
+
+    private long lastTimeOf(Table table) {
+        return times.timeOf(table.lastSequence, table.lastTime);
+    }
+
     boolean isFull() {
         return size >= idsMax;
     }
@@ -103,7 +118,7 @@ final class DedupeWindow {
     long find(long hashHigh, long hashLow, long timeNanos, long windowNanos) {
         for (Iterator<Table> newestFirst = tables.descendingIterator(); newestFirst.hasNext(); ) {
             Table table = newestFirst.next();
-            if (timeNanos - table.lastTime >= windowNanos) {
+            if (timeNanos - lastTimeOf(table) >= windowNanos) {
                 return 0;
             }
             long sequence = find(table, hashHigh, hashLow, timeNanos - windowNanos);
@@ -121,7 +136,9 @@ final class DedupeWindow {
             long slot = table.slots[at];
             if ((int) (slot >>> 32) == fingerprint) {
                 MessageIds.Entry entry = ids.read(table.file, (int) slot - 1);
-                if (entry.hashHigh() == hashHigh && entry.hashLow() == hashLow && entry.timeNanos() > afterTime) {
+                if (entry.hashHigh() == hashHigh
+                        && entry.hashLow() == hashLow
+                        && times.timeOf(entry.sequence(), entry.timeNanos()) > afterTime) {
                     return entry.sequence();
                 }
             }
@@ -131,12 +148,14 @@ final class DedupeWindow {
 
     void add(long hashHigh, long hashLow, long sequence, long timeNanos, long windowNanos) {
         Table newest = tables.peekLast();
-        if (newest == null || timeNanos - newest.firstTime >= Math.max(windowNanos / FILES, FILE_NANOS_MIN)) {
-            newest = new Table(ids.startFile(), timeNanos);
+        if (newest == null
+                || timeNanos - times.timeOf(newest.firstSequence, newest.firstTime)
+                        >= Math.max(windowNanos / FILES, FILE_NANOS_MIN)) {
+            newest = new Table(ids.startFile(), sequence, timeNanos);
             tables.add(newest);
         }
         ids.append(hashHigh, hashLow, sequence, timeNanos);
-        newest.add(hashHigh, timeNanos);
+        newest.add(hashHigh, sequence, timeNanos);
         size++;
     }
 
@@ -144,17 +163,17 @@ final class DedupeWindow {
     void restore(long file, MessageIds.Entry entry) {
         Table newest = tables.peekLast();
         if (newest == null || newest.file != file) {
-            newest = new Table(file, entry.timeNanos());
+            newest = new Table(file, entry.sequence(), entry.timeNanos());
             tables.add(newest);
         }
-        newest.add(entry.hashHigh(), entry.timeNanos());
+        newest.add(entry.hashHigh(), entry.sequence(), entry.timeNanos());
         size++;
     }
 
     /// Drops files of which every id has left the window.
     void expire(long timeNanos, long windowNanos) {
         for (Table oldest = tables.peek();
-                oldest != null && timeNanos - oldest.lastTime >= windowNanos;
+                oldest != null && timeNanos - lastTimeOf(oldest) >= windowNanos;
                 oldest = tables.peek()) {
             tables.remove();
             size -= oldest.size;
@@ -166,6 +185,6 @@ final class DedupeWindow {
     /// When the next file can be dropped; [Long#MAX_VALUE] for never.
     long nextDueNanos(long windowNanos) {
         Table oldest = tables.peek();
-        return oldest == null ? Long.MAX_VALUE : oldest.lastTime + Math.min(windowNanos, Long.MAX_VALUE / 2);
+        return oldest == null ? Long.MAX_VALUE : lastTimeOf(oldest) + Math.min(windowNanos, Long.MAX_VALUE / 2);
     }
 }

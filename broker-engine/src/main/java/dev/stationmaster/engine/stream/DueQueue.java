@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.stream.IntStream;
 
 /// Sequences with a due time each, ordered by time and then by sequence, in 24 bytes an entry. Confined to the group
 /// loop.
@@ -76,6 +77,14 @@ public final class DueQueue {
         int index = find(sequence);
         times[index] = timeNanos;
         restoreOrder(positions[index]);
+    }
+
+    /// All sequences, ascending.
+    long[] sequences() {
+        return IntStream.range(start, length)
+                .filter(index -> positions[index] != REMOVED)
+                .mapToLong(index -> sequences[index])
+                .toArray();
     }
 
     void remove(long sequence) {

@@ -5,7 +5,9 @@ import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.schedule.MessageTtl;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.time.GoDuration;
+import dev.stationmaster.engine.time.TimeCorrection;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -42,6 +44,22 @@ public final class MessageExpiry {
     void removeExpired(long timeNanos) {
         while (nextTtlNanos() <= timeNanos) {
             expire(stream.timers().expiries().earliestSequence(), timeNanos);
+        }
+    }
+
+    /// Runs a change of the messages' times, and moves the end of each TTL with its message.
+    void correctTime(TimeCorrection correction, Runnable change) {
+        DueQueue expiries = stream.timers().expiries();
+        long[] sequences = expiries.sequences();
+        long[] before = Arrays.stream(sequences).map(store::timeNanos).toArray();
+        change.run();
+        oldest = 0;
+        for (int i = 0; i < sequences.length; i++) {
+            long shift = correction instanceof TimeCorrection.Upgrade
+                    ? correction.stepNanos()
+                    : store.timeNanos(sequences[i]) - before[i];
+            long due = expiries.timeOf(sequences[i]);
+            expiries.reschedule(sequences[i], due + Math.min(shift, Long.MAX_VALUE - Math.max(0, due)));
         }
     }
 

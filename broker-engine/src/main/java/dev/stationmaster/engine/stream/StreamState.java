@@ -10,6 +10,7 @@ import dev.stationmaster.engine.storage.OldestMessages;
 import dev.stationmaster.engine.stream.StreamConfig.Discard;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.stream.SubjectTable.Entry;
+import dev.stationmaster.engine.time.TimeCorrection;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -32,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 /// The order of checks is that of JetStream (`processJetStreamMsg` in nats-server). Confined to the group loop.
 public final class StreamState {
     /// Version 1 has no marks of origins. Version 3 adds the timers, and is written only if the stream uses them.
-    private static final int VERSION = 3;
+    /// Version 4 adds the corrected times, and is written only if there are some.
+    private static final int VERSION = 4;
+
+    private static final int VERSION_WITHOUT_CORRECTIONS = 3;
 
     private static final int VERSION_WITHOUT_TIMERS = 2;
 
@@ -53,6 +57,7 @@ public final class StreamState {
     private final OriginMarks marks = new OriginMarks();
     private final RemovalTrail removals = new RemovalTrail();
     private final MessageExpiry expiry;
+    private final CorrectedTimes times = new CorrectedTimes();
     private final long hashKey0;
     private final long hashKey1;
     private StreamConfig config;
@@ -82,7 +87,7 @@ public final class StreamState {
         this.config = config;
         this.store = store;
         this.interest = interest;
-        this.dedupe = new DedupeWindow(ids, DedupeWindow.IDS_MAX);
+        this.dedupe = new DedupeWindow(ids, DedupeWindow.IDS_MAX, times);
         this.hashKey0 = hashKey0;
         this.hashKey1 = hashKey1;
         this.deleted = deleted;
@@ -131,7 +136,20 @@ public final class StreamState {
     }
 
     public long lastTimeNanos() {
-        return lastTime;
+        return times.timeOf(last, lastTime);
+    }
+
+    /// The time of a message whose record has `storedNanos`.
+    public long correctedTime(long sequence, long storedNanos) {
+        return times.timeOf(sequence, storedNanos);
+    }
+
+    /// Removes nothing.
+    public void correctTime(TimeCorrection correction) {
+        times.pruneBelow(Math.min(Math.min(first, last), dedupe.firstSequence()));
+        expiry.correctTime(correction, () -> times.add(correction, last, lastTimeNanos()));
+        consumersGoneSince = correction.correct(consumersGoneSince);
+        firstTime = -1;
     }
 
     public long messages() {
@@ -522,6 +540,8 @@ public final class StreamState {
             first = source.messages == 0 ? source.first : last + 1;
         }
         lastTime = source.lastTime;
+        times.copyFrom(source.times);
+        firstTime = -1;
         timers = source.timers;
         lastMessageId = source.lastMessageId;
         consumersGoneSince = source.consumersGoneSince;
@@ -755,6 +775,9 @@ public final class StreamState {
     }
 
     private void removeOlder(long ageNanos, long timeNanos) {
+        if (timeNanos < times.earliestExpiryNanos(ageNanos)) {
+            return;
+        }
         if (expiry.isSelective()) {
             expiry.removeNotAfter(timeNanos - ageNanos, timeNanos);
         } else {
@@ -770,10 +793,10 @@ public final class StreamState {
         }
         long oldest = expiry.isSelective() ? expiry.oldestTimeNanos() : firstTimeNanos();
         if (oldest != Long.MAX_VALUE && config.maxAgeNanos() > 0) {
-            due = Math.min(due, oldest + Math.min(config.maxAgeNanos(), Long.MAX_VALUE / 2));
+            due = Math.min(due, times.expiryNanos(oldest, config.maxAgeNanos()));
         }
         if (oldest != Long.MAX_VALUE && holdNanos() > 0) {
-            due = Math.min(due, Math.max(oldest, consumersGoneSince) + holdNanos());
+            due = Math.min(due, times.expiryNanos(Math.max(oldest, consumersGoneSince), holdNanos()));
         }
         return due;
     }
@@ -1023,7 +1046,8 @@ public final class StreamState {
     }
 
     public void write(DataOutput out) throws IOException {
-        out.writeByte(usesTimers() ? VERSION : VERSION_WITHOUT_TIMERS);
+        int version = !times.isEmpty() ? VERSION : usesTimers() ? VERSION_WITHOUT_CORRECTIONS : VERSION_WITHOUT_TIMERS;
+        out.writeByte(version);
         StreamConfigCodec.write(out, config);
         out.writeLong(hashKey0);
         out.writeLong(hashKey1);
@@ -1036,8 +1060,11 @@ public final class StreamState {
         out.writeLong(consumersGoneSince);
         deleted.write(out);
         marks.write(out);
-        if (usesTimers()) {
+        if (version > VERSION_WITHOUT_TIMERS) {
             timers.write(out);
+        }
+        if (version > VERSION_WITHOUT_CORRECTIONS) {
+            times.write(out);
         }
     }
 
@@ -1068,6 +1095,9 @@ public final class StreamState {
         }
         if (version > VERSION_WITHOUT_TIMERS) {
             state.timers = MessageTimers.read(in);
+        }
+        if (version > VERSION_WITHOUT_CORRECTIONS) {
+            state.times.read(in);
         }
         return state;
     }

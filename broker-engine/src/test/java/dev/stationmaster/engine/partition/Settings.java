@@ -18,7 +18,7 @@ public final class Settings {
     int maxConsumers = -1;
     public long maxMessages = -1;
     long maxBytes = -1;
-    long maxAge;
+    public long maxAge;
     public long maxPerSubject = -1;
     int maxMessageSize = -1;
     Discard discard = Discard.OLD;

@@ -49,7 +49,7 @@ class DedupeWindowTest {
     void agreesWithAMapOfTimes() {
         long seed = TestRun.seed();
         Random random = new Random(seed);
-        DedupeWindow window = new DedupeWindow(files, 1_000_000);
+        DedupeWindow window = new DedupeWindow(files, 1_000_000, new CorrectedTimes());
         Map<Long, Long> last = new HashMap<>();
         Map<Long, Long> sequences = new HashMap<>();
         long time = 0;
@@ -78,7 +78,7 @@ class DedupeWindowTest {
 
     @Test
     void aFullWindowNeverForgetsEarly() {
-        DedupeWindow window = new DedupeWindow(files, 3);
+        DedupeWindow window = new DedupeWindow(files, 3, new CorrectedTimes());
         for (long id = 1; id <= 3; id++) {
             assertThat(window.isFull()).isFalse();
             window.add(id, id, id, id, WINDOW);
