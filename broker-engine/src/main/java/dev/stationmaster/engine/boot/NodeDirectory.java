@@ -253,6 +253,8 @@ final class NodeDirectory {
         Optional<Position> last = raft(group).lastPosition(checkpoint);
         if (last.isEmpty()) {
             move(raft(group).directory(), aside);
+        } else {
+            raft(group).keepValidPrefix(checkpoint, aside);
         }
         raft(group).makeOnlyMember(last.orElse(checkpoint));
     }

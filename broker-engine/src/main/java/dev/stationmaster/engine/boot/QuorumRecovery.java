@@ -132,8 +132,10 @@ public final class QuorumRecovery {
         return node.checkpoint(group)
                 .map(checkpoint -> {
                     Optional<Position> last = node.raft(group).lastPosition(checkpoint);
-                    boolean intact =
-                            isRecorded && last.isPresent() && node.raft(group).isVoter();
+                    boolean intact = isRecorded
+                            && last.isPresent()
+                            && node.raft(group).isVoter()
+                            && node.raft(group).isComplete(checkpoint);
                     return new Replica(node.node(), last.orElse(checkpoint), isRecorded || diskId.isEmpty(), intact);
                 })
                 .filter(replica -> replica.last().index() >= 0);

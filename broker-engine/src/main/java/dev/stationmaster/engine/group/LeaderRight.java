@@ -1,17 +1,18 @@
 package dev.stationmaster.engine.group;
 
+import dev.stationmaster.engine.replication.ReplicatedLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// The right of a leader to serve reads and deliveries (docs/architecture.md#consumers): an empty linearizable read
-/// that was started less
-/// than 50 ms ago has succeeded. Asked for only when needed. A read that takes longer gives no lease, but still
-/// serves the callers that were waiting when it started (Raft's ReadIndex). Confined to the group loop.
+/// The lease under which a leader serves reads and deliveries (docs/architecture.md#consumers): a confirmation of its
+/// leadership that began less than 50 ms ago has succeeded. Asked for only when needed. A confirmation that takes
+/// longer gives no lease, but still serves the callers that were waiting when it began (Raft's ReadIndex). Confined to
+/// the group loop.
 final class LeaderRight {
-    private static final long VALID_NANOS = 50_000_000L;
+    private static final long VALID_NANOS = ReplicatedLog.LEASE_NANOS;
     private static final long RENEW_NANOS = 25_000_000L;
     private static final long RETRY_NANOS = 10_000_000L;
 

@@ -1,8 +1,11 @@
 package dev.stationmaster.engine.replication;
 
-/// A Raft log fails its checksums or cannot be parsed. The replica may have acknowledged the lost entries, so it must
-/// not take part in its group as the same peer again.
+/// The only Raft log of a group has lost entries that may have been acknowledged.
 public final class DamagedRaftLogException extends ReplicationException {
+    public DamagedRaftLogException(String message) {
+        super(message);
+    }
+
     public DamagedRaftLogException(String message, Throwable cause) {
         super(message, cause);
     }

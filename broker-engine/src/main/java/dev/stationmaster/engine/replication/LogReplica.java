@@ -35,6 +35,9 @@ public interface LogReplica {
     /// has a snapshot.
     void onBehindLeaderLog(long firstIndex);
 
+    /// The log has a damaged file, which it can purge once a checkpoint covers it. Repeated until then.
+    default void onCheckpointNeeded() {}
+
     /// @param index 0-based position in the log, -1 for nothing
     record Position(long term, long index) {
         public static final Position NONE = new Position(0, -1);

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.replication;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// This node's replica of one group's log. Thread-safe.
@@ -10,6 +11,9 @@ import java.util.function.Consumer;
 public interface ReplicatedLog {
     /// What header and payload of one entry may have together, in bytes.
     int ENTRY_BYTES_MAX = 704 * 1024;
+
+    /// How long after a successful call of [#confirmLeadership] began no other node serves as leader.
+    long LEASE_NANOS = 50_000_000L;
 
     GroupId group();
 
@@ -27,7 +31,7 @@ public interface ReplicatedLog {
         return 8;
     }
 
-    /// Proves that this node still leads: answers true on any thread when it did at some moment after the call.
+    /// Proves that this node still leads: reports true, on any thread, if it holds a lease of [#LEASE_NANOS].
     void confirmLeadership(Consumer<Boolean> answer);
 
     /// Node that leads as far as this replica knows, 0 for none.
@@ -72,6 +76,11 @@ public interface ReplicatedLog {
     /// @param nodes ascending
     /// @param applied whether this replica has applied the configuration, and knows of no change in progress
     record Voters(List<Integer> nodes, boolean applied) {}
+
+    /// The most severe problem of this replica. Does not block.
+    default Optional<LogProblem> problem() {
+        return Optional.empty();
+    }
 
     /// Closes this replica alone, because its state cannot go on.
     void closeBroken(String reason);

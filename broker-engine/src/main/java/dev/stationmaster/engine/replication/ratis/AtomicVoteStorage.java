@@ -1,11 +1,7 @@
 package dev.stationmaster.engine.replication.ratis;
 
-import dev.stationmaster.engine.storage.WholeFile;
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -13,36 +9,32 @@ import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// Writes a group's term and vote (`raft-meta`) in place of Ratis, in the same format.
+/// Writes a group's term and vote (`raft-meta`) in place of Ratis, as a [VoteFile].
 ///
 /// When that write fails, as on a full disk, Ratis 3.3 still renames its empty temporary file over the good one, so the
 /// group cannot be opened again. It also reports nothing, and a candidate never starts another election. Here the old
 /// file stays and the replica is stopped, to be reopened. Thread-safe.
 final class AtomicVoteStorage implements RaftStorage, RaftStorageMetadataFile {
-    private static final Logger LOG = LoggerFactory.getLogger(AtomicVoteStorage.class);
-
     private final RaftStorage storage;
-    private final Consumer<String> onFailure;
+    private final GroupStateMachine machine;
 
     /// Guarded by `this`; null until the first write.
     private @Nullable RaftStorageMetadata written;
 
-    private AtomicVoteStorage(RaftStorage storage, Consumer<String> onFailure) {
+    private AtomicVoteStorage(RaftStorage storage, GroupStateMachine machine) {
         this.storage = storage;
-        this.onFailure = onFailure;
+        this.machine = machine;
     }
 
     /// Ratis has no setting for its storage, so the log's field is replaced.
-    static void install(RaftLog log, Consumer<String> onFailure) {
+    static void install(RaftLog log, GroupStateMachine machine) throws IOException {
         try {
             Field field = log.getClass().getDeclaredField("storage");
             field.setAccessible(true);
-            field.set(log, new AtomicVoteStorage((RaftStorage) field.get(log), onFailure));
+            field.set(log, new AtomicVoteStorage((RaftStorage) field.get(log), machine));
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.warn("The term and vote of {} are not protected against a full disk: {}", log, e.toString());
+            throw new IOException("this version of Ratis does not allow replacing its vote storage", e);
         }
     }
 
@@ -53,17 +45,11 @@ final class AtomicVoteStorage implements RaftStorage, RaftStorageMetadataFile {
 
     @Override
     public synchronized void persist(RaftStorageMetadata metadata) throws IOException {
-        if (metadata.equals(getMetadata())) {
+        // A candidate stores its vote outside the replica's lock, so it can arrive after that of a later term.
+        if (metadata.equals(getMetadata()) || metadata.getTerm() < getMetadata().getTerm()) {
             return;
         }
-        Path file = getStorageDir().getCurrentDir().toPath().resolve("raft-meta");
-        String text = "term=" + metadata.getTerm() + "\nvotedFor=" + metadata.getVotedFor() + "\n";
-        try {
-            WholeFile.write(file, text.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            onFailure.accept("its term and vote cannot be written to " + file + ": " + e.getMessage());
-            throw e;
-        }
+        machine.storeVote(metadata.getTerm(), metadata.getVotedFor().toString());
         written = metadata;
     }
 

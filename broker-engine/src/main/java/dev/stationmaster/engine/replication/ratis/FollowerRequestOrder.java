@@ -2,9 +2,7 @@ package dev.stationmaster.engine.replication.ratis;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -42,8 +40,7 @@ final class FollowerRequestOrder implements InvocationHandler {
     }
 
     static RaftServer decorate(RaftServer server) {
-        return (RaftServer) Proxy.newProxyInstance(
-                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new FollowerRequestOrder(server));
+        return ElectionGate.proxy(RaftServer.class, new FollowerRequestOrder(server));
     }
 
     @Override
@@ -56,11 +53,7 @@ final class FollowerRequestOrder implements InvocationHandler {
         if (request instanceof RequestVoteRequestProto vote && !vote.getPreVote()) {
             return replica(division(vote.getServerRequest())).vote(vote);
         }
-        try {
-            return method.invoke(server, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getTargetException();
-        }
+        return ElectionGate.forward(server, method, arguments);
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
@@ -82,9 +75,14 @@ final class FollowerRequestOrder implements InvocationHandler {
             long term,
             AppendEntriesReplyProto reply,
             CompletableFuture<AppendEntriesReplyProto> result) {
-        if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS
-                || division.getRaftLog().getFlushIndex() >= reply.getMatchIndex()) {
+        if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS) {
             result.complete(reply);
+        } else if (division.getRaftLog().getFlushIndex() >= reply.getMatchIndex()) {
+            if (GroupStateMachine.of(division).tryRecordStored(reply.getMatchIndex())) {
+                result.complete(reply);
+            } else {
+                result.completeExceptionally(new IOException("the high-water mark cannot be written"));
+            }
         } else if (division.getInfo().isAlive() && division.getInfo().getCurrentTerm() == term) {
             FSYNC_POLL.execute(() -> completeAfterFsync(division, term, reply, result));
         } else {

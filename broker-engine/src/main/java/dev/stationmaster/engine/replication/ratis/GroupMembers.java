@@ -5,11 +5,16 @@ import dev.stationmaster.engine.replication.ReplicatedLog.Follower;
 import dev.stationmaster.engine.replication.ReplicatedLog.Voters;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -67,6 +72,34 @@ final class GroupMembers {
         boolean applied = index >= 0 && index <= division.getInfo().getLastAppliedIndex();
         return new Voters(
                 voters, applied && !changing && configuration.getPreviousPeers().isEmpty());
+    }
+
+    /// The nodes that may have voted together with this one.
+    Set<Integer> electorate() {
+        RaftConfiguration configuration = division.getRaftConf();
+        Stream<Integer> voters = configuration.getAllPeers().stream()
+                .map(peer -> names.node(peer.getId()))
+                .filter(node -> node != 0);
+        return (configuration.getPeer(division.getId()) == null ? nodes.stream() : voters).collect(Collectors.toSet());
+    }
+
+    /// Whether these peers and this one are a quorum, during a change of both configurations.
+    boolean isQuorumWith(Set<RaftPeerId> others) {
+        RaftConfiguration configuration = division.getRaftConf();
+        Predicate<RaftPeer> counts =
+                peer -> others.contains(peer.getId()) || peer.getId().equals(division.getId());
+        return Stream.of(configuration.getCurrentPeers(), configuration.getPreviousPeers())
+                .allMatch(peers ->
+                        peers.isEmpty() || peers.stream().filter(counts).count() > peers.size() / 2);
+    }
+
+    /// The highest index that a quorum without this node has stored; -1 unless this node leads.
+    long storedByOtherQuorum() {
+        long[] match = division.getInfo().getFollowerMatchIndices();
+        int quorum = division.getRaftConf().getCurrentPeers().size() / 2 + 1;
+        return match == null || match.length < quorum
+                ? -1
+                : Arrays.stream(match).sorted().toArray()[match.length - quorum];
     }
 
     int size() {

@@ -4,13 +4,16 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.Payloads;
+import dev.stationmaster.engine.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -45,14 +48,80 @@ final class GroupStateMachine extends BaseStateMachine {
     private final RaftNames names;
     private final LogReplica replica;
     private final Checkpoints checkpoints = new Checkpoints();
+    private final RaftFiles files;
+    private final HighWaterMark mark;
+    private final ReplicaGuard guard;
+    private final LeaderLease lease;
+    private final ElectionBackoff.Votes votes;
+    private final LogDirectorySync directorySync;
+
+    /// When the lease of the previous leader has ended, on the monotonic clock.
+    private volatile long takeoverNanos;
+
+    private volatile long failedSenderTerm = -1;
+    private volatile boolean failed;
     private volatile boolean closing;
     private volatile boolean leaving;
     private volatile @Nullable RaftStorage raftStorage;
 
-    GroupStateMachine(String group, RaftNames names, LogReplica replica) {
-        this.group = group;
+    /// What protects one replica beyond Ratis.
+    record Safeguards(HighWaterMark mark, ReplicaGuard guard, LeaderLease lease, ElectionBackoff.Votes votes) {}
+
+    GroupStateMachine(RaftFiles files, RaftNames names, LogReplica replica, Safeguards safeguards) {
+        this.group = files.group().name();
         this.names = names;
         this.replica = replica;
+        this.files = files;
+        this.mark = safeguards.mark();
+        this.guard = safeguards.guard();
+        this.lease = safeguards.lease();
+        this.votes = safeguards.votes();
+        this.directorySync = new LogDirectorySync(files.logDirectory());
+    }
+
+    static GroupStateMachine of(RaftServer.Division division) {
+        return (GroupStateMachine) division.getStateMachine();
+    }
+
+    RaftFiles files() {
+        return files;
+    }
+
+    LogReplica replica() {
+        return replica;
+    }
+
+    HighWaterMark mark() {
+        return mark;
+    }
+
+    ReplicaGuard guard() {
+        return guard;
+    }
+
+    LeaderLease lease() {
+        return lease;
+    }
+
+    boolean isClosing() {
+        return closing;
+    }
+
+    /// How long a new leader must still wait for the lease of the previous one to end; not positive afterwards.
+    long nanosUntilTakeover() {
+        return takeoverNanos - System.nanoTime();
+    }
+
+    /// The last term in which the sender to a voter failed.
+    long failedSenderTerm() {
+        return failedSenderTerm;
+    }
+
+    void onSenderFailed(long term, RaftPeerId follower, boolean isVoter, Exception cause) {
+        LOG.warn("[group {}] Replication to node {} failed: {}", group, names.node(follower), cause.toString());
+        if (isVoter) {
+            failedSenderTerm = term;
+        }
     }
 
     boolean isMeta() {
@@ -77,8 +146,75 @@ final class GroupStateMachine extends BaseStateMachine {
         }
     }
 
-    void onFlushFailed(String reason) {
-        replica.onLogFailed(reason);
+    /// Closes the high-water mark. Ratis must have closed the log.
+    void closeFiles() {
+        try (mark) {
+            if (!failed) {
+                if (mark.current().has(MarkRecord.SYNC_INTERVAL)) {
+                    files.flushOpenSegment();
+                }
+                mark.onLogClosed();
+            }
+        } catch (IOException | StorageException e) {
+            LOG.warn("[group {}] The next start will treat this shutdown as a crash: {}", group, e.toString());
+        }
+    }
+
+    /// Stops the replica, to be reopened.
+    void onStorageFailed(String reason) {
+        failed = true;
+        if (!closing) {
+            replica.onLogFailed(reason);
+        }
+    }
+
+    void storeVote(long term, String votedFor) throws IOException {
+        long start = System.nanoTime();
+        try {
+            guard.disk().watch(() -> files.vote().write(term, votedFor));
+        } catch (IOException e) {
+            onStorageFailed(
+                    "its term and vote cannot be written to " + files.vote().path() + ": " + e.getMessage());
+            throw e;
+        }
+        votes.onStored(Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    /// @return whether the entry may be acknowledged
+    boolean tryRecordStored(long index) {
+        return tryWrite(() -> mark.onStored(index));
+    }
+
+    private boolean tryWrite(DiskWatch.Write write) {
+        try {
+            write.run();
+            return true;
+        } catch (IOException | StorageException e) {
+            onStorageFailed("a write to " + files.directory() + " failed: " + e.getMessage());
+            return false;
+        }
+    }
+
+    /// Called by the log's writer before each fsync.
+    @Override
+    public CompletableFuture<Void> flush(long logIndex) {
+        return tryWrite(directorySync::beforeFlush)
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(new IOException("fsync of " + files.logDirectory() + " failed"));
+    }
+
+    @Override
+    public CompletableFuture<Void> truncate(long logIndex) {
+        directorySync.onTruncating();
+        tryWrite(() -> mark.onTruncating(logIndex));
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /// Ratis has just written the file without a checksum, and ignores a failure.
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
+        votes.onEntryCommitted();
+        tryWrite(() -> guard.disk().watch(() -> files.configuration().write(term, index, configuration)));
     }
 
     @Override
@@ -98,12 +234,14 @@ final class GroupStateMachine extends BaseStateMachine {
         int payloadStart = data.position() + headerLength;
         Payloads payload = Payloads.of(data.slice(payloadStart, data.limit() - payloadStart));
         Position position = new Position(entry.getTerm(), entry.getIndex());
+        tryWrite(() -> mark.onCommitted(position.index()));
         replica.onEntry(position, header, payload, () -> applied.complete(Message.EMPTY));
         return applied;
     }
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
+        tryWrite(() -> mark.onCommitted(index));
         replica.onIndex(new Position(term, index));
     }
 
@@ -115,23 +253,35 @@ final class GroupStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderReady() {
-        replica.onLeaderReady(term());
+        long term = term();
+        long delay = nanosUntilTakeover();
+        if (delay <= 0) {
+            replica.onLeaderReady(term);
+            return;
+        }
+        CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS).execute(() -> {
+            if (!closing && term() == term) {
+                replica.onLeaderReady(term);
+            }
+        });
     }
 
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pendingEntries) {
+        lease.onLeadershipLost();
         replica.onLeaderLost();
     }
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
+        takeoverNanos = System.nanoTime() + (lease.hasFollowers() ? LeaderLease.TAKEOVER_NANOS : 0);
         replica.onLeaderChanged(names.node(leader), term());
     }
 
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failedEntry) {
         LOG.error("[group {}] the Raft log failed", group, cause);
-        replica.onLogFailed("the Raft log failed: " + cause.getMessage());
+        onStorageFailed("the Raft log failed: " + cause.getMessage());
     }
 
     @Override

@@ -6,17 +6,13 @@ import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.storage.FlushTarget;
 import dev.stationmaster.engine.storage.WholeFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
-import org.apache.ratis.util.SizeInBytes;
 
 /// The files that Ratis 3.3 keeps for one group on one node. They may only be changed while the group is closed.
 public final class RaftFiles {
@@ -42,9 +38,42 @@ public final class RaftFiles {
         return directory;
     }
 
+    GroupId group() {
+        return group;
+    }
+
+    Path logDirectory() {
+        return directory.resolve("current");
+    }
+
+    /// Holds the damaged end of the log until the replica is refilled.
+    Path damagedDirectory() {
+        return directory.resolve("damaged");
+    }
+
+    VoteFile vote() {
+        return new VoteFile(logDirectory());
+    }
+
+    ConfigurationFile configuration() {
+        return new ConfigurationFile(logDirectory());
+    }
+
+    /// The index before the first entry of the log; -1 if the log is empty.
+    long indexBeforeLog() throws IOException {
+        List<SegmentFile> segments = SegmentFile.list(logDirectory());
+        return segments.isEmpty() ? -1 : segments.getFirst().firstIndex() - 1;
+    }
+
+    void flushOpenSegment() throws IOException {
+        SegmentFile.list(logDirectory()).stream()
+                .filter(SegmentFile::isOpen)
+                .forEach(file -> new FlushTarget(file.path()).flush());
+    }
+
     /// Whether the file with the term and the vote exists.
     public boolean exist() {
-        return Files.exists(current("raft-meta"));
+        return Files.exists(vote().path());
     }
 
     /// Creates the state of a founding member, unless it exists.
@@ -73,7 +102,9 @@ public final class RaftFiles {
             return exist();
         }
         try {
-            RaftConfigurationProto stored = LogEntryProto.parseFrom(Files.readAllBytes(current("raft-meta.conf")))
+            RaftConfigurationProto stored = configuration()
+                    .read()
+                    .orElse(LogEntryProto.getDefaultInstance())
                     .getConfigurationEntry();
             return stored.getOldPeersCount() == 0
                     && stored.getPeersList().stream()
@@ -83,51 +114,50 @@ public final class RaftFiles {
         }
     }
 
-    /// Reads the whole log.
-    ///
-    /// @return the last position of checkpoint and log together; empty if the log is damaged or does
-    ///     not continue the checkpoint
+    /// The last position of the checkpoint and the log's valid prefix. Empty if the log is unreadable or starts after
+    /// the checkpoint. Reads the whole log.
     public Optional<Position> lastPosition(Position checkpoint) {
-        Position[] last = {checkpoint};
         try {
-            for (LogSegmentPath segment : new RaftGroupFiles(group, directory).segments()) {
-                LogSegment.readSegmentFile(
-                        segment.getPath().toFile(),
-                        segment.getStartEnd(),
-                        SizeInBytes.valueOf(RaftSettings.ENTRY_LIMIT),
-                        CorruptionPolicy.EXCEPTION,
-                        null,
-                        entry -> last[0] = next(last[0], entry));
-            }
-            return Optional.of(last[0]);
-        } catch (IOException | IllegalStateException unusable) {
+            ValidPrefix log = ValidPrefix.read(logDirectory(), checkpoint);
+            return log.startsAfterCheckpoint() ? Optional.empty() : Optional.of(log.last());
+        } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    /// Whether the replica is known to have every entry that it acknowledged. Reads the whole log.
+    public boolean isComplete(Position checkpoint) {
+        try {
+            return LogAssessment.of(this, checkpoint).lostEntries().isEmpty();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /// Truncates the log after [#lastPosition], and saves the affected files in `aside`.
+    public void keepValidPrefix(Position checkpoint, Path aside) throws IOException {
+        ValidPrefix log = ValidPrefix.read(logDirectory(), checkpoint);
+        log.setInvalidAside(aside.resolve(nodeDirectory.relativize(logDirectory())));
+        log.truncate(-1);
     }
 
     /// Makes this peer the only member of the group. The configuration takes the index after `last`, so it overrides
     /// those in the log, and the peer appends it there when it becomes leader.
     public void makeOnlyMember(Position last) throws IOException {
         writeTerm(last.term());
-        LogEntryProto configuration = LogEntryProto.newBuilder()
-                .setTerm(last.term())
-                .setIndex(last.index() + 1)
-                .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(self.getRaftPeerProto()))
-                .build();
-        WholeFile.write(current("raft-meta.conf"), configuration.toByteArray());
+        configuration()
+                .write(
+                        last.term(),
+                        last.index() + 1,
+                        RaftConfigurationProto.newBuilder()
+                                .addPeers(self.getRaftPeerProto())
+                                .build());
+        HighWaterMark.open(directory, MarkRecord.EMPTY).close();
     }
 
-    private static Position next(Position last, LogEntryProto entry) {
-        boolean conflicts = entry.getIndex() == last.index() && entry.getTerm() != last.term();
-        if (conflicts || entry.getIndex() > last.index() + 1) {
-            throw new IllegalStateException("entry " + entry.getIndex() + " does not follow " + last);
-        }
-        return entry.getIndex() <= last.index() ? last : new Position(entry.getTerm(), entry.getIndex());
-    }
-
-    private void writeTerm(long term) throws IOException {
-        Files.createDirectories(directory.resolve("current"));
-        WholeFile.write(current("raft-meta"), ("term=" + term + "\nvotedFor=\n").getBytes(StandardCharsets.UTF_8));
+    void writeTerm(long term) throws IOException {
+        Files.createDirectories(logDirectory());
+        vote().write(term, "");
         for (Path parent = directory; parent != null && parent.startsWith(nodeDirectory); parent = parent.getParent()) {
             new FlushTarget(parent).flush();
         }
@@ -135,9 +165,5 @@ public final class RaftFiles {
 
     private Path joinMarker() {
         return directory.resolve("joined");
-    }
-
-    private Path current(String name) {
-        return directory.resolve("current").resolve(name);
     }
 }

@@ -32,9 +32,7 @@ final class RaftSettings {
         RaftServerConfigKeys.setStorageDir(properties, List.of(new File(raft, "none")));
         RaftServerConfigKeys.setRemovedGroupsDir(properties, new File(raft, "removed"));
         // A laptop that slept must not lose its server.
-        RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(1, TimeUnit.DAYS));
-        RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-        RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, true);
+        RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(5));
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
@@ -47,6 +45,9 @@ final class RaftSettings {
     static void setElectionTimeouts(RaftProperties properties, int members, NodeConfig.Timeouts timeouts) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(timeouts.electionMin()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(timeouts.electionMax()));
+        // A leader that lost its quorum sits out elections for this long, even if no other member can win them. The
+        // server has already read the default of 10 s as the JVM pause after which its leaders step down.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, seconds(1));
         // Ratis counts a joining peer as silent for one election timeout before it sends the first request.
         RaftServerConfigKeys.setStagingTimeout(
                 properties, millis(timeouts.electionMax().plusSeconds(5)));
@@ -59,6 +60,14 @@ final class RaftSettings {
         }
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(first.electionMin()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(first.electionMax()));
+    }
+
+    /// For a disk that is too slow for the usual first election.
+    static void delayFirstElection(RaftProperties properties) {
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
+                properties, RaftServerConfigKeys.Rpc.timeoutMin(properties));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
+                properties, RaftServerConfigKeys.Rpc.timeoutMax(properties));
     }
 
     private static void network(RaftProperties properties, String host, int port) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -59,7 +61,7 @@ final class RatisLog implements ReplicatedLog {
     private final LeaderCommits leaderCommits;
     private final GroupMembers members;
     private final ClientId writer = ClientId.randomId();
-    private final ClientId reader = ClientId.randomId();
+    private final ReplicaMonitor monitor;
     private final AtomicLong calls = new AtomicLong();
 
     RatisLog(
@@ -67,16 +69,20 @@ final class RatisLog implements ReplicatedLog {
             RaftNames names,
             RaftServer server,
             RaftServer.Division division,
-            GroupStateMachine stateMachine,
+            Duration scrubInterval,
             LeaderCommits leaderCommits,
             List<Integer> members) {
         this.group = group;
         this.names = names;
         this.server = server;
         this.division = division;
-        this.stateMachine = stateMachine;
+        this.stateMachine = GroupStateMachine.of(division);
         this.leaderCommits = leaderCommits;
         this.members = new GroupMembers(group, names, division, members);
+        RaftFiles files = stateMachine.files();
+        LogScrub scrub =
+                new LogScrub(files, division.getRaftLog(), stateMachine.replica(), this::forgetUpTo, scrubInterval);
+        this.monitor = new ReplicaMonitor(this, division, files, scrub, new MemberPoll(names, division, this.members));
     }
 
     @Override
@@ -98,19 +104,21 @@ final class RatisLog implements ReplicatedLog {
 
     @Override
     public void confirmLeadership(Consumer<Boolean> answer) {
-        DivisionInfo info = division.getInfo();
-        if (!info.isLeaderReady()) {
+        long term = term();
+        if (isLeaderReady()) {
+            stateMachine.lease().confirm(term, members::isQuorumWith, answer);
+        } else {
             answer.accept(false);
-            return;
         }
-        long term = info.getCurrentTerm();
-        RaftClientRequest request = request(reader, RaftClientRequest.readRequestType(false, false, true))
-                .build();
-        submit(request, (reply, failure) -> {
-            // A read that a follower passes on to its leader succeeds too: it proves nothing about this node.
-            boolean leads = info.isLeaderReady() && info.getCurrentTerm() == term;
-            answer.accept(failure == null && reply != null && reply.isSuccess() && leads);
-        });
+    }
+
+    @Override
+    public Optional<LogProblem> problem() {
+        return monitor.problem();
+    }
+
+    ReplicaMonitor monitor() {
+        return monitor;
     }
 
     @Override
@@ -125,7 +133,7 @@ final class RatisLog implements ReplicatedLog {
 
     @Override
     public boolean isLeaderReady() {
-        return division.getInfo().isLeaderReady();
+        return division.getInfo().isLeaderReady() && stateMachine.nanosUntilTakeover() <= 0;
     }
 
     /// What counts is who leads, and not Ratis' answer: 3.3 lets the time limit of a hand-over that is long done end
@@ -171,12 +179,25 @@ final class RatisLog implements ReplicatedLog {
         server.transferLeadershipAsync(request).get(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
-    /// Forces an election.
-    private void stepDown() {
+    /// Gives up leadership without writing to the disk.
+    void resign(String reason) {
+        long term = term();
+        if (!transferLeadership(0, HAND_OVER_TRY.toMillis()) && term() == term) {
+            stepDown();
+        }
+        LOG.warn("[group {}] This replica gave up its leadership because {}", group, reason);
+    }
+
+    private void abortTransfer() {
         LOG.warn(
                 "[group {}] A leadership transfer has not ended within {} s; stepping down",
                 group,
                 StuckTransfer.TIMEOUT.toSeconds());
+        stepDown();
+    }
+
+    /// Forces an election.
+    private void stepDown() {
         try {
             askToLead(null, HAND_OVER_TRY.toMillis());
         } catch (InterruptedException _) {
@@ -371,7 +392,7 @@ final class RatisLog implements ReplicatedLog {
         }
         LOG.debug("[group {}] An entry was rejected: {}", group, String.valueOf(cause));
         if (cause instanceof LeaderSteppingDownException && stuckTransfer.onRejected(term(), System.nanoTime())) {
-            Thread.ofVirtual().name("step down " + group).start(this::stepDown);
+            Thread.ofVirtual().name("step down " + group).start(this::abortTransfer);
         }
         return cause instanceof NotLeaderException
                         || cause instanceof LeaderNotReadyException

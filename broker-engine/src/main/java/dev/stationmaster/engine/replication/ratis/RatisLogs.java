@@ -2,7 +2,6 @@ package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.metrics.NodeMetrics;
-import dev.stationmaster.engine.replication.DamagedRaftLogException;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica;
 import dev.stationmaster.engine.replication.ReplicatedLog;
@@ -23,26 +22,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.io.CorruptedFileException;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
-import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,8 +70,18 @@ public final class RatisLogs implements ReplicatedLogs {
     private final IntervalFlush intervalFlush;
     private final SilentPeers silentPeers;
     private final Worker peerReplacement;
+    private final RaftEnvironment environment;
+    private final ElectionBackoff backoff = new ElectionBackoff();
+    /// Bounded by the jobs of the [ReplicaMonitor]s. Idle threads end by themselves.
+    private final Executor monitorJobs = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("raft monitor job ", 1).factory());
+    private final Worker monitor = Worker.every(
+            "raft monitor",
+            DiskWatch.PERIOD,
+            DiskWatch.PERIOD,
+            () -> logs.values().forEach(log -> log.monitor().tick(monitorJobs)));
+
     private volatile DiskIds diskIds = DiskIds.UNKNOWN;
-    private volatile @Nullable RaftGroupId opening;
     private volatile long heartbeatMillisMax = RepeatingGrpc.HEARTBEAT_MILLIS_MAX;
 
     /// Guarded by `this`.
@@ -84,19 +92,20 @@ public final class RatisLogs implements ReplicatedLogs {
     }
 
     public RatisLogs(NodeConfig config, NodeMetrics metrics) {
-        this(config, SilentPeers.PATIENCE, metrics);
+        this(config, RaftEnvironment.system(SilentPeers.PATIENCE), metrics);
     }
 
     /// @param patience how long a follower may answer nothing
     RatisLogs(NodeConfig config, Duration patience) {
-        this(config, patience, NodeMetrics.NONE);
+        this(config, RaftEnvironment.system(patience), NodeMetrics.NONE);
     }
 
-    private RatisLogs(NodeConfig config, Duration patience, NodeMetrics metrics) {
+    RatisLogs(NodeConfig config, RaftEnvironment environment, NodeMetrics metrics) {
         // Ratis ends the JVM when its port is taken; here it throws instead.
         ExitUtils.disableSystemExit();
         this.config = config;
         this.metrics = metrics;
+        this.environment = environment;
         this.clusterPort = config.members().stream()
                 .filter(member -> member.node() == config.node())
                 .findFirst()
@@ -105,12 +114,13 @@ public final class RatisLogs implements ReplicatedLogs {
         this.names = new RaftNames(config);
         this.groupDirectories = RaftFiles.root(config);
         this.intervalFlush = new IntervalFlush(groupDirectories, config.syncInterval(), this::onFlushFailed);
-        this.silentPeers = new SilentPeers(patience, logs::values, this::connectAnew);
+        this.silentPeers = new SilentPeers(environment.silenceTimeout(), logs::values, this::connectAnew);
         this.peerReplacement = PeerReplacement.worker(logs::values, () -> diskIds);
         this.properties = RaftSettings.of(config, clusterPort);
         RaftConfigKeys.Rpc.setType(properties, new RepeatingGrpc());
         Parameters parameters = new Parameters();
         RepeatingGrpc.setHeartbeatMillisMax(parameters, () -> heartbeatMillisMax);
+        RepeatingGrpc.setEnvironment(parameters, environment);
         PeerTls.of(config).ifPresent(tls -> RaftTls.configure(parameters, tls, names));
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
@@ -118,7 +128,6 @@ public final class RatisLogs implements ReplicatedLogs {
                         .intercept(new NoBlindCommits())
                         .intercept(new SnapshotNotificationThrottle())
                         .intercept(leaderCommits)
-                        .intercept(new NoSnapshotWhileOpening(id -> id.equals(opening)))
                         .intercept(new RecipientCheck(names.peer(config.node()).getId()))
                         .intercept(new IsolationCheck(names))
                         .intercept(new SenderCheck())
@@ -191,6 +200,7 @@ public final class RatisLogs implements ReplicatedLogs {
             intervalFlush.start();
         }
         silentPeers.start();
+        monitor.start();
         startPeerReplacement();
     }
 
@@ -199,36 +209,49 @@ public final class RatisLogs implements ReplicatedLogs {
         requireSpace(group);
         RaftGroup raftGroup =
                 names.group(group, new RaftFiles(config, group).joinsExistingGroup() ? List.of() : members);
-        GroupStateMachine stateMachine = new GroupStateMachine(group.name(), names, replica);
-        stateMachines.put(raftGroup.getGroupId(), stateMachine);
-        RaftSettings.setElectionTimeouts(properties, members.size(), config.timeouts());
         GroupManagementRequest add = GroupManagementRequest.newAdd(
                 ClientId.emptyClientId(), server.getId(), calls.incrementAndGet(), raftGroup, false);
         RatisMetrics.attach(RaftGroupMemberId.valueOf(server.getId(), raftGroup.getGroupId()), group, metrics);
         leaderCommits.track(raftGroup.getGroupId());
-        opening = raftGroup.getGroupId();
         try {
-            files(group).alignWith(replica.durablePosition());
+            GroupStateMachine stateMachine = prepare(group, members.size(), replica);
+            stateMachines.put(raftGroup.getGroupId(), stateMachine);
             RaftClientReply reply = server.groupManagement(add);
             if (!reply.isSuccess()) {
                 throw notOpened(group, raftGroup, reply.getException());
             }
+            RaftServer.Division division = server.getDivision(raftGroup.getGroupId());
             RatisLog log = new RatisLog(
-                    group,
-                    names,
-                    server,
-                    server.getDivision(raftGroup.getGroupId()),
-                    stateMachine,
-                    leaderCommits,
-                    members);
-            AtomicVoteStorage.install(server.getDivision(raftGroup.getGroupId()).getRaftLog(), replica::onLogFailed);
+                    group, names, server, division, config.timeouts().scrubInterval(), leaderCommits, members);
             logs.put(group, log);
+            AtomicVoteStorage.install(division.getRaftLog(), stateMachine);
+            stateMachine.guard().onOpened();
+            log.problem().ifPresent(problem -> LOG.warn("[group {}] This replica {}", group, problem.text()));
             return log;
         } catch (IOException e) {
             throw notOpened(group, raftGroup, e);
-        } finally {
-            opening = null;
         }
+    }
+
+    /// Recovers the group's files and chooses the timeouts with which Ratis opens it.
+    private GroupStateMachine prepare(GroupId group, int members, LogReplica replica) throws IOException {
+        Duration needed = backoff.minimum();
+        boolean slowDisk = needed.compareTo(config.timeouts().electionMin()) > 0;
+        NodeConfig.Timeouts timeouts = slowDisk ? config.timeouts().withElection(needed) : config.timeouts();
+        RaftSettings.setElectionTimeouts(properties, members, timeouts);
+        if (slowDisk) {
+            RaftSettings.delayFirstElection(properties);
+        }
+        RaftFiles files = files(group);
+        LogRecovery.Result recovered =
+                environment.recovery().run(files, replica.durablePosition(), members, config.sync());
+        Abstention abstention = new Abstention(group, recovered.mark(), recovered.reason());
+        GroupStateMachine.Safeguards safeguards = new GroupStateMachine.Safeguards(
+                recovered.mark(),
+                new ReplicaGuard(abstention, new DiskWatch(timeouts.electionMax())),
+                new LeaderLease(environment.leaseClock()),
+                backoff.new Votes(timeouts.electionMin(), replica::onLogFailed));
+        return new GroupStateMachine(files, names, replica, safeguards);
     }
 
     @Override
@@ -247,6 +270,10 @@ public final class RatisLogs implements ReplicatedLogs {
         } catch (IOException e) {
             throw new ReplicationException(
                     "the Raft log of group " + group + " cannot be closed: " + e.getMessage(), e);
+        } finally {
+            if (stateMachine != null) {
+                stateMachine.closeFiles();
+            }
         }
     }
 
@@ -262,7 +289,11 @@ public final class RatisLogs implements ReplicatedLogs {
     @Override
     public byte[] membership(GroupId group) {
         try {
-            return files(group).configuration();
+            return files(group)
+                    .configuration()
+                    .read()
+                    .map(LogEntryProto::toByteArray)
+                    .orElse(new byte[0]);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -271,7 +302,7 @@ public final class RatisLogs implements ReplicatedLogs {
     @Override
     public void adoptMembership(GroupId group, byte[] membership) {
         try {
-            files(group).adoptConfiguration(membership);
+            files(group).configuration().adopt(membership);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -287,8 +318,8 @@ public final class RatisLogs implements ReplicatedLogs {
         }
     }
 
-    private RaftGroupFiles files(GroupId group) {
-        return new RaftGroupFiles(group, new RaftFiles(config, group).directory());
+    private RaftFiles files(GroupId group) {
+        return new RaftFiles(config, group);
     }
 
     /// Ratis tells what is wrong in its innermost cause, but not where.
@@ -300,22 +331,12 @@ public final class RatisLogs implements ReplicatedLogs {
         Path files = groupDirectories.resolve(raftGroup.getGroupId().getUuid().toString());
         String message =
                 "group " + group + " cannot be opened from its Raft files in " + files + ": " + root.getMessage();
-        return isDamage(root) ? new DamagedRaftLogException(message, cause) : new ReplicationException(message, cause);
-    }
-
-    /// Ratis reports a damaged entry length or terminator as a plain `IOException`.
-    private static boolean isDamage(Throwable root) {
-        String message = String.valueOf(root.getMessage());
-        return root instanceof ChecksumException
-                || root instanceof CorruptedFileException
-                || root instanceof InvalidProtocolBufferException
-                || message.startsWith("Entry has size ")
-                || message.startsWith("Read extra bytes after the terminator");
+        return new ReplicationException(message, cause);
     }
 
     @Override
     public List<Worker> workers() {
-        return List.of(intervalFlush.worker(), silentPeers.worker(), peerReplacement);
+        return List.of(intervalFlush.worker(), silentPeers.worker(), peerReplacement, monitor);
     }
 
     @Override
@@ -323,18 +344,25 @@ public final class RatisLogs implements ReplicatedLogs {
         intervalFlush.close();
         silentPeers.close();
         peerReplacement.close();
+        monitor.close();
         List<TimedStep> prepared = logs.values().stream()
                 .map(log ->
                         TimedStep.start("stopping the log cache eviction of group " + log.group(), log::beforeClose))
                 .toList();
         prepared.forEach(log -> log.await(PREPARE_MAX));
-        if (!TimedStep.run("closing the Raft server of node " + config.node(), CLOSE_MAX, server::close)) {
+        if (!TimedStep.run("closing the Raft server of node " + config.node(), CLOSE_MAX, this::closeServer)) {
             List<GroupId> open = logs.values().stream()
                     .filter(log -> !log.isClosed())
                     .map(RatisLog::group)
                     .toList();
             LOG.warn("The Raft logs of {} were not closed; all acknowledged entries are on disk", open);
         }
+    }
+
+    private void closeServer() throws IOException {
+        server.close();
+        stateMachines.values().forEach(GroupStateMachine::closeFiles);
+        stateMachines.clear();
     }
 
     /// Whether the server still runs: liveness of the node.
@@ -352,7 +380,7 @@ public final class RatisLogs implements ReplicatedLogs {
     }
 
     private void onFlushFailed(String reason) {
-        stateMachines.values().forEach(stateMachine -> stateMachine.onFlushFailed(reason));
+        stateMachines.values().forEach(stateMachine -> stateMachine.onStorageFailed(reason));
     }
 
     private GroupStateMachine stateMachine(RaftGroupId id) {

@@ -87,7 +87,7 @@ class PeerIdentityTest {
         bytes[new String(bytes, ISO_8859_1).indexOf("disk1")] ^= 4;
         Files.write(segment, bytes);
 
-        assertThat(files.lastPosition(Position.NONE)).isEmpty();
+        assertThat(files.lastPosition(Position.NONE)).contains(Position.NONE);
         try (RatisLogs logs = new RatisLogs(config)) {
             logs.start();
             assertThatThrownBy(() -> logs.open(GroupId.META, List.of(1), new CountingReplica()))
