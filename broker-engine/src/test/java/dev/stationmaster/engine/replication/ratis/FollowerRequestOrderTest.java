@@ -7,8 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.TestTimeouts;
-import dev.stationmaster.engine.metrics.NodeMeter;
-import dev.stationmaster.engine.metrics.NodeMetrics;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.testing.IntegrationTest;
@@ -20,13 +18,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -151,23 +146,5 @@ class FollowerRequestOrderTest {
 
     private void awaitElection() {
         await("an election").atMost(TIMEOUT).until(() -> follower.leader() == 0);
-    }
-
-    /// Blocks the log's writer, which records the fsync time before it reports the fsync as complete.
-    private static final class FsyncGate implements NodeMetrics {
-        volatile CompletableFuture<Void> open = CompletableFuture.completedFuture(null);
-
-        @Override
-        public LongConsumer recorder(NodeMeter meter, String... labels) {
-            return meter == NodeMeter.FSYNC ? _ -> open.join() : _ -> {};
-        }
-
-        @Override
-        public void gauge(NodeMeter meter, LongSupplier value) {}
-
-        @Override
-        public Optional<String> scrape() {
-            return Optional.empty();
-        }
     }
 }
