@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.doctor;
 
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.contract.ClusterView;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -86,6 +87,7 @@ final class NodeChecks {
             }
         }
         int count = 0;
+        List<String> divergedCopies = new ArrayList<>();
         for (NodeFacts node : nodes) {
             NodeHealth health = node.health();
             if (health == null || !node.responds()) {
@@ -95,8 +97,17 @@ final class NodeChecks {
                 if (!replica.state().equals(NodeHealth.Replica.IN_SYNC)) {
                     return outOfSync(node, replica, nodes.size());
                 }
+                if (replica.divergedCopies() != null) {
+                    replica.divergedCopies().forEach(path -> divergedCopies.add(path + " on node " + node.id()));
+                }
             }
             count += health.replicas().size();
+        }
+        if (!divergedCopies.isEmpty()) {
+            return Check.REPLICAS.warning(
+                    "A replica differed from the others and was replaced. Its files may hold acknowledged data that the cluster lacks: "
+                            + String.join(", ", divergedCopies) + ".",
+                    Remedy.manual("Move or delete the files once you no longer need them.", List.of()));
         }
         return Check.REPLICAS.ok(count + " of " + count + " in sync.");
     }
@@ -120,6 +131,10 @@ final class NodeChecks {
                         name + " is installing a snapshot.",
                         Remedy.manual("No action is needed. To see the progress:", List.of(List.of("status"))));
             case NodeHealth.Replica.NO_LEADER -> Check.REPLICAS.warning(name + " has no leader.", log);
+            case NodeHealth.Replica.DIVERGED ->
+                Check.REPLICAS.failed(
+                        name + " differs from the others, and no majority agrees.",
+                        Remedy.manual("See \"Diverged replicas\" in docs/recovery.md.", List.of(node.logsCommand())));
             case NodeHealth.Replica.STOPPED -> Check.REPLICAS.failed(name + " has stopped.", log);
             default -> Check.REPLICAS.warning(name + " is " + replica.state() + ".", log);
         };

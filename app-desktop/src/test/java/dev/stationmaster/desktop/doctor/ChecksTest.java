@@ -97,6 +97,16 @@ class ChecksTest {
     }
 
     @Test
+void theFilesOfADivergedReplicaAreNamedAfterItsRepair() {
+NodeHealth.Replica repaired = new NodeHealth.Replica("r3-1", NodeHealth.Replica.IN_SYNC, true, 0L, 0, 0, 0, 0, 0, 1, false, List.of("diverged/r3-1.1"));
+
+Finding finding = NodeChecks.replicas(List.of(running(1, repaired)), List.of());
+
+assertThat(finding.status()).isEqualTo(Finding.Status.WARNING);
+assertThat(finding.text()).contains("diverged/r3-1.1 on node 1");
+}
+
+@Test
     void anUnavailableOrNewerDatabaseFails() {
         assertThat(Stream.of(
                                 new MetadataStatus.Ready(12),

@@ -44,6 +44,10 @@ public record NodeHealth(List<Finding> problems, List<Replica> replicas) {
     /// @param lostMessages total of messages that were skipped because no replica has an intact copy
     /// @param snapshotBytes bytes received of the snapshot that it installs
     /// @param snapshotBytesTotal size of that snapshot; 0 while it is unknown
+    /// @param diverged whether it is known to differ from others and is not in a majority; null from a node of
+    ///     an earlier release
+    /// @param divergedCopies directories on the node with its files from before a divergence was repaired; null
+    ///     from a node of an earlier release
     public record Replica(
             String group,
             String state,
@@ -54,13 +58,43 @@ public record NodeHealth(List<Finding> problems, List<Replica> replicas) {
             long lostMessages,
             long snapshotBytes,
             long snapshotBytesTotal,
-            long snapshotsInstalled) {
+            long snapshotsInstalled,
+            @Nullable Boolean diverged,
+            @Nullable List<String> divergedCopies) {
         public static final String IN_SYNC = "in-sync";
         public static final String BEHIND = "behind";
         public static final String NO_LEADER = "no-leader";
         public static final String DAMAGED = "damaged";
         public static final String SNAPSHOT = "installing-snapshot";
         public static final String STOPPED = "stopped";
+        public static final String DIVERGED = "diverged";
+
+        /// For a replica that is not compared with others.
+        public Replica(
+                String group,
+                String state,
+                boolean inSync,
+                @Nullable Long lag,
+                long damagedRecords,
+                long repairedRecords,
+                long lostMessages,
+                long snapshotBytes,
+                long snapshotBytesTotal,
+                long snapshotsInstalled) {
+            this(
+                    group,
+                    state,
+                    inSync,
+                    lag,
+                    damagedRecords,
+                    repairedRecords,
+                    lostMessages,
+                    snapshotBytes,
+                    snapshotBytesTotal,
+                    snapshotsInstalled,
+                    null,
+                    null);
+        }
     }
 
     /// The most severe problem; empty when the node is healthy.

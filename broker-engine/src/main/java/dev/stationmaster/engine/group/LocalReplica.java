@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,8 @@ final class LocalReplica implements ReplicaRecovery.Replica {
     private final SnapshotSource snapshots;
     private final ReplicaRecovery recovery;
     private final CheckpointScrub checkpointScrub;
+    private final DivergedCopies divergedCopies;
+    private final DivergenceCheck divergenceCheck;
 
     /// Both null while the replica is closed.
     private volatile @Nullable ReplicatedLog log;
@@ -76,7 +79,9 @@ final class LocalReplica implements ReplicaRecovery.Replica {
         this.directory = config.directory().resolve("streams").resolve(id.name());
         this.staged = new StagedFiles(directory);
         this.snapshots = new SnapshotSource(id, directory, logs, health, () -> loop);
-        this.recovery = new ReplicaRecovery(id, this, health, peers, logs, staged);
+        this.divergedCopies = new DivergedCopies(id, config.directory(), directory, health);
+        this.divergenceCheck = new DivergenceCheck(id, peers, this);
+        this.recovery = new ReplicaRecovery(id, this, health, peers, logs, staged, divergedCopies);
         this.checkpointScrub = new CheckpointScrub(
                 directory, health, checkpointer, config.timeouts().scrubInterval());
     }
@@ -136,6 +141,8 @@ final class LocalReplica implements ReplicaRecovery.Replica {
     /// Periodic work. Called from one thread.
     void maintain(long nowNanos) {
         snapshots.expire(nowNanos);
+        divergenceCheck.turn(nowNanos);
+        divergedCopies.turn(nowNanos);
         GroupLoop running = loop;
         if (running != null) {
             checkpointScrub.turn(running, nowNanos);
@@ -150,6 +157,8 @@ final class LocalReplica implements ReplicaRecovery.Replica {
     /// In a cluster, a replica whose files cannot be restored does not keep the node from starting.
     void start() {
         snapshots.serve(peers);
+        divergenceCheck.serve();
+        divergedCopies.refresh();
         try {
             PinnedFiles.releaseAll(directory);
             staged.discard();
@@ -232,6 +241,14 @@ final class LocalReplica implements ReplicaRecovery.Replica {
             running.abort();
             checkpointer.awaitSubmitted();
         }
+    }
+
+    @Override
+    public CompletableFuture<Long> checkpoint() {
+        GroupLoop running = loop;
+        return running == null || running.isBroken()
+                ? CompletableFuture.completedFuture(-1L)
+                : running.withNextCheckpoint(index -> index);
     }
 
     @Override

@@ -5,9 +5,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Collects the [RepairStatus] of one replica. It outlives the replica's loop, which is replaced when the replica is
 /// reopened. Thread-safe.
@@ -25,6 +27,8 @@ public final class ReplicaHealth {
     private long snapshotBytes;
     private long snapshotBytesTotal;
     private long snapshotsInstalled;
+    private @Nullable Divergence divergence;
+    private List<String> divergedCopies = List.of();
 
     public synchronized void setDamagedRecords(long count) {
         damagedRecords = count;
@@ -77,6 +81,28 @@ public final class ReplicaHealth {
         return first;
     }
 
+    /// A replica that was found in the minority stays there until it has installed a snapshot.
+    ///
+    /// @param found null if the replica differs from no other, or belongs to the majority
+    /// @param snapshotsBefore how many were installed when the comparison began
+    /// @return whether there is something new to report
+    synchronized boolean updateDivergence(@Nullable Divergence found, long snapshotsBefore) {
+        Divergence known = divergence;
+        if (snapshotsBefore != snapshotsInstalled || (known != null && known.isMinority())) {
+            return false;
+        }
+        divergence = found;
+        return !Objects.equals(known, found);
+    }
+
+    synchronized @Nullable Divergence divergence() {
+        return divergence;
+    }
+
+    synchronized void setDivergedCopies(List<String> directories) {
+        divergedCopies = directories;
+    }
+
     synchronized void onSnapshotProgress(long bytes, long total) {
         snapshotBytes = bytes;
         snapshotBytesTotal = total;
@@ -85,6 +111,7 @@ public final class ReplicaHealth {
     /// The files are those of another replica now, so the damage that was known is void.
     synchronized void onSnapshotInstalled() {
         snapshotsInstalled++;
+        divergence = null;
         snapshotReason = "";
         snapshotBytes = 0;
         snapshotBytesTotal = 0;
@@ -100,6 +127,8 @@ public final class ReplicaHealth {
                 snapshotBytes,
                 snapshotBytesTotal,
                 snapshotsInstalled,
-                lost.reversed().stream().limit(LISTED_MAX).toList().reversed());
+                lost.reversed().stream().limit(LISTED_MAX).toList().reversed(),
+                divergence == null ? "" : divergence.describe(),
+                divergedCopies);
     }
 }

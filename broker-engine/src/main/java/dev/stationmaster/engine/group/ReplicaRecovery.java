@@ -9,9 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +34,7 @@ final class ReplicaRecovery {
     private static final Duration STABLE = Duration.ofSeconds(30);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(30);
 
     private final GroupId group;
     private final Replica replica;
@@ -36,6 +42,7 @@ final class ReplicaRecovery {
     private final PeerRpc peers;
     private final ReplicatedLogs logs;
     private final StagedFiles files;
+    private final DivergedCopies divergedCopies;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /// Held while the replica is closed, replaced and opened.
@@ -68,6 +75,9 @@ final class ReplicaRecovery {
         /// Keeps the log that will follow the snapshot.
         void onSnapshotActivity();
 
+        /// Writes a checkpoint unless the replica has stopped. May never complete if it stops meanwhile.
+        CompletableFuture<Long> checkpoint();
+
         /// Closes log and state without a checkpoint. Afterwards nothing uses the files.
         void shutDown(String reason) throws InterruptedException;
 
@@ -80,13 +90,15 @@ final class ReplicaRecovery {
             ReplicaHealth health,
             PeerRpc peers,
             ReplicatedLogs logs,
-            StagedFiles files) {
+            StagedFiles files,
+            DivergedCopies divergedCopies) {
         this.group = group;
         this.replica = replica;
         this.health = health;
         this.peers = peers;
         this.logs = logs;
         this.files = files;
+        this.divergedCopies = divergedCopies;
     }
 
     /// To be called after the replica has stopped or was found to need a snapshot. Does not block.
@@ -171,6 +183,13 @@ final class ReplicaRecovery {
     /// Asks the replicas without known damage first. After a snapshot that did not help, the order changes.
     private void installSnapshot(String reason) throws IOException, InterruptedException {
         List<Integer> sources = new ArrayList<>(replica.sources());
+        Divergence divergence = health.divergence();
+        if (divergence != null) {
+            prepareToKeepFiles();
+            if (divergence.isMinority()) {
+                sources.retainAll(divergence.nodes());
+            }
+        }
         if (reason.equals(lastInstallReason)) {
             Collections.shuffle(sources);
         }
@@ -180,9 +199,14 @@ final class ReplicaRecovery {
             for (int source : sources) {
                 SnapshotDownload download = new SnapshotDownload(peers, group, source, this::checkDownload);
                 try {
-                    Manifest manifest = download(download, acceptsDamage);
+                    Manifest manifest = download(download, acceptsDamage, divergence);
+                    if (!Objects.equals(divergence, health.divergence())) {
+                        // The choice of the source and of what to keep is outdated. The next attempt makes it again.
+                        download.close(List.of(source));
+                        return;
+                    }
                     install(manifest, reason, source);
-                    download.close(sources);
+                    download.close(replica.sources());
                     return;
                 } catch (IOException e) {
                     download.close(List.of(source));
@@ -193,9 +217,22 @@ final class ReplicaRecovery {
         throw new IOException(String.join("; ", failures));
     }
 
-    private Manifest download(SnapshotDownload download, boolean acceptsDamage) throws IOException {
+    /// What only this replica has applied must be in its files, because its log may be discarded.
+    private void prepareToKeepFiles() throws IOException, InterruptedException {
+        var _ = divergedCopies.nextDirectory();
+        try {
+            replica.checkpoint().get(CHECKPOINT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("the diverged replica did not write its checkpoint: " + e, e);
+        }
+    }
+
+    private Manifest download(SnapshotDownload download, boolean acceptsDamage, @Nullable Divergence divergence)
+            throws IOException {
         long minimumIndex = Math.max(replica.appliedIndex(), logs.indexBeforeLog(group));
-        Manifest manifest = download.open(minimumIndex, acceptsDamage);
+        files.setSharing(divergence == null);
+        Manifest manifest = download.open(
+                divergence == null ? minimumIndex : divergence.minimumSnapshotIndex(minimumIndex), acceptsDamage);
         long total = manifest.bytes();
         health.onSnapshotProgress(0, total);
         files.receive(manifest.files(), download, bytes -> health.onSnapshotProgress(bytes, total));
@@ -220,6 +257,9 @@ final class ReplicaRecovery {
                 return;
             }
             replica.shutDown("the replica is installing a snapshot");
+            if (health.divergence() != null) {
+                divergedCopies.keep();
+            }
             logs.adoptMembership(group, manifest.membership());
             files.install();
             health.onSnapshotInstalled();

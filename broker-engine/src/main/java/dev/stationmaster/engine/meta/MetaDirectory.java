@@ -44,6 +44,7 @@ public final class MetaDirectory implements Directory {
     private volatile Map<Long, List<SchemaTerm>> terms = Map.of();
     private volatile @Nullable Topology topology;
     private volatile long index;
+    private volatile long snapshotsInstalled;
 
     /// By stream ID, ascending; replaced as a whole.
     private volatile Map<Long, Move> moves = Map.of();
@@ -89,6 +90,30 @@ public final class MetaDirectory implements Directory {
         }
         topology = state.topology().get();
         index = appliedIndex;
+    }
+
+    /// Before a restored state is shown. A snapshot does not continue what is shown: it may lack owners and users, and
+    /// after a divergence an ID may belong to another owner.
+    ///
+    /// @param snapshots how many the replica has installed
+    void onRestored(MetaState state, long snapshots) {
+        if (snapshots == snapshotsInstalled) {
+            return;
+        }
+        snapshotsInstalled = snapshots;
+        Map<Long, MetaState.Owner> restored = new HashMap<>();
+        state.owners().forEach(owner -> restored.put(owner.id(), owner));
+        for (MetaState.Owner before : owners()) {
+            MetaState.Owner now = restored.get(before.id());
+            if (now == null
+                    || now.createdNanos() != before.createdNanos()
+                    || !now.name().equals(before.name())) {
+                shown.remove(before.id());
+                hide(before, null);
+            }
+        }
+        users = state.users();
+        onUsers.run();
     }
 
     /// The moves in progress, ascending by stream ID.

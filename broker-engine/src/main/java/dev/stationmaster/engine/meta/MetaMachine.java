@@ -128,6 +128,7 @@ public final class MetaMachine implements GroupMachine {
     @Override
     public void restore(DataInput in) throws IOException {
         lastIndex = MetaImage.read(in, state);
+        directory.onRestored(state, context.health().status().snapshotsInstalled());
         show();
     }
 

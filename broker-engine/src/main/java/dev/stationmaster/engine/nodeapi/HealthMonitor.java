@@ -32,6 +32,7 @@ public final class HealthMonitor {
     private static final List<String> SEVERITY = List.of(
             Finding.DISK_FULL,
             Finding.DISK_LIMIT,
+            Replica.DIVERGED,
             Replica.SNAPSHOT,
             Replica.STOPPED,
             Replica.NO_LEADER,
@@ -114,7 +115,9 @@ public final class HealthMonitor {
             inSync = lag == null
                     ? tracker.observeNoLeader(ticker.nanos())
                     : tracker.observe(status.leaderCommitIndex(), status.appliedIndex(), ticker.nanos());
-            if (inSync) {
+            if (!repair.divergence().isEmpty()) {
+                state = Replica.DIVERGED;
+            } else if (inSync) {
                 state = repair.damagedRecords() > 0 ? Replica.DAMAGED : Replica.IN_SYNC;
             } else {
                 state = lag == null ? Replica.NO_LEADER : Replica.BEHIND;
@@ -130,7 +133,9 @@ public final class HealthMonitor {
                 repair.lostMessages(),
                 repair.snapshotBytes(),
                 repair.snapshotBytesTotal(),
-                repair.snapshotsInstalled());
+                repair.snapshotsInstalled(),
+                !repair.divergence().isEmpty(),
+                repair.divergedCopies());
     }
 
     private static String describe(Replica replica, @Nullable GroupStatus status) {
@@ -141,6 +146,7 @@ public final class HealthMonitor {
         return switch (replica.state()) {
             case Replica.STOPPED -> subject + " stopped: " + status.broken();
             case Replica.SNAPSHOT -> subject + snapshot(status.repair());
+            case Replica.DIVERGED -> subject + " " + status.repair().divergence();
             case Replica.DAMAGED ->
                 subject + " has " + count(replica.damagedRecords(), "damaged record", "damaged records");
             case Replica.NO_LEADER ->

@@ -28,6 +28,7 @@ public final class StagedFiles {
     private final Path staged;
     private final Path complete;
     private final Path replaced;
+    private boolean sharing = true;
 
     /// The replica that has the snapshot. `file` is a position in the list of files.
     public interface Source {
@@ -42,6 +43,14 @@ public final class StagedFiles {
         this.staged = FileTrees.sibling(group, ".staged");
         this.complete = FileTrees.sibling(group, ".new");
         this.replaced = FileTrees.sibling(group, ".old");
+    }
+
+    /// Sets whether staged files may be hard links of the group's. They must not be if the group's files will be kept.
+    public void setSharing(boolean allowed) throws IOException {
+        if (sharing && !allowed) {
+            FileTrees.delete(staged);
+        }
+        sharing = allowed;
     }
 
     /// Makes the staging directory hold just these files, durably. The group may be running meanwhile.
@@ -77,7 +86,8 @@ public final class StagedFiles {
 
     private void receive(int index, SnapshotFile file, Source source, LongConsumer progress) throws IOException {
         Path target = resolve(staged, file);
-        boolean exists = Files.exists(target) || FileTrees.link(target, resolve(group, file));
+        Files.createDirectories(target.resolveSibling(".").normalize());
+        boolean exists = Files.exists(target) || (sharing && FileTrees.link(target, resolve(group, file)));
         long length = exists ? Files.size(target) : 0;
         long equal = 0;
         while (equal < file.length()

@@ -30,6 +30,22 @@ class MetaDirectoryTest {
     }
 
     @Test
+    void hidesWhatASnapshotLacksButNotWhatAReplayWillBringBack() {
+        create("orders", "orders.>");
+        apply(new MetaCommand.Ready(1));
+        MetaState restored = new MetaState();
+
+        directory.onRestored(restored, 0);
+        directory.show(restored, 0);
+        assertThat(directory.stream("orders")).isNotNull();
+
+        directory.onRestored(restored, 1);
+        directory.show(restored, 9);
+        assertThat(directory.streams()).isEmpty();
+        assertThat(directory.streamFor("orders.new")).isNull();
+    }
+
+    @Test
     void leadsSubjectsToTheStreamThatHasThemNow() {
         create("orders", "a.>");
         apply(new MetaCommand.Ready(1));

@@ -85,6 +85,20 @@ final class HealthMetrics {
                 "Size of the snapshot being installed, or 0 if none",
                 labels,
                 replica.snapshotBytesTotal());
+        if (replica.diverged() != null) {
+            verdict(
+                    "memphis_replica_diverged",
+                    "Whether the replica is known to differ from others and is not in a majority",
+                    labels,
+                    replica.diverged());
+        }
+        if (replica.divergedCopies() != null) {
+            out.gauge(
+                    "memphis_replica_diverged_copies",
+                    "Directories kept from repairs of the diverged replica",
+                    labels,
+                    replica.divergedCopies().size());
+        }
     }
 
     private void group(ClusterReply.Group group) {

@@ -46,6 +46,7 @@ final class HealthChanges {
                         cluster.nodeList().stream().map(ClusterReply.Node::id).toList());
         cluster.nodeList().forEach(this::node);
         cluster.groupList().forEach(this::losses);
+        cluster.groupList().forEach(group -> cluster.nodeList().forEach(node -> divergedCopies(node, group)));
     }
 
     List<NewEvent> events() {
@@ -93,6 +94,27 @@ final class HealthChanges {
         }
         if (added > 0 || (added < 0 && reporting.size() == group.memberList().size())) {
             lostMessages.put(group.id(), total);
+        }
+    }
+
+    /// The repair of a diverged replica is often too short for the node to be reported as degraded.
+    private void divergedCopies(ClusterReply.Node node, ClusterReply.Group group) {
+        List<String> copies =
+                replica(node, group).map(NodeHealth.Replica::divergedCopies).orElse(null);
+        if (copies == null) {
+            return;
+        }
+        String key = group.id() + " diverged on node " + node.id();
+        if (copies.size() > lostMessages.getOrDefault(key, 0L)) {
+            String text = "Acknowledged data may be lost: the replica of Raft group " + group.id() + " on node "
+                    + node.id() + " differed from the others and was replaced. Its files are kept in "
+                    + String.join(", ", copies);
+            events.add(new NewEvent(atMillis, EventKind.MESSAGES_LOST, text, About.raftGroup(group.id())));
+        }
+        if (copies.isEmpty()) {
+            lostMessages.remove(key);
+        } else {
+            lostMessages.put(key, (long) copies.size());
         }
     }
 

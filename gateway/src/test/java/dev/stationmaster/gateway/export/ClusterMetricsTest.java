@@ -18,7 +18,7 @@ class ClusterMetricsTest {
                          "problems":[{"kind":"installing-snapshot","text":"it installs a snapshot"}],
                          "replicas":[{"group":"r3-1","state":"installing-snapshot","damagedRecords":2,
                            "repairedRecords":3,"lostMessages":4,"snapshotBytes":50,"snapshotBytesTotal":200,
-                           "snapshotsInstalled":1}]}},
+                           "snapshotsInstalled":1,"diverged":true,"divergedCopies":["a","b"]}]}},
                       {"id":3,"up":false}],
              "groups":[{"id":"meta","leader":1,"term":5,"members":[
                          {"node":1,"state":"leader"},{"node":2,"state":"follower"},{"node":3,"state":"down"}]},
@@ -78,6 +78,8 @@ class ClusterMetricsTest {
                         "memphis_replica_damaged_records" + replica + 2.0,
                         "memphis_replica_repaired_records_total" + replica + 3.0,
                         "memphis_replica_lost_messages_total" + replica + 4.0,
+                        "memphis_replica_diverged" + replica + 1.0,
+                        "memphis_replica_diverged_copies" + replica + 2.0,
                         "memphis_replica_snapshot_received_bytes" + replica + 50.0,
                         "memphis_replica_snapshot_size_bytes" + replica + 200.0,
                         "memphis_replica_snapshots_installed_total" + replica + 1.0)

@@ -1,0 +1,140 @@
+package dev.stationmaster.engine.group;
+
+import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
+
+import dev.stationmaster.engine.replication.GroupId;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Periodically compares this node's replica with the others of its group. Each replica decides only about itself, so
+/// the leader has no special role. A node that does not respond, such as one of an earlier release, counts for neither
+/// side. [#turn] is called from one thread and does not block.
+final class DivergenceCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(DivergenceCheck.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration CONFIRMATION_DELAY = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final GroupId group;
+    private final PeerRpc peers;
+    private final LocalReplica replica;
+    private final String method;
+
+    /// A node stays in here while it is unreachable.
+    private final Set<Integer> differing = new HashSet<>();
+
+    private @Nullable Round round;
+    private long dueNanos = System.nanoTime();
+
+    /// How many the replica had when the last round began; a snapshot voids all earlier findings.
+    private long snapshotsInstalled;
+
+    private record Round(CompletableFuture<HashReport> own, Map<Integer, CompletableFuture<HashReport>> others) {
+        boolean isDone() {
+            return own.isDone() && others.values().stream().allMatch(Future::isDone);
+        }
+    }
+
+    DivergenceCheck(GroupId group, PeerRpc peers, LocalReplica replica) {
+        this.group = group;
+        this.peers = peers;
+        this.replica = replica;
+        this.method = "hashes/1/" + group.name();
+    }
+
+    void serve() {
+        peers.register(method, (_, _) -> ownReport().thenApply(HashReport::toBytes));
+    }
+
+    private CompletableFuture<HashReport> ownReport() {
+        CompletableFuture<HashReport> report = new CompletableFuture<>();
+        GroupLoop loop = replica.loop();
+        if (loop == null || !loop.execute(() -> report.complete(loop.hashes().report()))) {
+            report.completeExceptionally(new IOException("the replica of group " + group + " is not open"));
+        }
+        return report;
+    }
+
+    void turn(long nowNanos) {
+        Round current = round;
+        boolean due = nowNanos - dueNanos >= 0;
+        if (current != null && (due || current.isDone())) {
+            round = null;
+            dueNanos = nowNanos + INTERVAL.toNanos();
+            if (current.own().state() == Future.State.SUCCESS) {
+                evaluate(current, nowNanos);
+            }
+        } else if (due && replica.loop() != null) {
+            dueNanos = nowNanos + TIMEOUT.toNanos();
+            begin();
+        }
+    }
+
+    private void begin() {
+        long installed = replica.health().status().snapshotsInstalled();
+        if (installed != snapshotsInstalled) {
+            snapshotsInstalled = installed;
+            differing.clear();
+        }
+        Map<Integer, CompletableFuture<HashReport>> others = new HashMap<>();
+        for (int node : replica.sources()) {
+            others.put(node, peers.call(node, method, new byte[0]).thenApply(HashReport::read));
+        }
+        if (!others.isEmpty() || !differing.isEmpty()) {
+            round = new Round(ownReport(), others);
+        }
+    }
+
+    private void evaluate(Round finished, long nowNanos) {
+        HashReport own = finished.own().resultNow();
+        Set<Integer> equal = new HashSet<>();
+        Map<Integer, HashReport> different = new TreeMap<>();
+        finished.others().forEach((node, response) -> {
+            if (response.state() == Future.State.SUCCESS) {
+                switch (own.compare(response.resultNow())) {
+                    case EQUAL -> equal.add(node);
+                    case DIFFERENT -> different.put(node, response.resultNow());
+                    case UNKNOWN -> {}
+                }
+            }
+        });
+        boolean confirmed = !differing.isEmpty();
+        differing.addAll(different.keySet());
+        differing.removeAll(equal);
+        differing.retainAll(finished.others().keySet());
+        int quorum = (finished.others().size() + 1) / 2 + 1;
+        if (differing.isEmpty() || equal.size() + 1 >= quorum) {
+            differing.clear();
+            report(null);
+        } else if (confirmed) {
+            report(Divergence.fromMajority(own, different, quorum)
+                    .orElseGet(() -> Divergence.withoutMajority(differing)));
+        } else {
+            dueNanos = nowNanos + CONFIRMATION_DELAY.toNanos();
+        }
+    }
+
+    private void report(@Nullable Divergence found) {
+        if (!replica.health().updateDivergence(found, snapshotsInstalled)) {
+            return;
+        }
+        if (found == null) {
+            LOG.info("[group {}] This replica no longer differs from the others", group);
+            return;
+        }
+        LOG.error("[group {}] This replica, at entry {}, {}", group, replica.appliedIndex(), found.describe());
+        if (found.isMinority()) {
+            replica.onSnapshotNeeded("it " + found.describe());
+        }
+    }
+}
