@@ -23,6 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
 /// The files of a cluster on several machines: one directory for each node and gateway, to be copied to its host, one
 /// for clients, and the CA, which stays.
 public final class HostFiles {
+    /// Allows for a network and for volumes with slow fsyncs.
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
+
     private static final String ALL_ADDRESSES = "0.0.0.0";
     private static final String CERTIFICATE = "host.pem";
     private static final String TRUSTED = "ca.pem";
@@ -144,7 +147,7 @@ public final class HostFiles {
                 Optional.of(new NodeConfig.Metadata(database.jdbcUrl(), database.user(), database.password())),
                 List.of(),
                 plan.clientTls() ? Optional.of(new NodeConfig.Tls(ALL_ADDRESSES, "", LISTENER)) : Optional.empty(),
-                NodeConfig.Timeouts.DEFAULT,
+                NodeConfig.Timeouts.DEFAULT.withElection(ELECTION_TIMEOUT),
                 new NodeConfig.Network("", "", Optional.of(new TlsFiles(CERTIFICATE, CERTIFICATE, TRUSTED))),
                 ProtocolSettings.forNode(protocols.wanted(), PortKey::standard, protocols.mqttAnonymous()));
     }

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.Payloads;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.storage.DamagedRecordException;
+import dev.stationmaster.engine.time.SuspendAwareTicker;
 import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.worker.Worker;
 import java.io.IOException;
@@ -198,7 +199,8 @@ final class GroupLoop implements LogReplica, GroupScope {
         runInLoop(() -> {
             log = openLog;
             proposer = fresh;
-            right = new LeaderRight(this, openLog::confirmLeadership, ticker::nanos, groupOfOne);
+            Ticker leaseClock = new SuspendAwareTicker(ticker, runtime.wallClock());
+            right = new LeaderRight(this, openLog::confirmLeadership, leaseClock::nanos, groupOfOne);
             checkpoints.attach(openLog);
             if (openLog.isLeaderReady()) {
                 onLeaderReady(openLog.term());
@@ -257,6 +259,11 @@ final class GroupLoop implements LogReplica, GroupScope {
     @Override
     public void onLogFailed(String reason) {
         queue.putTask(() -> stopBroken(reason));
+    }
+
+    @Override
+    public void onCheckpointNeeded() {
+        execute(this::requestCheckpoint);
     }
 
     @Override

@@ -9,11 +9,13 @@ import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.origin.Origin;
 import dev.stationmaster.engine.origin.OriginPump;
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.time.WallClock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -199,7 +201,13 @@ final class HostedGroup implements LocalReplica.Host {
             // The leader no longer informs a replica that it has removed.
             return hintedLeader;
         }
-        return known != 0 ? known : hintedTerm > own.term() ? hintedLeader : 0;
+        if (known != 0) {
+            return known;
+        }
+        // A replica that cannot store a term, or accepts no leader yet, learns of the leader only from other nodes.
+        boolean followsHint = hintedTerm > own.term()
+                || (hintedLeader != config.node() && own.problem().isPresent());
+        return followsHint ? hintedLeader : 0;
     }
 
     /// @param term 0 when it is not known, as in a refusal
@@ -441,6 +449,12 @@ final class HostedGroup implements LocalReplica.Host {
                 lags,
                 pause.millis(),
                 stopped,
-                replica.health().status());
+                replica.health().status(),
+                logProblem());
+    }
+
+    Optional<LogProblem> logProblem() {
+        ReplicatedLog own = replica.log();
+        return own == null ? Optional.empty() : own.problem();
     }
 }

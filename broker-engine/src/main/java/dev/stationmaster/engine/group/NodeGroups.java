@@ -303,9 +303,10 @@ public final class NodeGroups implements GroupHost {
 
     private List<GroupId> damagedGroups() {
         return groups.values().stream()
-                .filter(group ->
-                        (group.replica().health().isDamaged() || group.replica().isStopped())
-                                && !group.peers().isEmpty())
+                .filter(group -> (group.replica().health().isDamaged()
+                                || group.replica().isStopped()
+                                || group.logProblem().isPresent())
+                        && !group.peers().isEmpty())
                 .map(group -> group.id())
                 .toList();
     }

@@ -1,7 +1,6 @@
 package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.replication.ratis.Abstention.Report;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.util.ProtoUtils;
 
 /// Asks the other members of a group for their term and last entry, for an [Abstention].

@@ -350,19 +350,21 @@ public final class RatisLogs implements ReplicatedLogs {
                         TimedStep.start("stopping the log cache eviction of group " + log.group(), log::beforeClose))
                 .toList();
         prepared.forEach(log -> log.await(PREPARE_MAX));
-        if (!TimedStep.run("closing the Raft server of node " + config.node(), CLOSE_MAX, this::closeServer)) {
+        if (!TimedStep.run("closing the Raft server of node " + config.node(), CLOSE_MAX, server::close)) {
             List<GroupId> open = logs.values().stream()
                     .filter(log -> !log.isClosed())
                     .map(RatisLog::group)
                     .toList();
             LOG.warn("The Raft logs of {} were not closed; all acknowledged entries are on disk", open);
         }
-    }
-
-    private void closeServer() throws IOException {
-        server.close();
-        stateMachines.values().forEach(GroupStateMachine::closeFiles);
-        stateMachines.clear();
+        stateMachines.values().removeIf(machine -> {
+            RatisLog log = logs.get(machine.files().group());
+            boolean closed = log == null || log.isClosed();
+            if (closed) {
+                machine.closeFiles();
+            }
+            return closed;
+        });
     }
 
     /// Whether the server still runs: liveness of the node.
