@@ -61,7 +61,10 @@ public final class HealthProbe {
     private static boolean isCatchingUp(Node node, boolean complete) {
         NodeHealth health = node.health();
         return health != null
-                && (health.has(NodeHealth.Replica.BEHIND) || (complete && health.has(NodeHealth.Replica.NO_LEADER)));
+                && (health.has(NodeHealth.Replica.BEHIND)
+                        || (complete
+                                && (health.has(NodeHealth.Replica.NO_LEADER)
+                                        || health.has(NodeHealth.Replica.RECOVERING))));
     }
 
     static List<Node> assess(List<Node> nodes, Duration timeout) {

@@ -135,6 +135,15 @@ final class NodeChecks {
                 Check.REPLICAS.failed(
                         name + " differs from the others, and no majority agrees.",
                         Remedy.manual("See \"Diverged replicas\" in docs/recovery.md.", List.of(node.logsCommand())));
+            case NodeHealth.Replica.RECOVERING ->
+                Check.REPLICAS.warning(
+                        name + " may have lost log entries and does not vote.",
+                        Remedy.manual("Start all nodes. To see what it is waiting for:", List.of(List.of("status"))));
+            case NodeHealth.Replica.STALLED ->
+                Check.REPLICAS.failed(
+                        name + " is waiting for its disk.",
+                        Remedy.manual(
+                                "Check the node's disk. The replica continues when the write completes.", List.of()));
             case NodeHealth.Replica.STOPPED -> Check.REPLICAS.failed(name + " has stopped.", log);
             default -> Check.REPLICAS.warning(name + " is " + replica.state() + ".", log);
         };

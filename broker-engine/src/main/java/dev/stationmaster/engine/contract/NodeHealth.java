@@ -68,6 +68,10 @@ public record NodeHealth(List<Finding> problems, List<Replica> replicas) {
         public static final String SNAPSHOT = "installing-snapshot";
         public static final String STOPPED = "stopped";
         public static final String DIVERGED = "diverged";
+        /// A write to its disk does not return.
+        public static final String STALLED = "stalled";
+        /// It may have lost entries that it acknowledged, and does not vote.
+        public static final String RECOVERING = "recovering";
 
         /// For a replica that is not compared with others.
         public Replica(

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.group.GroupHost;
 import dev.stationmaster.engine.group.GroupStatus;
 import dev.stationmaster.engine.group.RepairStatus;
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.time.Ticker;
 import java.time.Duration;
@@ -32,9 +33,11 @@ public final class HealthMonitor {
     private static final List<String> SEVERITY = List.of(
             Finding.DISK_FULL,
             Finding.DISK_LIMIT,
+            Replica.STALLED,
             Replica.DIVERGED,
             Replica.SNAPSHOT,
             Replica.STOPPED,
+            Replica.RECOVERING,
             Replica.NO_LEADER,
             Finding.MEMORY_FULL,
             Replica.DAMAGED,
@@ -106,11 +109,18 @@ public final class HealthMonitor {
         Long lag = status == null || status.leaderCommitIndex() == ReplicatedLog.Status.UNKNOWN
                 ? null
                 : (Long) Math.max(0, status.leaderCommitIndex() - status.appliedIndex());
+        LogProblem.Kind log = status == null
+                ? null
+                : status.logProblem().map(LogProblem::kind).orElse(null);
+        long damaged = repair.damagedRecords() + (log == LogProblem.Kind.DAMAGED ? 1 : 0);
         boolean inSync = false;
         String state;
         if (status == null || repair.needsSnapshot() || !status.broken().isEmpty()) {
             tracker.reset();
             state = repair.needsSnapshot() ? Replica.SNAPSHOT : Replica.STOPPED;
+        } else if (log == LogProblem.Kind.STALLED || log == LogProblem.Kind.RECOVERING) {
+            tracker.reset();
+            state = log == LogProblem.Kind.STALLED ? Replica.STALLED : Replica.RECOVERING;
         } else {
             inSync = lag == null
                     ? tracker.observeNoLeader(ticker.nanos())
@@ -118,7 +128,7 @@ public final class HealthMonitor {
             if (!repair.divergence().isEmpty()) {
                 state = Replica.DIVERGED;
             } else if (inSync) {
-                state = repair.damagedRecords() > 0 ? Replica.DAMAGED : Replica.IN_SYNC;
+                state = damaged > 0 ? Replica.DAMAGED : Replica.IN_SYNC;
             } else {
                 state = lag == null ? Replica.NO_LEADER : Replica.BEHIND;
             }
@@ -128,7 +138,7 @@ public final class HealthMonitor {
                 state,
                 inSync,
                 lag,
-                repair.damagedRecords(),
+                damaged,
                 repair.repairedRecords(),
                 repair.lostMessages(),
                 repair.snapshotBytes(),
@@ -147,8 +157,11 @@ public final class HealthMonitor {
             case Replica.STOPPED -> subject + " stopped: " + status.broken();
             case Replica.SNAPSHOT -> subject + snapshot(status.repair());
             case Replica.DIVERGED -> subject + " " + status.repair().divergence();
-            case Replica.DAMAGED ->
-                subject + " has " + count(replica.damagedRecords(), "damaged record", "damaged records");
+            case Replica.STALLED, Replica.RECOVERING, Replica.DAMAGED ->
+                subject + " "
+                        + status.logProblem()
+                                .map(LogProblem::text)
+                                .orElse("has " + count(replica.damagedRecords(), "damaged record", "damaged records"));
             case Replica.NO_LEADER ->
                 status.group().equals(GroupId.META)
                         // The wording of nats-server.

@@ -10,13 +10,17 @@ import dev.stationmaster.engine.group.GroupStatus;
 import dev.stationmaster.engine.group.PeerRpc;
 import dev.stationmaster.engine.group.ReplicaHealth;
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,6 +32,7 @@ class HealthMonitorTest {
     private long leaderCommit = 7;
     private String broken = "";
     private boolean open = true;
+    private Optional<LogProblem> logProblem = Optional.empty();
     private boolean diskFull;
     private boolean joining;
     private int calls;
@@ -81,6 +86,19 @@ class HealthMonitorTest {
         broken = "";
         leaderCommit = 9;
         assertThat(monitor.assess().has(NodeHealth.Replica.BEHIND)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STALLED, stalled, false", "RECOVERING, recovering, false", "DAMAGED, damaged, true"})
+    void aProblemOfTheLogDegradesAReplicaThatHasAppliedEverything(LogProblem.Kind kind, String state, boolean inSync) {
+        logProblem = Optional.of(new LogProblem(kind, "has a problem"));
+
+        NodeHealth health = monitor.assess();
+
+        assertThat(health.problems()).containsExactly(new Finding(state, "its replica of group r3-1 has a problem"));
+        assertThat(health.replicas().getFirst().inSync()).isEqualTo(inSync);
+        logProblem = Optional.empty();
+        assertThat(monitor.assess().problems()).isEmpty();
     }
 
     @Test
@@ -163,6 +181,6 @@ class HealthMonitorTest {
     }
 
     private GroupStatus status() {
-        return new GroupStatus(GROUP, 1, 1, 7, leaderCommit, 7, Map.of(), 0, broken, repairs.status());
+        return new GroupStatus(GROUP, 1, 1, 7, leaderCommit, 7, Map.of(), 0, broken, repairs.status(), logProblem);
     }
 }

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.replication.ratis;
 
+import dev.stationmaster.engine.time.Ticker;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -53,7 +54,7 @@ final class ElectionGate {
     }
 
     static GrpcServices outbound(RaftServer server, GrpcServices transport) {
-        return proxy(GrpcServices.class, new Outbound(server, transport));
+        return proxy(GrpcServices.class, new Outbound(server, transport, new VoteRequests(transport, Ticker.system())));
     }
 
     /// The transport behind [#outbound], which Ratis' sender needs.
@@ -61,13 +62,15 @@ final class ElectionGate {
         return (GrpcServicesImpl) ((Outbound) Proxy.getInvocationHandler(server.getServerRpc())).transport();
     }
 
-    private record Outbound(RaftServer server, GrpcServices transport) implements InvocationHandler {
+    private record Outbound(RaftServer server, GrpcServices transport, VoteRequests votes)
+            implements InvocationHandler {
         @Override
         public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
-            if (arguments != null
-                    && arguments[0] instanceof RequestVoteRequestProto vote
-                    && !MemberPoll.isProbe(vote)) {
-                guard(server, vote.getServerRequest()).checkCandidacy(vote);
+            if (arguments != null && arguments[0] instanceof RequestVoteRequestProto vote) {
+                if (!MemberPoll.isProbe(vote)) {
+                    guard(server, vote.getServerRequest()).checkCandidacy(vote);
+                }
+                return votes.send(vote);
             }
             return forward(transport, method, arguments);
         }

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 record LogAssessment(ValidPrefix log, @Nullable MarkRecord mark, VoteFile.@Nullable Vote vote, boolean copied) {
     /// Reads the whole log, and changes nothing.
     static LogAssessment of(RaftFiles files, Position checkpoint) throws IOException {
-        MarkRecord mark =
-                MarkRecord.read(files.directory().resolve(HighWaterMark.FILE)).orElse(null);
+        MarkRecord mark = files.mark().orElse(null);
         return new LogAssessment(
                 ValidPrefix.read(files.logDirectory(), checkpoint),
                 mark,

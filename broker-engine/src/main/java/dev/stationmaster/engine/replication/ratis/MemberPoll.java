@@ -18,7 +18,6 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.util.ProtoUtils;
 
 /// Asks the other members of a group for their term and last entry, for an [Abstention].
@@ -85,7 +84,7 @@ final class MemberPoll {
                             .setPreVote(true)
                             .build());
             return Optional.of(new Report(reply.getTerm(), TermIndex.valueOf(reply.getLastEntry())));
-        } catch (IOException | StatusRuntimeException _) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -51,6 +51,11 @@ public final class RaftFiles {
         return directory.resolve("damaged");
     }
 
+    /// Empty if the file is damaged or missing.
+    Optional<MarkRecord> mark() throws IOException {
+        return MarkRecord.read(directory.resolve(HighWaterMark.FILE));
+    }
+
     VoteFile vote() {
         return new VoteFile(logDirectory());
     }
@@ -96,12 +101,16 @@ public final class RaftFiles {
         return Files.exists(joinMarker());
     }
 
-    /// Whether this peer is a founding member or has applied a stable configuration that includes it.
+    /// Whether this peer does not abstain, and is a founding member or has applied a stable configuration with it.
     public boolean isVoter() {
-        if (!exist() || !joinsExistingGroup()) {
-            return exist();
-        }
         try {
+            if (!exist()
+                    || mark().filter(mark -> mark.has(MarkRecord.ENTRIES_LOST)).isPresent()) {
+                return false;
+            }
+            if (!joinsExistingGroup()) {
+                return true;
+            }
             RaftConfigurationProto stored = configuration()
                     .read()
                     .orElse(LogEntryProto.getDefaultInstance())
@@ -109,7 +118,7 @@ public final class RaftFiles {
             return stored.getOldPeersCount() == 0
                     && stored.getPeersList().stream()
                             .anyMatch(peer -> peer.getId().equals(self.getId().toByteString()));
-        } catch (IOException notAddedYet) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -80,6 +80,9 @@ final class RaftFaults {
         boolean all = random.nextBoolean();
         List<FaultyNode> victims =
                 group.nodes.stream().filter(_ -> random.nextBoolean() || all).toList();
+        // A hung writer takes one more batch, which should usually be the large entry.
+        group.busy = random.nextInt(4) == 0;
+        FaultyGroup.pass(Duration.ofMillis(100));
         victims.forEach(FaultyNode::hangDisk);
         var _ = FaultyGroup.succeeds(leader.append(10_000), Duration.ofMillis(150));
         List<FaultyNode.Durable> durable =

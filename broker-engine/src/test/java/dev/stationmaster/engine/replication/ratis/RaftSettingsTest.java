@@ -13,6 +13,7 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.retry.MultipleLinearRandomRetry;
 import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,18 @@ class RaftSettingsTest {
         RetryPolicy.Action action =
                 MultipleLinearRandomRetry.parseCommaSeparated(policy).handleAttemptFailure(() -> failures);
         assertThat(action.getSleepTime().toLong(TimeUnit.MILLISECONDS)).isBetween(100L, 1000L);
+    }
+
+    @Test
+    void neitherALongSleepNorALostQuorumKeepsAReplicaOutOfElections() {
+        RaftProperties properties = RaftSettings.of(config(Path.of("/data")), 1);
+        RaftSettings.setElectionTimeouts(properties, 3, NodeConfig.Timeouts.DEFAULT);
+
+        assertThat(RaftServerConfigKeys.closeThreshold(properties).toLong(TimeUnit.DAYS))
+                .isGreaterThan(365);
+        assertThat(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(properties)
+                        .toLong(TimeUnit.SECONDS))
+                .isEqualTo(1);
     }
 
     private static NodeConfig config(Path directory) {
