@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.contract.StopTimeouts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,7 +23,7 @@ public final class DetachedSupervisor {
 
     private static final String LAUNCHER = "dev.stationmaster.desktop.boot.Launcher";
     /// Ended by force, a supervisor would leave what it has started.
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration STOP_PATIENCE = StopTimeouts.CLUSTER;
 
     private DetachedSupervisor() {}
 

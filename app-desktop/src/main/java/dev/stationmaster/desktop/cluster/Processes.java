@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.contract.StopTimeouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +20,7 @@ final class Processes {
 
     /// Start times are counted from the boot, whose wall-clock time moves when the clock is set.
     private static final Duration START_TOLERANCE = Duration.ofSeconds(30);
-    private static final Duration OWN_END_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration OWN_END_PATIENCE = StopTimeouts.NODE_KILL;
     private static final Duration KILL_PATIENCE = Duration.ofSeconds(10);
 
     private final DataDirectory data;

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.stationmaster.engine.contract.StopTimeouts;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /// Only a process's own arguments prove that it belongs to the directory. A pid file does not: pids are reused, and the
 /// copy of a data directory has the pid files of the original.
 public final class StrayProcesses {
-    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration EXIT_TIMEOUT = StopTimeouts.NODE_KILL;
 
     public record Stray(String name, ProcessHandle process) {
         @Override

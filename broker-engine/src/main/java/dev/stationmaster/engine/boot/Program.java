@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.contract.StopTimeouts;
 import dev.stationmaster.engine.net.PortTakenException;
 import dev.stationmaster.engine.replication.ReplicationException;
 import dev.stationmaster.engine.storage.StorageException;
@@ -24,7 +25,7 @@ final class Program {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String UNFORESEEN = "SM-START";
     private static final int PORT_TAKEN = 3;
-    private static final long STOP_SECONDS_MAX = 8;
+    private static final long STOP_SECONDS_MAX = StopTimeouts.NODE_EXIT.toSeconds();
 
     /// Starts what is to run and tells what to say when it is ready.
     interface Start {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.contract.StopTimeouts;
 import dev.stationmaster.engine.worker.TimedStep;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,10 +12,10 @@ final class Steps implements AutoCloseable {
     private static final Duration CLOSE_MAX = Duration.ofSeconds(3);
 
     /// For what holds files and leaderships. It has shorter times for its own steps.
-    private static final Duration CLOSE_STREAMS_MAX = Duration.ofSeconds(8);
+    private static final Duration CLOSE_STREAMS_MAX = StopTimeouts.NODE_CLOSE;
 
     /// For all steps together. Those that are left then get a moment each, enough where nothing hangs.
-    private static final Duration CLOSE_ALL_MAX = Duration.ofSeconds(8);
+    private static final Duration CLOSE_ALL_MAX = StopTimeouts.NODE_CLOSE;
 
     private static final Duration MOMENT = Duration.ofMillis(100);
 

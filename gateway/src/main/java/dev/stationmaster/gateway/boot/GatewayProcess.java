@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.boot;
 
+import dev.stationmaster.engine.contract.StopTimeouts;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Environment;
 import dev.stationmaster.gateway.GatewayConfig;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /// configuration, 3 a port is taken, 1 anything else.
 final class GatewayProcess {
     private static final Logger log = LoggerFactory.getLogger(GatewayProcess.class);
-    private static final long CLOSE_MILLIS_MAX = 900;
+    private static final long CLOSE_MILLIS_MAX = StopTimeouts.GATEWAY_CLOSE.toMillis();
 
     private GatewayProcess() {}
 
