@@ -404,6 +404,12 @@ class ManagementTest {
     void sendsDeadLettersToAStationAsNewMessages() {
         gateway.brokers.station("back", 2);
         long id = gateway.metadata.deadLetters().add(letter("back", 2));
+        long failedMillis = gateway.metadata
+                .deadLetters()
+                .between(id - 1, id, 1)
+                .getFirst()
+                .firstAt()
+                .toEpochMilli();
         gateway.metadata.deadLetters().add(letter("gone", 1));
         JsonNode job = json(
                 console("POST", "jobs", "{\"kind\":\"resend-dead-letters\",\"station\":\"back\",\"toStation\":\".\"}"));
@@ -424,7 +430,7 @@ class ManagementTest {
                         "dead-letter-from=back/2/3",
                         "dead-letter-times=1",
                         "dead-letter-by=root",
-                        "msg-id=dead-letter-" + id + "-" + job.path("id").asLong());
+                        "msg-id=dead-letter-" + id + "-" + job.path("id").asLong() + "-" + failedMillis);
         assertThat(read("deadletters?station=back", DeadLettersView.class).total())
                 .isZero();
 

@@ -38,6 +38,11 @@ public interface DeadLetterStore {
     /// The highest id there is, 0 without a row. One below it may still be on its way, as several brokers write.
     long newestId();
 
+    /// Makes new rows get higher IDs than one that was seen earlier.
+    ///
+    /// @return whether this database had not assigned that ID yet, which means that it is an older copy
+    boolean reserveIdsThrough(long id);
+
     /// Rows by ascending id, without their payloads.
     List<DeadLetter> between(long aboveExclusive, long upToInclusive, int limit);
 

@@ -6,7 +6,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Schemas and their versions. Which station uses which is the meta group's and the stations' projection's matter.
-public interface SchemaStore {
+public interface SchemaStore extends VersionedStore {
     /// Newest first.
     List<Schema> all();
 
@@ -49,6 +49,7 @@ public interface SchemaStore {
     boolean remove(String name);
 
     /// Grows by each change of what is in force: a schema made, activated or removed. Cheap enough to poll.
+    @Override
     long version();
 
     /// What a version says; see [SchemaVersion].

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Users with their permissions.
-public interface UserStore {
+public interface UserStore extends VersionedStore {
     /// Ascending by name.
     List<User> all();
 
@@ -32,6 +32,7 @@ public interface UserStore {
     boolean recordLogin(String name);
 
     /// Grows by each change that brokers must know: users, password hashes, permissions. Cheap enough to poll.
+    @Override
     long version();
 
     /// Version and users as they were at one moment.

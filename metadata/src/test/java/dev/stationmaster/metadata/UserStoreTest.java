@@ -129,4 +129,29 @@ class UserStoreTest {
         assertThat(stores.audit().ofStation("orders", 9).getFirst().user()).isEqualTo("ann(deleted)");
         assertThat(stores.jobs().byId(job).orElseThrow().user()).isEqualTo("ann(deleted)");
     }
+
+    @Test
+    void aSkippedVersionIsRecognizedAfterTheCounterHasPassedIt() {
+        users.create(User.create("ann", UserType.MANAGEMENT, "hash"));
+        for (VersionedStore store : List.of(users, stores.schemas())) {
+            long own = store.version();
+            long foreign = Long.MAX_VALUE / 2;
+            assertThat(store.hasIssued(foreign)).isFalse();
+
+            store.advancePast(foreign);
+
+            assertThat(store.version()).isGreaterThan(foreign);
+            assertThat(store.hasIssued(foreign)).isFalse();
+            assertThat(store.hasIssued(own)).isTrue();
+            assertThat(store.hasIssued(store.version())).isTrue();
+        }
+    }
+
+    @Test
+    void deadLetterIdsAreReservedOnlyIfTheyWereNotAssigned() {
+        assertThat(stores.deadLetters().reserveIdsThrough(0)).isFalse();
+        assertThat(stores.deadLetters().reserveIdsThrough(50_000_000)).isTrue();
+        assertThat(stores.deadLetters().reserveIdsThrough(7)).isFalse();
+        assertThat(stores.deadLetters().reserveIdsThrough(50_000_000)).isFalse();
+    }
 }

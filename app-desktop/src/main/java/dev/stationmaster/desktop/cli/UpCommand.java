@@ -282,6 +282,7 @@ final class UpCommand implements Callable<Integer> {
                     + " messages in transit, and reach the monitoring and cluster ports. Use --tls to prevent this");
         }
         started.problems().forEach(UpCommand::notice);
+        started.warnings().forEach(UpCommand::notice);
         started.protocols().warnings().forEach(UpCommand::notice);
         if (common.json()) {
             out.printJson(CommandLineMain.JSON.readTree(started.toJson()));

@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.MetadataConfig;
 import dev.stationmaster.metadata.MetadataStatus;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.OlderDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,15 +103,24 @@ public record DataInspection(DataDirectory data) {
 
     /// Connects to the external database, or to the bundled one at its latest address.
     public MetadataStatus databaseStatus() {
+        try (MetadataStores stores = MetadataStores.connect(database())) {
+            return stores.status();
+        }
+    }
+
+    /// What changed because an older copy of the database was put back.
+    public List<String> olderDatabaseReports(Instant sinceInclusive) {
+        return OlderDatabase.reports(database(), sinceInclusive);
+    }
+
+    private MetadataConfig database() {
         Optional<MetadataConfig> known = externalDatabase()
                 .or(() -> Credentials.read(data)
                         .map(kept -> new MetadataConfig(kept.jdbcUrl(), kept.jdbcUser(), kept.jdbcPassword())));
         if (known.isEmpty()) {
             throw ClusterException.failed("SM-CREDENTIALS", "failed to read " + data.credentialsFile());
         }
-        try (MetadataStores stores = MetadataStores.connect(known.get())) {
-            return stores.status();
-        }
+        return known.get();
     }
 
     private Optional<MetadataConfig> externalDatabase() {

@@ -8,6 +8,7 @@ import java.util.Objects;
 /// The ready line of `up --json`: names and order are the command line's contract.
 ///
 /// @param problems for each node that did not start, why
+/// @param warnings what the start found and the user should review
 public record StartedCluster(
         String event,
         List<Node> nodes,
@@ -20,12 +21,44 @@ public record StartedCluster(
         String data,
         long startupMs,
         List<String> problems,
-        SupervisorStatus.Protocols protocols) {
+        SupervisorStatus.Protocols protocols,
+        List<String> warnings) {
 
     public StartedCluster {
         // Earlier releases print none.
         problems = problems == null ? List.of() : List.copyOf(problems);
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
         protocols = Objects.requireNonNullElse(protocols, SupervisorStatus.Protocols.NONE);
+    }
+
+    /// A start without warnings.
+    public StartedCluster(
+            String event,
+            List<Node> nodes,
+            String rest,
+            String api,
+            String exporter,
+            String postgres,
+            long gatewayPid,
+            long supervisorPid,
+            String data,
+            long startupMs,
+            List<String> problems,
+            SupervisorStatus.Protocols protocols) {
+        this(
+                event,
+                nodes,
+                rest,
+                api,
+                exporter,
+                postgres,
+                gatewayPid,
+                supervisorPid,
+                data,
+                startupMs,
+                problems,
+                protocols,
+                List.of());
     }
 
     /// A cluster without MQTT, AMQP and gRPC.

@@ -2,12 +2,14 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.boot.ClusterStorage;
+import dev.stationmaster.engine.contract.StopTimeouts;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.ScaleChange;
 import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.ScaleProgress;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.EmbeddedDatabase;
+import dev.stationmaster.metadata.OlderDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,10 +49,6 @@ public final class Supervisor {
     /// How long a start goes on while none of its processes gets ready: a busy machine needs minutes for five nodes.
     private static final Duration START_PATIENCE = Duration.ofMinutes(2);
     private static final Duration LOGIN_PATIENCE = Duration.ofMinutes(1);
-    private static final Duration GATEWAY_STOP_PATIENCE = Duration.ofSeconds(1);
-    private static final Duration NODE_STOP_PATIENCE = Duration.ofSeconds(5);
-    private static final Duration SINGLE_NODE_STOP_PATIENCE = Duration.ofSeconds(10);
-    private static final Duration DATABASE_STOP_PATIENCE = Duration.ofSeconds(10);
     private static final Duration LOG_CHECK_PERIOD = Duration.ofMinutes(1);
     private static final Duration TLS_CHECK_PERIOD = Duration.ofSeconds(2);
     private static final Duration REJOIN_CHECK_PERIOD = Duration.ofSeconds(2);
@@ -112,14 +110,16 @@ public final class Supervisor {
         try {
             Cluster made = prepare(notice);
             cluster = made;
+            Instant begun = Instant.now();
             List<String> problems = startProcesses(made, notice);
             HealthProbe.awaitInSync(status(made).nodes(), () -> stopping);
+            List<String> warnings = OlderDatabase.reports(made.plan().database(), begun);
             loop.execute(() -> running = true);
             loop.repeat(
                     LOG_CHECK_PERIOD, () -> BoundedLog.cutIfFull(options.data().log(Database.NAME)));
             made.plan().tls().ifPresent(tls -> loop.repeat(TLS_CHECK_PERIOD, () -> tls.refresh(Instant.now())));
             loop.repeat(REJOIN_CHECK_PERIOD, () -> rejoinDamagedNodes(made));
-            return started(made, problems);
+            return started(made, problems, warnings);
         } catch (RuntimeException cause) {
             stop();
             throw cause;
@@ -144,9 +144,9 @@ public final class Supervisor {
             if (made != null) {
                 drills.onClusterStopping();
                 made.scaler().close();
-                stopAll(List.of(made.gateway()), GATEWAY_STOP_PATIENCE);
-                stopAll(made.nodes().values(), NODE_STOP_PATIENCE);
-                made.database().stop(DATABASE_STOP_PATIENCE);
+                stopAll(List.of(made.gateway()), StopTimeouts.GATEWAY_KILL);
+                stopAll(made.nodes().values(), StopTimeouts.NODE_KILL);
+                made.database().stop(StopTimeouts.DATABASE);
                 made.releases().close();
             }
             ControlSocket control = socket;
@@ -582,9 +582,9 @@ public final class Supervisor {
             return current;
         });
         for (Child ending : child) {
-            if (!ending.awaitExit(SINGLE_NODE_STOP_PATIENCE)) {
+            if (!ending.awaitExit(StopTimeouts.NODE_KILL)) {
                 ending.kill();
-                ending.awaitExit(SINGLE_NODE_STOP_PATIENCE);
+                ending.awaitExit(StopTimeouts.NODE_KILL);
             }
             // Who is answered asks for the state next, maybe before the end is noticed.
             if (!ending.isAlive()) {
@@ -694,7 +694,7 @@ public final class Supervisor {
                         options.data().toString()));
     }
 
-    private StartedCluster started(Cluster made, List<String> problems) {
+    private StartedCluster started(Cluster made, List<String> problems, List<String> warnings) {
         ClusterPlan plan = made.plan();
         SupervisorStatus status = status(made);
         List<StartedCluster.Node> nodes = status.nodes().stream()
@@ -721,7 +721,8 @@ public final class Supervisor {
                 options.data().toString(),
                 startupMillis(),
                 problems,
-                status.protocols());
+                status.protocols(),
+                warnings);
     }
 
     /// From the start of this JVM; the process may be older, since the script that builds becomes the program.

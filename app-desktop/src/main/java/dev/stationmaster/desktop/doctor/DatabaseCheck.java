@@ -3,6 +3,8 @@ package dev.stationmaster.desktop.doctor;
 import dev.stationmaster.desktop.cluster.DataInspection;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.MetadataStatus;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,11 +14,9 @@ import java.util.Optional;
 record DatabaseCheck(DataInspection inspection, Optional<SupervisorStatus> status, List<List<String>> restart) {
     Finding run() {
         if (inspection.hasExternalDatabase()) {
-            return evaluate(
-                    inspection.databaseStatus(),
-                    Remedy.manual(
-                            "Start the external PostgreSQL server, and check its address and credentials. The cluster reconnects by itself.",
-                            List.of()));
+            return checkRunning(Remedy.manual(
+                    "Start the external PostgreSQL server, and check its address and credentials. The cluster reconnects by itself.",
+                    List.of()));
         }
         if (!inspection.data().hasDatabase()) {
             return inspection.data().hasRun()
@@ -38,8 +38,21 @@ record DatabaseCheck(DataInspection inspection, Optional<SupervisorStatus> statu
                             "The supervisor starts it automatically. If it exits again, its log has the cause.",
                             List.of(List.of("logs", "--process", "postgres"))));
         }
-        return evaluate(
-                inspection.databaseStatus(), Remedy.manual("If it stays unavailable, restart the cluster.", restart));
+        return checkRunning(Remedy.manual("If it stays unavailable, restart the cluster.", restart));
+    }
+
+    private Finding checkRunning(Remedy ifUnavailable) {
+        MetadataStatus database = inspection.databaseStatus();
+        List<String> reports = database instanceof MetadataStatus.Ready
+                ? inspection.olderDatabaseReports(Instant.now().minus(Duration.ofDays(1)))
+                : List.of();
+        return reports.isEmpty()
+                ? evaluate(database, ifUnavailable)
+                : Check.DATABASE.warning(
+                        String.join(" ", reports),
+                        Remedy.manual(
+                                "Repeat the changes that were made after the database was copied. This warning ends within a day.",
+                                List.of()));
     }
 
     Finding evaluate(MetadataStatus database, Remedy ifUnavailable) {

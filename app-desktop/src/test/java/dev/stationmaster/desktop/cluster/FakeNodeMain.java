@@ -19,11 +19,12 @@ import tools.jackson.core.json.JsonFactory;
 /// Stands for a node: says that it is ready, lets root and the internal user in, ends with its stdin. A file
 /// `fail` in its directory makes it end with an error line; while a file `closed` is there, nobody is let in. It
 /// writes its version into the file `version`, and knows a cluster in which all are in step. It refuses to start
-/// without `disk.json`, and reports a damaged Raft log while `streams/meta/damaged` exists.
+/// without `disk.json`, and reports a damaged Raft log while `streams/meta/damaged` exists. With a file `slow-stop`,
+/// it takes six seconds to stop, and then deletes the file.
 public final class FakeNodeMain {
     private FakeNodeMain() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, InterruptedException {
         Map<String, String> config = read(Path.of(args[1]));
         Path directory = Path.of(config.get("/directory"));
         if (Files.exists(directory.resolve("fail"))) {
@@ -43,6 +44,11 @@ public final class FakeNodeMain {
         Path closed = directory.resolve("closed");
         Thread.ofVirtual().start(() -> serve(clients, closed));
         System.out.println("{\"event\":\"ready\",\"node\":" + config.get("/node") + "}");
+        if (Files.exists(directory.resolve("slow-stop"))) {
+            System.in.readAllBytes();
+            Thread.sleep(6_000);
+            Files.delete(directory.resolve("slow-stop"));
+        }
         FakeGatewayMain.awaitEndOfInput();
     }
 

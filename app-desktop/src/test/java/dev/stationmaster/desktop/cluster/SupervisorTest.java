@@ -82,6 +82,16 @@ class SupervisorTest {
     }
 
     @Test
+    void aNodeThatStopsSlowlyIsNotKilled() throws IOException {
+        Path marker = Files.createFile(data().root().resolve("node-1/slow-stop"));
+        start(1);
+
+        supervisors.forEach(Supervisor::stop);
+
+        assertThat(marker).doesNotExist();
+    }
+
+    @Test
     void startsThreeNodesTellsTheirAddressesAndStopsAllProcesses() throws IOException {
         forgetNodeCount();
         StartedCluster started = start(3);

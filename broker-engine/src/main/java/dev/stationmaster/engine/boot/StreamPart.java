@@ -206,6 +206,7 @@ final class StreamPart {
 
     private void addDuties() {
         stores.ifPresent(open -> {
+            copyProblems.recordIn(open.audit());
             first.addDuty(UserCopier.duty(open.users(), directory, groups().features(), first.names(), copyProblems));
             first.addDuty(SchemaCopier.duty(open, directory, first::names, copyProblems));
             first.addDuty(RowSweep.duty(open, Instant::now));

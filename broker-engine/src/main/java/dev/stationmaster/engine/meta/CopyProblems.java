@@ -1,9 +1,12 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.metadata.AuditStore;
+import dev.stationmaster.metadata.OlderDatabase;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,6 +16,22 @@ public final class CopyProblems {
     private static final Logger log = LoggerFactory.getLogger(CopyProblems.class);
 
     private final Map<String, String> bySubject = new ConcurrentSkipListMap<>();
+    private volatile @Nullable AuditStore audit;
+
+    /// Sets where an older database is reported, besides the log.
+    public void recordIn(AuditStore store) {
+        audit = store;
+    }
+
+    /// Not a lasting problem: the copier makes the nodes follow the database. See [OlderDatabase#report].
+    void reportOlderDatabase(String subject, String effect) {
+        AuditStore store = audit;
+        if (store == null) {
+            log.warn("The metadata database is older than the nodes' data. {}", effect);
+        } else {
+            OlderDatabase.report(store, subject, effect);
+        }
+    }
 
     /// @param subject what was to be copied
     void report(String subject, String problem) {

@@ -504,7 +504,7 @@ final class MetaState {
     private void noteSchema(Owner owner, long now) {
         StationRef.Settings settings = owner.station();
         if (settings != null) {
-            terms.note(owner.id(), settings.schema(), schemas.get(settings.schema()), now);
+            terms.note(owner.id(), settings.schema(), schemas.get(settings.schema()), now, featureLevel);
         }
     }
 

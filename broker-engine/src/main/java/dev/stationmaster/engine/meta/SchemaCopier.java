@@ -5,8 +5,11 @@ import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.SchemaStore;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,25 +54,24 @@ public final class SchemaCopier {
 
     void look() {
         looks++;
-        Map<String, Long> attached = new HashMap<>();
+        Set<String> attached = new HashSet<>();
         for (StationRef station : directory.stations()) {
             String name = station.settings().schema();
             if (!name.isEmpty()) {
-                ActiveSchema known = directory.schema(name);
-                attached.put(name, known == null ? 0 : known.ref().revision());
+                attached.add(name);
             }
         }
-        unchanged.keySet().retainAll(attached.keySet());
+        unchanged.keySet().retainAll(attached);
         retryAt.values().removeIf(look -> look <= looks);
         problems.resolveIf(
-                subject -> subject.startsWith(SUBJECT) && !attached.containsKey(subject.substring(SUBJECT.length())));
+                subject -> subject.startsWith(SUBJECT) && !attached.contains(subject.substring(SUBJECT.length())));
         if (attached.isEmpty()) {
             return;
         }
         try {
             long version = schemas.version();
-            attached.forEach((name, revision) -> {
-                if (Math.max(revision, unchanged.getOrDefault(name, 0L)) >= version) {
+            attached.forEach(name -> {
+                if (unchanged.getOrDefault(name, -1L) == version) {
                     problems.resolve(SUBJECT + name);
                 } else if (!retryAt.containsKey(name)) {
                     copy(name, version);
@@ -83,7 +85,19 @@ public final class SchemaCopier {
     private void copy(String name, long version) {
         ActiveSchema known = directory.schema(name);
         SchemaRef now = SchemaRef.read(schemas, name).orElse(null);
-        if (now == null || (known != null && known.ref().isSame(now))) {
+        boolean isForeign = known != null && !schemas.hasIssued(known.ref().revision());
+        if (known != null && isForeign) {
+            SchemaRef copy = known.ref();
+            if (now == null || !copy.isSame(now)) {
+                problems.reportOlderDatabase(SUBJECT + name + "@" + copy.revision(), describeRollback(copy, now));
+            }
+            if (version < copy.revision()) {
+                // The meta group ignores a lower revision. The next call copies the schema.
+                schemas.advancePast(copy.revision());
+                return;
+            }
+        }
+        if (now == null || (known != null && !isForeign && known.ref().isSame(now))) {
             unchanged.put(name, version);
         } else if (changes.get().putSchema(now).join() instanceof MetaClient.Result.Failed<SchemaRef>(var error)) {
             problems.report(
@@ -96,5 +110,13 @@ public final class SchemaCopier {
             return;
         }
         problems.resolve(SUBJECT + name);
+    }
+
+    private static String describeRollback(SchemaRef copy, @Nullable SchemaRef stored) {
+        return stored == null
+                ? "It has no schema " + copy.name() + ". The brokers keep version " + copy.number()
+                        + " until you create the schema again or detach it."
+                : "Its version " + stored.number() + " of schema " + copy.name() + " replaces the brokers' version "
+                        + copy.number() + ".";
     }
 }

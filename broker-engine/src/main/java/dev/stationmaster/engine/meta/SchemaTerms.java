@@ -13,6 +13,10 @@ final class SchemaTerms {
     /// Of each station; older ones are forgotten.
     static final int TERMS_MAX = 100;
 
+    /// From this feature level, another text with the same version number starts a term. An older copy of the metadata
+    /// database assigns version numbers again.
+    private static final int TEXT_FEATURE_LEVEL = 6;
+
     private final Map<Long, List<SchemaTerm>> byStation = new TreeMap<>();
     private @Nullable Map<Long, List<SchemaTerm>> shown;
 
@@ -20,12 +24,18 @@ final class SchemaTerms {
     ///
     /// @param schema `""` for none
     /// @param copy of that schema, null while there is none
-    void note(long station, String schema, @Nullable SchemaRef copy, long nowNanos) {
+    void note(long station, String schema, @Nullable SchemaRef copy, long nowNanos, int featureLevel) {
         List<SchemaTerm> before = byStation.getOrDefault(station, List.of());
         SchemaTerm open =
                 before.isEmpty() || before.getLast().untilNanos() != SchemaTerm.OPEN ? null : before.getLast();
         int version = copy == null ? 0 : copy.number();
-        if (open == null ? schema.isEmpty() : open.schema().equals(schema) && open.version() == version) {
+        boolean isOtherText = featureLevel >= TEXT_FEATURE_LEVEL
+                && open != null
+                && copy != null
+                && open.textHash() != copy.text().hashCode();
+        if (open == null
+                ? schema.isEmpty()
+                : open.schema().equals(schema) && open.version() == version && !isOtherText) {
             return;
         }
         List<SchemaTerm> terms = new ArrayList<>(before);

@@ -9,6 +9,7 @@ import dev.stationmaster.metadata.UserStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +68,7 @@ public final class UserCopier {
         try {
             boolean asDeltas = features.allows(UserDelta.FEATURE_LEVEL);
             long version = users.version();
-            if (version > directory.usersVersion() || !new Copied(version, asDeltas).equals(copied)) {
+            if (version != directory.usersVersion() || !new Copied(version, asDeltas).equals(copied)) {
                 copy(asDeltas);
             }
             lastFailure = "";
@@ -86,15 +87,26 @@ public final class UserCopier {
         UserStore.Snapshot snapshot = users.snapshot();
         long version = snapshot.version();
         List<UserRef> wanted = snapshot.users().stream().map(UserCopier::copyOf).toList();
-        if (version < copy.version()) {
-            problems.report(
-                    SUBJECT,
-                    "User changes cannot be replicated to the nodes: the metadata database has user list version "
-                            + version + ", which is older than the nodes' version " + copy.version());
-        } else if (!(asDeltas ? sendDeltas(copy, version, wanted) : sendWhole(copy, version, wanted))) {
+        if (isFromReplacedDatabase(copy, version, wanted)) {
+            problems.reportOlderDatabase(SUBJECT + "@" + copy.version(), UserRollback.describe(copy, wanted));
+            if (version <= copy.version()) {
+                // The meta group accepts only a higher version, which the next call copies.
+                users.advancePast(copy.version());
+                return;
+            }
+        }
+        if (!(asDeltas ? sendDeltas(copy, version, wanted) : sendWhole(copy, version, wanted))) {
             return;
         }
         copied = new Copied(version, asDeltas);
+    }
+
+    private boolean isFromReplacedDatabase(UserTable copy, long version, List<UserRef> wanted) {
+        if (version != copy.version()) {
+            return copy.version() > 0 && !users.hasIssued(copy.version());
+        }
+        // The version is read again because a snapshot can contain a change that was made while it was read.
+        return !Set.copyOf(wanted).containsAll(copy.byName().values()) && users.version() == version;
     }
 
     private boolean sendDeltas(UserTable copy, long version, List<UserRef> wanted) {

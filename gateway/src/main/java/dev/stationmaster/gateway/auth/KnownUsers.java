@@ -77,14 +77,21 @@ public final class KnownUsers {
     ///
     /// @return the version of the users
     public long look() {
-        if (store.version() > version) {
-            take(store.snapshot());
+        if (store.version() != version) {
+            reload();
         }
         return version;
     }
 
-    private synchronized void take(UserStore.Snapshot snapshot) {
-        if (snapshot.version() <= version) {
+    /// Whether a node's copy of the users contains the given version of this database.
+    public boolean isContainedIn(long wanted, long nodeVersion) {
+        return nodeVersion == wanted || (nodeVersion > wanted && store.hasIssued(nodeVersion));
+    }
+
+    /// Reads under the lock, so a lower version is that of an older database and not of a delayed read.
+    private synchronized void reload() {
+        UserStore.Snapshot snapshot = store.snapshot();
+        if (snapshot.version() == version) {
             return;
         }
         Map<String, KnownUser> before = users;

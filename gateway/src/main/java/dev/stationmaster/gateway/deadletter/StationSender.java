@@ -120,7 +120,12 @@ final class StationSender implements LetterSender {
             }
         });
         headers.addAll(Lives.headers(letter, job.user()));
-        headers.add(Map.entry(MESSAGE_ID, "dead-letter-" + letter.id() + "-" + job.id()));
+        // An older copy of the database assigns both IDs again, and the station would drop another letter as a
+        // duplicate.
+        headers.add(Map.entry(
+                MESSAGE_ID,
+                "dead-letter-" + letter.id() + "-" + job.id() + "-"
+                        + letter.firstAt().toEpochMilli()));
         return headers;
     }
 

@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.auth.KnownUsers;
 import dev.stationmaster.gateway.auth.Sessions;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.metadata.MetadataException;
 import java.time.Duration;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -55,8 +56,9 @@ public final class UserNews {
             return cluster.path("nodes")
                     .valueStream()
                     .filter(node -> node.has("usersVersion"))
-                    .allMatch(node -> node.path("usersVersion").asLong() >= version);
-        } catch (BrokerException _) {
+                    .allMatch(node -> known.isContainedIn(
+                            version, node.path("usersVersion").asLong()));
+        } catch (BrokerException | MetadataException _) {
             return false;
         }
     }

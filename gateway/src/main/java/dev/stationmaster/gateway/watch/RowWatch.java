@@ -10,6 +10,7 @@ import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.OlderDatabase;
 import dev.stationmaster.metadata.Producer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,6 +109,7 @@ public final class RowWatch implements AutoCloseable {
         Map<String, List<String>> clients = clients();
         List<DeadLetter> letters = metadata.deadLetters().list(DeadLetterStore.Filter.ofAll(DEAD_LETTERS_MAX, 0));
         long highest = letters.stream().mapToLong(DeadLetter::id).max().orElse(0);
+        checkForOlderDatabase(highest);
         SeenRows now = new SeenRows(
                 clients, Math.max(highest, seen.map(SeenRows::deadLetter).orElse(0L)));
         if (seen.isPresent() && seen.get().equals(now) && newLetters.isEmpty()) {
@@ -129,6 +131,18 @@ public final class RowWatch implements AutoCloseable {
         events.tell(found);
         seen = Optional.of(now);
         file.write(now);
+    }
+
+    /// Events and notifications recognize new dead letters by their IDs, so an older database must not reuse any.
+    private void checkForOlderDatabase(long highestListed) {
+        long known = seen.map(SeenRows::deadLetter).orElse(0L);
+        if (highestListed < known && metadata.deadLetters().reserveIdsThrough(known)) {
+            OlderDatabase.report(
+                    metadata.audit(),
+                    "dead-letters@" + known,
+                    "Its dead letters end before ID " + known
+                            + ". The newer ones are lost, and those resent or dropped since then are listed again.");
+        }
     }
 
     private Map<String, List<String>> clients() {

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class KnownUsersTest {
-    private final UserStore stored = MetadataStores.inMemory().users();
+    private UserStore stored = MetadataStores.inMemory().users();
     private final List<String> changed = new ArrayList<>();
     private boolean isAway;
 
@@ -66,5 +66,20 @@ class KnownUsersTest {
             assertThatThrownBy(() -> login.login("10.0.0.7", "ann", "a guess")).isInstanceOf(Refusal.class);
             assertThatThrownBy(() -> login.login("10.0.0.7", "ben", "a guess")).isInstanceOf(Refusal.class);
         }
+    }
+
+    @Test
+    void followsAnOlderDatabaseAndDoesNotTakeTheNodesHigherVersionAsConfirmation() {
+        KnownUsers known = new KnownUsers(sometimesAway(), changed::add);
+        stored.create(User.create("ann", User.UserType.MANAGEMENT, "hash"));
+        long onNodes = known.look();
+
+        stored = MetadataStores.inMemory().users();
+        long version = known.look();
+
+        assertThat(known.find("ann")).isEmpty();
+        assertThat(known.isContainedIn(version, onNodes)).isFalse();
+        stored.advancePast(onNodes);
+        assertThat(known.isContainedIn(version, stored.version())).isTrue();
     }
 }

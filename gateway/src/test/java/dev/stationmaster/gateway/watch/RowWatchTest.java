@@ -10,6 +10,7 @@ import dev.stationmaster.metadata.ConsumerMember;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.NewDeadLetter;
+import dev.stationmaster.metadata.OlderDatabase;
 import dev.stationmaster.metadata.Producer;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,7 +26,7 @@ class RowWatchTest {
     @TempDir
     private Path directory;
 
-    private final MetadataStores metadata = MetadataStores.inMemory();
+    private MetadataStores metadata = MetadataStores.inMemory();
     private long clock = 1_800_000_000_000L;
 
     private static Client client(String name, String connection) {
@@ -109,5 +110,17 @@ class RowWatchTest {
                         () -> clock += 60_000,
                         () -> {}))
                 .containsExactly("1 new dead letter in orders", "2 new dead letters in orders");
+    }
+
+    @Test
+    void anOlderDatabaseIsReportedAndItsNewDeadLettersAreNoticed() {
+        texts(() -> deadLetter(1), () -> deadLetter(2));
+        metadata = MetadataStores.inMemory();
+
+        assertThat(texts(() -> {}, () -> deadLetter(3))).containsExactly("1 new dead letter in orders");
+        assertThat(OlderDatabase.reports(metadata.audit(), Instant.EPOCH))
+                .singleElement()
+                .asString()
+                .contains("before ID 2");
     }
 }

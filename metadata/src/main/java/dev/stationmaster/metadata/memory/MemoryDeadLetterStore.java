@@ -118,6 +118,13 @@ final class MemoryDeadLetterStore implements DeadLetterStore {
     }
 
     @Override
+    public synchronized boolean reserveIdsThrough(long id) {
+        boolean isBehind = lastId < id;
+        lastId = Math.max(lastId, id);
+        return isBehind;
+    }
+
+    @Override
     public synchronized List<DeadLetter> between(long aboveExclusive, long upToInclusive, int limit) {
         return letters.tailMap(aboveExclusive, false).values().stream()
                 .takeWhile(row -> row.id() <= upToInclusive)

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Schemas by name, in the order of their making.
 final class MemorySchemaStore implements SchemaStore {
     private final Map<String, Schema> schemas = new LinkedHashMap<>();
+    private final SkippedVersions skipped = new SkippedVersions();
     private int lastId;
     private long changes = 1;
 
@@ -133,6 +134,16 @@ final class MemorySchemaStore implements SchemaStore {
     @Override
     public synchronized long version() {
         return changes;
+    }
+
+    @Override
+    public synchronized boolean hasIssued(long other) {
+        return other <= changes && !skipped.contains(other);
+    }
+
+    @Override
+    public synchronized void advancePast(long other) {
+        changes = skipped.advance(changes, other);
     }
 
     synchronized void renameCreator(String user) {

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 final class MemoryUserStore implements UserStore {
     private final Consumer<String> onRemoved;
     private final TreeMap<String, User> users = new TreeMap<>();
+    private final SkippedVersions skipped = new SkippedVersions();
     private int lastId;
     private long version = 1;
 
@@ -142,6 +143,16 @@ final class MemoryUserStore implements UserStore {
     @Override
     public synchronized long version() {
         return version;
+    }
+
+    @Override
+    public synchronized boolean hasIssued(long other) {
+        return other <= version && !skipped.contains(other);
+    }
+
+    @Override
+    public synchronized void advancePast(long other) {
+        version = skipped.advance(version, other);
     }
 
     @Override

@@ -195,6 +195,11 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
     }
 
     @Override
+    public boolean reserveIdsThrough(long id) {
+        return database.call(handle -> DeadLetterIds.reserveThrough(handle, id));
+    }
+
+    @Override
     public List<DeadLetter> between(long aboveExclusive, long upToInclusive, int limit) {
         return database.call(handle -> handle.createQuery(SELECT
                         + " where d.id > :above and d.id <= :upTo and d.dropped_at is null order by d.id limit :limit")

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Tables `schemas`, `schema_versions` and `schema_references`.
 final class PostgresSchemaStore implements SchemaStore {
+    private static final VersionCounter VERSION = new VersionCounter("schemas");
+
     private final Database database;
 
     PostgresSchemaStore(Database database) {
@@ -181,8 +183,18 @@ final class PostgresSchemaStore implements SchemaStore {
                 .orElse(0L));
     }
 
+    @Override
+    public boolean hasIssued(long version) {
+        return database.call(handle -> VERSION.hasIssued(handle, version));
+    }
+
+    @Override
+    public void advancePast(long version) {
+        database.run(handle -> VERSION.advancePast(handle, version));
+    }
+
     private static void raiseVersion(Handle handle) {
-        handle.execute("update versions set version = version + 1 where name = 'schemas'");
+        VERSION.raise(handle);
     }
 
     private static SchemaVersion insert(

@@ -16,6 +16,8 @@ import org.jdbi.v3.core.Handle;
 
 /// Tables `users` and `permissions`, and the counter that grows with what brokers must know.
 final class PostgresUserStore implements UserStore {
+    private static final VersionCounter VERSION = new VersionCounter("users");
+
     private final Database database;
 
     PostgresUserStore(Database database) {
@@ -172,8 +174,18 @@ final class PostgresUserStore implements UserStore {
                 .one();
     }
 
+    @Override
+    public boolean hasIssued(long version) {
+        return database.call(handle -> VERSION.hasIssued(handle, version));
+    }
+
+    @Override
+    public void advancePast(long version) {
+        database.run(handle -> VERSION.advancePast(handle, version));
+    }
+
     private static void raiseVersion(Handle handle) {
-        handle.execute("update versions set version = version + 1 where name = 'users'");
+        VERSION.raise(handle);
     }
 
     private static boolean update(Handle handle, String column, String name, Object value) {
