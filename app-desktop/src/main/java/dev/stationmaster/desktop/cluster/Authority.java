@@ -163,7 +163,14 @@ record Authority(Path folder, String cluster) {
 
     private boolean isDue(String whose, Instant now) {
         return !Files.exists(certificate(whose))
-                || read(whose).getNotAfter().toInstant().isBefore(now.plus(RENEWED_BEFORE));
+                || read(whose).getNotAfter().toInstant().isBefore(now.plus(RENEWED_BEFORE))
+                // Issued while the date was wrong. If the CA is not valid yet either, the date is more likely wrong
+                // now.
+                || (isNotYetValid(whose, now) && !isNotYetValid(CA, now));
+    }
+
+    private boolean isNotYetValid(String whose, Instant now) {
+        return read(whose).getNotBefore().toInstant().isAfter(now);
     }
 
     private X509Certificate read(String whose) {

@@ -18,7 +18,7 @@ public final class RowSweep {
     private final MetadataStores stores;
     private final Supplier<Instant> clock;
 
-    private RowSweep(MetadataStores stores, Supplier<Instant> clock) {
+    RowSweep(MetadataStores stores, Supplier<Instant> clock) {
         this.stores = stores;
         this.clock = clock;
     }
@@ -27,9 +27,13 @@ public final class RowSweep {
         return new LeaderDuty("row sweep", Duration.ofSeconds(5), PAUSE, () -> new RowSweep(stores, clock)::sweep);
     }
 
-    private void sweep() {
+    void sweep() {
         try {
-            int removed = RowRetention.of(stores.settings()).sweep(stores, clock.get());
+            Instant now = clock.get();
+            if (!SweepDelay.tryBegin(stores.settings(), now)) {
+                return;
+            }
+            int removed = RowRetention.of(stores.settings()).sweep(stores, now);
             if (removed > 0) {
                 log.info("Deleted {} expired rows from the metadata database", removed);
             }

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.mqtt;
 import dev.stationmaster.engine.session.ClosedReason;
 import dev.stationmaster.engine.session.ProtocolMeters.Refusal;
 import io.netty.channel.Channel;
+import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,37 +15,28 @@ final class ConnectionTimers {
     private final Channel channel;
     private final PacketWriter writer;
     private final MqttConnection connection;
-    private @Nullable Future<?> keepAlive;
+    private final KeepAliveTimer keepAlive;
     private @Nullable Future<?> writeStall;
-    private long lastActivityNanos = System.nanoTime();
 
     ConnectionTimers(Channel channel, PacketWriter writer, MqttConnection connection) {
         this.channel = channel;
         this.writer = writer;
         this.connection = connection;
+        this.keepAlive = new KeepAliveTimer(channel.eventLoop(), connection::isPaused);
     }
 
     void onActivity() {
-        lastActivityNanos = System.nanoTime();
+        keepAlive.onActivity();
     }
 
     /// @param seconds 0 for none; the client gets one and a half times as long
     void startKeepAlive(int seconds) {
         if (seconds > 0) {
-            onActivity();
-            checkKeepAlive(seconds);
-        }
-    }
-
-    private void checkKeepAlive(int seconds) {
-        // Silence is not the client's fault while the server does not read.
-        long silentNanos = connection.isPaused() ? 0 : System.nanoTime() - lastActivityNanos;
-        long leftNanos = TimeUnit.MILLISECONDS.toNanos(1500L * seconds) - silentNanos;
-        if (leftNanos > 0) {
-            keepAlive = channel.eventLoop().schedule(() -> checkKeepAlive(seconds), leftNanos, TimeUnit.NANOSECONDS);
-        } else {
-            connection.fail(new MqttException(
-                    ReasonCode.KEEP_ALIVE_TIMEOUT, "no packet within 1.5 times the keep alive of " + seconds + " s"));
+            keepAlive.start(
+                    Duration.ofMillis(1500L * seconds),
+                    () -> connection.fail(new MqttException(
+                            ReasonCode.KEEP_ALIVE_TIMEOUT,
+                            "no packet within 1.5 times the keep alive of " + seconds + " s")));
         }
     }
 
@@ -69,9 +61,7 @@ final class ConnectionTimers {
     }
 
     void stop() {
-        if (keepAlive != null) {
-            keepAlive.cancel(false);
-        }
+        keepAlive.stop();
         if (writeStall != null) {
             writeStall.cancel(false);
         }

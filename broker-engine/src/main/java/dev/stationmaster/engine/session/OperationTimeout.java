@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.session;
 
+import dev.stationmaster.engine.time.LateTimers;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -59,7 +60,9 @@ final class OperationTimeout {
         if (!partial) {
             return;
         }
-        if (readsPaused.getAsBoolean()) {
+        if (readsPaused.getAsBoolean()
+                || LateTimers.isLate(
+                        progressNanos + TIMEOUT.toNanos(), loop.ticker().nanoTime())) {
             restart();
         }
         long remainingNanos = progressNanos + TIMEOUT.toNanos() - loop.ticker().nanoTime();

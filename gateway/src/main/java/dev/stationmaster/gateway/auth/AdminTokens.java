@@ -64,16 +64,17 @@ public final class AdminTokens {
     }
 
     Optional<Holder> checkAccess(String token) {
-        return check(token, access);
+        return check(token, access, LIFETIME);
     }
 
     Optional<Holder> checkRefresh(String token) {
-        return check(token, refresh);
+        return check(token, refresh, REFRESH_LIFETIME);
     }
 
-    private Optional<Holder> check(String token, byte[] key) {
+    private Optional<Holder> check(String token, byte[] key, Duration lifetime) {
         try {
             Jwt jwt = Jwt.verify(token, key, clock.instant());
+            TokenLifetime.check(jwt.expiresAt(), lifetime, clock.instant());
             Holder holder = new Holder(jwt.text("username"), jwt.text("stamp"));
             return holder.name.isEmpty() || holder.stamp.isEmpty() ? Optional.empty() : Optional.of(holder);
         } catch (UnauthorizedException _) {

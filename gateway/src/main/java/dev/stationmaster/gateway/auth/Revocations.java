@@ -4,12 +4,13 @@ import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.SettingsStore;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,19 +24,30 @@ public final class Revocations {
     private static final Duration LOOK_AFTER = Duration.ofSeconds(2);
     private static final long FIRST_LOOK_MILLIS_MAX = 2000;
 
+    /// Running time for which an expired logout is kept, in case the date is wrong and its tokens become valid again.
+    private static final Duration EXPIRED_KEPT = Duration.ofHours(1);
+
     private final SettingsStore settings;
+    private final LongSupplier nanos;
     private final Clock clock;
 
     /// Logins that were ended, and until when (in epoch seconds) one of their tokens could live.
     private final Map<String, Long> loggedOut = new ConcurrentHashMap<>();
 
     private final CompletableFuture<Void> firstLook = new CompletableFuture<>();
-    /// Whoever sets it looks, and owns the field below until he takes it back.
+    /// Whoever sets it looks, and owns the fields below until he takes it back.
     private final AtomicBoolean isLooking = new AtomicBoolean();
 
-    private volatile Instant lookedAt = Instant.MIN;
+    private final Map<String, Long> expiredSinceNanos = new HashMap<>();
+    private volatile long lookedAtNanos;
 
     public Revocations(SettingsStore settings, Clock clock) {
+        this(settings, clock, System::nanoTime);
+    }
+
+    Revocations(SettingsStore settings, Clock clock, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.lookedAtNanos = nanos.getAsLong() - LOOK_AFTER.toNanos();
         this.settings = settings;
         this.clock = clock;
     }
@@ -51,7 +63,7 @@ public final class Revocations {
 
     /// @throws UnauthorizedException when it is one of those
     public void check(Tokens.Checked token) {
-        if (lookedAt.plus(LOOK_AFTER).isBefore(clock.instant()) && isLooking.compareAndSet(false, true)) {
+        if (nanos.getAsLong() - lookedAtNanos >= LOOK_AFTER.toNanos() && isLooking.compareAndSet(false, true)) {
             Thread.ofVirtual().name("revocations").start(this::look);
         }
         if (!firstLook.isDone()) {
@@ -73,22 +85,28 @@ public final class Revocations {
         } catch (RuntimeException e) {
             log.error("Failed to check for revoked tokens", e);
         } finally {
-            lookedAt = clock.instant();
+            lookedAtNanos = nanos.getAsLong();
             isLooking.set(false);
             firstLook.complete(null);
         }
     }
 
-    private void lookForLogouts() {
+    void lookForLogouts() {
         long now = clock.instant().getEpochSecond();
         settings.all().forEach((key, until) -> {
             if (key.startsWith(KEY)) {
                 loggedOut.put(key.substring(KEY.length()), Long.valueOf(until));
-                if (Long.parseLong(until) < now) {
-                    settings.remove(key);
-                }
             }
         });
-        loggedOut.values().removeIf(until -> until < now);
+        long nowNanos = nanos.getAsLong();
+        loggedOut.forEach((login, until) -> {
+            if (until >= now) {
+                expiredSinceNanos.remove(login);
+            } else if (nowNanos - expiredSinceNanos.computeIfAbsent(login, _ -> nowNanos) >= EXPIRED_KEPT.toNanos()) {
+                settings.remove(KEY + login);
+                loggedOut.remove(login);
+                expiredSinceNanos.remove(login);
+            }
+        });
     }
 }

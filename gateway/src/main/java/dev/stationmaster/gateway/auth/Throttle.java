@@ -16,7 +16,7 @@ final class Throttle {
 
     private record Guesser(String address, String name) {}
 
-    private record Failures(int count, Instant until) {}
+    private record Failures(int count, Instant since, Instant until) {}
 
     private final Clock clock;
     /// Whose last failure is longest ago is forgotten first.
@@ -30,7 +30,8 @@ final class Throttle {
     synchronized void check(String address, String name) {
         Failures former = failures.get(new Guesser(address, name));
         Instant now = clock.instant();
-        if (former != null && now.isBefore(former.until)) {
+        // A clock that was set back must not prolong the wait.
+        if (former != null && !now.isBefore(former.since) && now.isBefore(former.until)) {
             // Rounded up: who waits that long is let in.
             long seconds = Duration.between(now, former.until).plusMillis(999).toSeconds();
             throw Refusal.tooOften(
@@ -47,7 +48,8 @@ final class Throttle {
         int count = former == null ? 1 : former.count + 1;
         long seconds =
                 count < FREE_FAILURES ? 0 : Math.min(WAIT_MAX.toSeconds(), 1L << Math.min(count - FREE_FAILURES, 10));
-        failures.put(guesser, new Failures(count, clock.instant().plusSeconds(seconds)));
+        Instant now = clock.instant();
+        failures.put(guesser, new Failures(count, now, now.plusSeconds(seconds)));
         if (failures.size() > REMEMBERED_MAX) {
             failures.remove(failures.keySet().iterator().next());
         }

@@ -107,7 +107,10 @@ public final class Tokens {
     /// @throws UnauthorizedException when it is no access token of ours, or expired
     public Checked checkAccess(String token) {
         Checked found = known.get(token);
-        if (found != null && clock.instant().isBefore(found.expiresAt())) {
+        Instant now = clock.instant();
+        if (found != null
+                && now.isBefore(found.expiresAt())
+                && !TokenLifetime.isExceeded(found.expiresAt(), found.loginLifetime(), now)) {
             return found;
         }
         Checked checked = checkUnknownAccess(token);
@@ -146,7 +149,9 @@ public final class Tokens {
             // Of an older gateway: it stands for itself.
             return new Checked(credentials, expires, jwt.signature(), Duration.between(clock.instant(), expires));
         }
-        return new Checked(credentials, expires, loginId, Duration.ofSeconds(jwt.number(LOGIN_SECONDS)));
+        Duration lifetime = Duration.ofSeconds(jwt.number(LOGIN_SECONDS));
+        TokenLifetime.check(expires, lifetime, clock.instant());
+        return new Checked(credentials, expires, loginId, lifetime);
     }
 
     private Checked nameless(Jwt jwt) {

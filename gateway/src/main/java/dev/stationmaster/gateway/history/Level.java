@@ -48,8 +48,8 @@ final class Level implements AutoCloseable {
     void write(long second, Map<Series, Double> figures) throws IOException {
         SegmentWriter open = writer(second);
         open.write(second, figures);
-        if (closedBytes + open.bytes() > resolution.bytesMax() && segments.firstKey() != written) {
-            drop(segments.firstKey());
+        if (closedBytes + open.bytes() > resolution.bytesMax() && segments.size() > 1) {
+            drop(farthestFrom(written));
         }
     }
 
@@ -60,7 +60,7 @@ final class Level implements AutoCloseable {
             return open;
         }
         close();
-        dropBefore(second - resolution.keptSeconds() - resolution.segmentSeconds());
+        dropSurplus(start);
         Path file = directory.resolve(Long.toString(start));
         open = new SegmentWriter(file);
         writer = open;
@@ -73,11 +73,17 @@ final class Level implements AutoCloseable {
         return open;
     }
 
-    /// Files that begin before that second hold nothing anymore that is to be kept.
-    private void dropBefore(long second) throws IOException {
-        while (!segments.isEmpty() && segments.firstKey() <= second) {
-            drop(segments.firstKey());
+    /// Makes room for a file. Files are dropped by count and not by age, so that a wrong date does not empty the
+    /// history.
+    private void dropSurplus(long start) throws IOException {
+        long othersMax = resolution.keptSeconds() / resolution.segmentSeconds();
+        while (segments.size() - (segments.containsKey(start) ? 1 : 0) > othersMax) {
+            drop(farthestFrom(start));
         }
+    }
+
+    private long farthestFrom(long start) {
+        return start - segments.firstKey() >= segments.lastKey() - start ? segments.firstKey() : segments.lastKey();
     }
 
     private void drop(long start) throws IOException {

@@ -21,6 +21,9 @@ final class Lags {
     /// told of all the time.
     private static final int CAUGHT_UP_PART = 10;
 
+    /// After a longer gap between readings, the machine slept or its clock was set.
+    private static final long GAP_MILLIS_MAX = 120_000;
+
     /// Every consumer group of a cluster.
     ///
     /// @param silent stations of which not everybody answered: their groups look better than they
@@ -36,6 +39,7 @@ final class Lags {
 
     private final Map<String, Long> behindSince = new HashMap<>();
     private final TreeSet<String> told;
+    private long lastMillis;
 
     /// @param told groups whose lag was told before
     Lags(List<String> told) {
@@ -59,6 +63,10 @@ final class Lags {
     }
 
     List<Notice> take(Look look, long messages, long seconds, long nowMillis) {
+        if (nowMillis < lastMillis || nowMillis - lastMillis > GAP_MILLIS_MAX) {
+            behindSince.clear();
+        }
+        lastMillis = nowMillis;
         List<Notice> notices = new ArrayList<>();
         Set<String> there = new HashSet<>();
         for (Reading reading : look.groups()) {

@@ -219,6 +219,10 @@ final class Outlet implements AutoCloseable {
             failingSince = now;
             log.info("Failed to notify webhook {}: {}; will retry", target, answer.problem());
         }
+        if (now - throttledMillis - retryAfterMillis > GIVE_UP_MILLIS) {
+            // Nothing was attempted for that long, as during a sleep, and the network may not be up yet.
+            failingSince = now;
+        }
         failures++;
         throttledMillis = now;
         retryAfterMillis = answer.retryAfterMillis();

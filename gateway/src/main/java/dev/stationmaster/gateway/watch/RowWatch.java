@@ -202,7 +202,7 @@ public final class RowWatch implements AutoCloseable {
         newLetters.entrySet().removeIf(entry -> {
             String station = entry.getKey();
             long count = entry.getValue();
-            if (atMillis - lettersTold.getOrDefault(station, 0L) < QUIET_MILLIS) {
+            if (Math.abs(atMillis - lettersTold.getOrDefault(station, 0L)) < QUIET_MILLIS) {
                 return false;
             }
             lettersTold.put(station, atMillis);

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.StationsReply;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// What the brokers said in one round. Immutable.
 ///
@@ -20,12 +21,20 @@ public record Sample(
         Map<String, Integer> leaders,
         List<String> missing) {
 
+    private static final long CLOCK_JUMP_MILLIS = 5000;
+
     static final Sample NONE = new Sample(0, 0, Optional.empty(), Optional.empty(), Map.of(), Map.of(), List.of());
 
     public Sample {
         streams = Map.copyOf(streams);
         leaders = Map.copyOf(leaders);
         missing = List.copyOf(missing);
+    }
+
+    /// Whether the wall clock has moved apart from the monotonic one since this sample: it was set, or the machine
+    /// slept.
+    boolean isBeforeClockJump(long nowNanos, long nowMillis) {
+        return Math.abs(nowMillis - atMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos - atNanos)) > CLOCK_JUMP_MILLIS;
     }
 
     /// Whether everybody answered.

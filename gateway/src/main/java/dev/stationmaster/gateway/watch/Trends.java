@@ -36,6 +36,10 @@ public final class Trends {
         }
     }
 
+    void clear() {
+        windows.clear();
+    }
+
     /// The change of the lag in messages per second; empty if it is not known.
     public Optional<Double> ofLag(String station, String group) {
         return trend(station, group).map(LagTrend::perSecond);

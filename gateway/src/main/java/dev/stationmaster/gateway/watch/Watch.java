@@ -140,7 +140,8 @@ public final class Watch implements AutoCloseable {
 
     private static boolean isOld(Picture picture) {
         return picture.sample().atMillis() == 0
-                || System.nanoTime() - picture.sample().atNanos() > FRESH_NANOS;
+                || System.nanoTime() - picture.sample().atNanos() > FRESH_NANOS
+                || picture.sample().isBeforeClockJump(System.nanoTime(), System.currentTimeMillis());
     }
 
     public Trends trends() {
@@ -208,7 +209,11 @@ public final class Watch implements AutoCloseable {
         return sample;
     }
 
-    private void take(Sample sample) {
+    void take(Sample sample) {
+        if (picture.sample().isBeforeClockJump(sample.atNanos(), sample.atMillis())) {
+            samples.clear();
+            trends.clear();
+        }
         while (samples.size() > RATE_ROUNDS || (!samples.isEmpty() && isLongAgo(samples.getFirst(), sample))) {
             samples.removeFirst();
         }

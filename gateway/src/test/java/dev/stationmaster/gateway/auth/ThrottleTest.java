@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.auth;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.gateway.Refusal;
@@ -41,5 +42,13 @@ class ThrottleTest {
         fail("10.0.0.2", "root", 100);
         clock.now = clock.now.plus(Duration.ofSeconds(30));
         throttle.check("10.0.0.2", "root");
+    }
+
+    @Test
+    void aClockThatIsSetBackLocksNobodyOut() {
+        fail("10.0.0.2", "root", 1);
+        clock.now = clock.now.minus(Duration.ofDays(30));
+
+        assertThatCode(() -> throttle.check("10.0.0.2", "root")).doesNotThrowAnyException();
     }
 }

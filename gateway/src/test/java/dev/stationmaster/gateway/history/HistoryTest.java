@@ -232,4 +232,18 @@ class HistoryTest {
             check(history.read(cluster, 3600), IN);
         }
     }
+
+    @Test
+    void aWrongDateDoesNotEmptyTheHistory() {
+        try (History history = History.open(directory)) {
+            for (long start : new long[] {START, START + 30 * DAY, START + 300}) {
+                for (long second = start; second < start + 130; second++) {
+                    record(history, List.of(IN), second);
+                }
+            }
+
+            check(history.read(List.of(IN), 900), IN);
+            check(history.read(List.of(IN), DAY), IN);
+        }
+    }
 }

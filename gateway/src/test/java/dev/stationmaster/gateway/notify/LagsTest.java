@@ -65,4 +65,11 @@ class LagsTest {
         assertThat(texts(150, new Lags.Look(List.of(), Set.of()))).isEmpty();
         assertThat(lags.told()).isEmpty();
     }
+
+    @Test
+    void sleepDoesNotCountAsLagging() {
+        assertThat(at(0, 5_000L)).isEmpty();
+        assertThat(at(28_800, 5_000L)).isEmpty();
+        assertThat(at(28_860, 5_000L)).hasSize(1);
+    }
 }

@@ -262,6 +262,20 @@ class NotifierTest {
     }
 
     @Test
+    void sleepDoesNotCountAsFailedAttempts() {
+        chat.status = 500;
+        add("chat", chat.url("/"));
+        letters(1, DeadLetter.Kind.POISON, "a");
+        look();
+        await().atMost(Duration.ofMinutes(1)).until(() -> !only().failure().isEmpty());
+
+        clock.addAndGet(Duration.ofHours(8).toMillis());
+        await().atMost(Duration.ofMinutes(1)).until(() -> Objects.equals(only().failedMillis(), clock.get()));
+
+        assertThat(only().waiting()).isEqualTo(1);
+    }
+
+    @Test
     void aRetryWaitsForRetryAfter() {
         chat.status = 503;
         chat.retryAfter = "90";

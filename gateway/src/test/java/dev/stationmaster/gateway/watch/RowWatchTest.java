@@ -123,4 +123,10 @@ class RowWatchTest {
                 .asString()
                 .contains("before ID 2");
     }
+
+    @Test
+    void aClockThatIsSetBackHidesNoDeadLetters() {
+        assertThat(texts(() -> {}, () -> deadLetter(1), () -> clock -= 86_400_000, () -> deadLetter(2)))
+                .hasSize(2);
+    }
 }
