@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.powercut.Publisher.Acked;
+import dev.stationmaster.testing.ControlFiles;
+import dev.stationmaster.testing.LoopDisk;
 import dev.stationmaster.testing.StandstillGuard;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
@@ -15,9 +17,7 @@ import io.nats.client.api.DeliverPolicy;
 import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -85,7 +85,7 @@ final class PowerCuts {
             for (int number = 1; number <= cuts; number++) {
                 long firstSequence = makeRoom(server);
                 Map<Long, Acked> acked;
-                Control control = new Control(disk.root());
+                ControlFiles control = new ControlFiles(disk.root());
                 long cutAt;
                 long flushedUpTo = 0;
                 try (Publisher publisher = new Publisher(server, random, nextId, afterFlush)) {
@@ -306,42 +306,5 @@ final class PowerCuts {
             }
         }
         return new Cut(acked.size(), lost, lostThoughFlushed, oldest, displaced, startMillis, control);
-    }
-
-    /// Two plain files that prove what the cut drops and what it keeps.
-    private static final class Control {
-        private static final int BYTES = 1 << 20;
-
-        private final Path unflushed;
-        private final Path flushed;
-
-        Control(Path root) {
-            this.unflushed = root.resolve("unflushed");
-            this.flushed = root.resolve("flushed");
-        }
-
-        void write() throws IOException {
-            Files.deleteIfExists(unflushed);
-            Files.write(flushed, bytes(), StandardOpenOption.CREATE, StandardOpenOption.SYNC);
-            Files.write(unflushed, bytes());
-        }
-
-        /// @return what became of the file that was not flushed
-        String check() throws IOException {
-            assertThat(Files.readAllBytes(flushed)).as("file that was flushed").isEqualTo(bytes());
-            String found = "missing";
-            if (Files.exists(unflushed)) {
-                byte[] left = Files.readAllBytes(unflushed);
-                assertThat(left).as("file that was not flushed").isNotEqualTo(bytes());
-                found = left.length + " of " + BYTES + " bytes";
-            }
-            return found;
-        }
-
-        private static byte[] bytes() {
-            byte[] bytes = new byte[BYTES];
-            java.util.Arrays.fill(bytes, (byte) 'x');
-            return bytes;
-        }
     }
 }

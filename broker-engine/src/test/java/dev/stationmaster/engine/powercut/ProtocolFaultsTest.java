@@ -2,12 +2,12 @@ package dev.stationmaster.engine.powercut;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.boot.ProtocolProcesses;
 import dev.stationmaster.engine.boot.TestProtocol;
 import dev.stationmaster.testing.LongRunOnly;
+import dev.stationmaster.testing.LoopDisk;
 import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestRun;
@@ -79,11 +79,7 @@ class ProtocolFaultsTest {
 
     @Test
     void aPowerCutOfAllNodesLosesNothingAcknowledged() throws Exception {
-        try {
-            disk = LoopDisk.make(folder, 4L << 30);
-        } catch (IOException e) {
-            assumeTrue(false, "cutting the power of a disk needs Linux, root and a loop device: " + e.getMessage());
-        }
+        disk = LoopDisk.makeOrSkip(folder, 4L << 30);
         start(disk.root());
         for (int fault = 1; fault <= FAULTS; fault++) {
             awaitProgress();

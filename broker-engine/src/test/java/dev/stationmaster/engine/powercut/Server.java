@@ -2,6 +2,7 @@ package dev.stationmaster.engine.powercut;
 
 import dev.stationmaster.engine.ChildJvm;
 import dev.stationmaster.engine.boot.BrokerMain;
+import dev.stationmaster.testing.LoopDisk;
 import dev.stationmaster.testing.TestPorts;
 import io.nats.client.Connection;
 import io.nats.client.Nats;

@@ -1,4 +1,4 @@
-package dev.stationmaster.engine.powercut;
+package dev.stationmaster.testing;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -7,10 +7,12 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assumptions;
 
 /// An ext4 image on a loop device whose power can be cut.
 ///
@@ -19,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /// "godown"): from then on nothing reaches the device any more. What is dropped: every page of data and metadata that
 /// was not written back, and the running journal transaction. What is not: writes that the device had taken but that
 /// nobody had asked it to flush; the device is taken for one without a volatile cache.
-final class LoopDisk implements AutoCloseable {
+public final class LoopDisk implements AutoCloseable {
     private static final long EXT4_IOC_SHUTDOWN = 0x8004587DL;
     private static final int WITHOUT_JOURNAL_FLUSH = 2;
     private static final int READ_ONLY = 0;
@@ -35,7 +37,7 @@ final class LoopDisk implements AutoCloseable {
     }
 
     /// A fresh disk, mounted.
-    static LoopDisk make(Path folder, long bytes) throws IOException {
+    public static LoopDisk make(Path folder, long bytes) throws IOException {
         Path image = folder.resolve("disk-0.img");
         run("truncate", "-s", Long.toString(bytes), image.toString());
         run("mkfs.ext4", "-q", "-m", "0", image.toString());
@@ -44,7 +46,17 @@ final class LoopDisk implements AutoCloseable {
         return disk;
     }
 
-    Path root() {
+    /// As [#make], but skips the test where that is not possible.
+    public static LoopDisk makeOrSkip(Path folder, long bytes) {
+        try {
+            return make(folder, bytes);
+        } catch (IOException e) {
+            return Assumptions.abort(
+                    "cutting the power of a disk needs Linux, root and a loop device: " + e.getMessage());
+        }
+    }
+
+    public Path root() {
         return folder.resolve("mount");
     }
 
@@ -62,7 +74,7 @@ final class LoopDisk implements AutoCloseable {
     }
 
     /// After this nothing that a process or the kernel still holds in memory reaches the image.
-    void cutPower() throws IOException {
+    public void cutPower() throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             Linker linker = Linker.nativeLinker();
             MethodHandle open = linker.downcallHandle(
@@ -80,7 +92,7 @@ final class LoopDisk implements AutoCloseable {
             int descriptor = (int) open.invokeExact(arena.allocateFrom(root().toString()), READ_ONLY);
             MemorySegment flags = arena.allocateFrom(ValueLayout.JAVA_INT, WITHOUT_JOURNAL_FLUSH);
             int result = (int) ioctl.invokeExact(descriptor, EXT4_IOC_SHUTDOWN, flags);
-            int ignored = (int) close.invokeExact(descriptor);
+            int _ = (int) close.invokeExact(descriptor);
             if (result != 0) {
                 throw new IOException("the file system on " + root() + " cannot be shut down");
             }
@@ -92,7 +104,7 @@ final class LoopDisk implements AutoCloseable {
     }
 
     /// Copies the image, lets go of the old one and mounts the copy. Nobody may use the old one any more.
-    LoopDisk mountCopy(int number) throws IOException {
+    public LoopDisk mountCopy(int number) throws IOException {
         Path copy = folder.resolve("disk-" + number + ".img");
         run("cp", "--sparse=always", image.toString(), copy.toString());
         close();
@@ -114,10 +126,10 @@ final class LoopDisk implements AutoCloseable {
         Files.deleteIfExists(image);
     }
 
-    static String run(String... words) throws IOException {
+    public static String run(String... words) throws IOException {
         Process process =
                 new ProcessBuilder(List.of(words)).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes());
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
             if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
                 throw new IOException(String.join(" ", words) + ": " + said.strip());
