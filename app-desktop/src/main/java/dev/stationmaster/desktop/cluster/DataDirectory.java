@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.DurableFiles;
 import dev.stationmaster.metadata.OperatingSystem;
 import java.io.File;
 import java.io.IOException;
@@ -53,7 +54,7 @@ public record DataDirectory(Path root) {
     /// Makes the directories that every cluster has; readable by the owner alone.
     void create() {
         try {
-            Files.createDirectories(root);
+            DurableFiles.createDirectories(root);
             for (Path directory : new Path[] {run(), logs()}) {
                 Files.createDirectories(directory);
             }

@@ -2,7 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.TextFiles;
-import dev.stationmaster.metadata.FileReplacement;
+import dev.stationmaster.metadata.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -100,7 +100,7 @@ final class JsonFile {
                 }
                 channel.force(true);
             }
-            FileReplacement.replace(aside, file);
+            DurableFiles.replace(aside, file);
         } catch (IOException cause) {
             throw new ClusterException(
                     "SM-DATA",

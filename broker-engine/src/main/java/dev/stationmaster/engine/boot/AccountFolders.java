@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.storage.WholeFile;
+import dev.stationmaster.metadata.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,8 +21,8 @@ record AccountFolders(Path store, String owner) {
             return new AccountFolders(store, Files.readString(named));
         }
         if (accounts.size() > 1) {
-            Files.createDirectories(store);
-            Files.writeString(named, accounts.getFirst());
+            DurableFiles.createDirectories(store);
+            WholeFile.write(named, accounts.getFirst().getBytes(StandardCharsets.UTF_8));
         }
         return new AccountFolders(store, accounts.isEmpty() ? "" : accounts.getFirst());
     }

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.boot;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.storage.WholeFile;
+import dev.stationmaster.metadata.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ final class DiskIdentity {
     }
 
     static void write(Path directory, String id, @Nullable Boolean formed) throws IOException {
-        Files.createDirectories(directory);
+        DurableFiles.createDirectories(directory);
         WholeFile.write(directory.resolve(FILE), JSON.writeValueAsBytes(new Form(id, checksum(id), formed)));
     }
 

@@ -9,8 +9,8 @@ import dev.stationmaster.engine.replication.ReplicatedLogs;
 import dev.stationmaster.engine.replication.ReplicationException;
 import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.storage.StagedFiles;
+import dev.stationmaster.metadata.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -191,7 +191,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
     private void open() {
         try {
             staged.finishInstallation();
-            Files.createDirectories(directory);
+            DurableFiles.createDirectories(directory);
         } catch (IOException e) {
             throw new ReplicationException("cannot create directory " + directory, e);
         }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each test starts with the files that release 1bffbb1f wrote, which state no version.
@@ -139,6 +141,33 @@ class FileVersionsTest {
                 .isInstanceOf(NewerFormatException.class)
                 .hasMessageStartingWith(file + " has format version 2, but this release supports up to version 1");
         assertThat(file).hasBinaryContent(newer);
+    }
+
+    /// None of these files is fsynced, so a power cut can leave zeros in place of any part.
+    @ParameterizedTest
+    @CsvSource({"0, 100", "0, 50", "30, 60", "50, 100"})
+    void filesWithLostBlocksAreOpenedAndContinued(int fromPercent, int toPercent) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path file : paths.filter(Files::isRegularFile).toList()) {
+                byte[] bytes = Files.readAllBytes(file);
+                Arrays.fill(bytes, bytes.length * fromPercent / 100, bytes.length * toPercent / 100, (byte) 0);
+                Files.write(file, bytes);
+            }
+        }
+
+        try (Events events = Events.open(directory.resolve("events"), 0);
+                History history = History.open(directory.resolve("history"))) {
+            events.tell(event("new"));
+            history.record(history.newestSecond() + 1, Map.of(DEAD_LETTERS, 9.0));
+        }
+
+        assertThat(new StateFile<>(directory.resolve("rows.json"), Rows.class).read())
+                .isEmpty();
+        assertThat(eventTexts(directory.resolve("events"))).endsWith("new");
+        try (History history = History.open(directory.resolve("history"))) {
+            assertThat(history.read(List.of(DEAD_LETTERS), 300).of(DEAD_LETTERS))
+                    .endsWith(9.0);
+        }
     }
 
     private static byte[] historyVersion(int version) {

@@ -1,8 +1,8 @@
 package dev.stationmaster.metadata.embedded;
 
+import dev.stationmaster.metadata.DurableFiles;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
-import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ final class DatabaseFiles {
             OwnerOnly.write(passwordFile, config.password());
             initialise(aside, passwordFile, user);
             Files.deleteIfExists(data);
-            FileReplacement.replace(aside, data);
+            DurableFiles.replace(aside, data);
         } catch (IOException cause) {
             throw new EmbeddedDatabaseException(
                     "SM-DATABASE-INIT",

@@ -1,8 +1,8 @@
 package dev.stationmaster.metadata.embedded;
 
+import dev.stationmaster.metadata.DurableFiles;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
-import dev.stationmaster.metadata.FileReplacement;
 import dev.stationmaster.metadata.MetadataException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,7 @@ final class MajorUpgrade {
         server.start();
         try {
             DatabaseDump.write(server.connection(), partial);
-            FileReplacement.replace(partial, dump);
+            DurableFiles.replace(partial, dump);
             return dump;
         } catch (IOException | SQLException e) {
             throw new EmbeddedDatabaseException(
@@ -67,7 +67,7 @@ final class MajorUpgrade {
                     Path upgraded = loadDump();
                     Path kept = sibling("-" + found);
                     Files.move(data, kept);
-                    FileReplacement.replace(upgraded, data);
+                    DurableFiles.replace(upgraded, data);
                     LOG.info(
                             "Upgraded the database from PostgreSQL {} to {}; {} can be deleted",
                             found,
@@ -75,9 +75,11 @@ final class MajorUpgrade {
                             kept);
                 }
             } else if (Files.exists(dump)) {
-                FileReplacement.replace(loadDump(), data);
+                DurableFiles.replace(loadDump(), data);
             }
-            Files.deleteIfExists(dump);
+            if (Files.deleteIfExists(dump)) {
+                DurableFiles.syncName(dump);
+            }
         } catch (IOException | SQLException | MetadataException e) {
             throw new EmbeddedDatabaseException(
                     "SM-DATABASE-VERSION",

@@ -4,6 +4,8 @@ import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.Payloads;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicationException;
+import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.metadata.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -85,7 +87,7 @@ final class LogFiles implements AutoCloseable {
     private static LogFiles recover(
             Path directory, Position durable, boolean uncached, Consumer<LogRecord> entries, List<LogSlot> opened)
             throws IOException {
-        Files.createDirectories(directory);
+        DurableFiles.createDirectories(directory);
         List<LogSlot> filled = new ArrayList<>();
         List<LogSlot> headless = new ArrayList<>();
         int highest = -1;
@@ -93,6 +95,8 @@ final class LogFiles implements AutoCloseable {
             for (Path file : files) {
                 LogSlot slot = LogSlot.open(file);
                 opened.add(slot);
+                // After a kill, the last entries may be only in the page cache. From here on they count as flushed.
+                slot.flush();
                 String name = file.getFileName().toString();
                 highest = Math.max(highest, Integer.parseInt(name.substring(5, name.length() - 4)));
                 LogRecord first = slot.read(0, BODY_MAX);
@@ -103,6 +107,7 @@ final class LogFiles implements AutoCloseable {
                 }
             }
         }
+        new FlushTarget(directory).flush();
         Recovery recovery = new Recovery(directory, filled, headless, durable);
         List<LogSlot> chain = recovery.follow(entries);
         LogFiles log = new LogFiles(directory, chain, highest + 1, recovery, uncached);
@@ -382,11 +387,11 @@ final class LogFiles implements AutoCloseable {
 
         /// Looks for any later record that was written when the missing one was on disk.
         private void requireNothingFlushedAfter(@Nullable LogSlot slot, long missing) throws IOException {
-            if (slot != null && isEvidence(slot.readAllBehind(BODY_MAX, missing), missing)) {
+            if (slot != null && isEvidence(abandon(slot, missing), missing)) {
                 throw lost(slot, "entry " + missing + " is corrupt at byte " + slot.position());
             }
             for (LogSlot other : headless) {
-                if (isEvidence(other.readAllBehind(BODY_MAX, missing), missing)) {
+                if (isEvidence(abandon(other, missing), missing)) {
                     throw lost(other, "the first entry is corrupt at byte 0");
                 }
             }
@@ -396,6 +401,13 @@ final class LogFiles implements AutoCloseable {
                     throw lost(slot == null ? other : slot, "entry " + missing + " is missing");
                 }
             }
+        }
+
+        /// Returns the intact records after a missing one. They stay in the file, so the next term must exceed theirs.
+        private List<LogRecord> abandon(LogSlot slot, long missing) throws IOException {
+            List<LogRecord> later = slot.readAllBehind(BODY_MAX, missing);
+            later.forEach(record -> term = Math.max(term, record.term()));
+            return later;
         }
 
         private static boolean isEvidence(List<LogRecord> later, long missing) {
