@@ -10,8 +10,8 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.ratis.RaftFiles;
 import dev.stationmaster.engine.storage.CheckpointFile;
-import dev.stationmaster.engine.storage.FileTrees;
 import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.storage.StagedFiles;
 import dev.stationmaster.engine.storage.WholeFile;
@@ -109,6 +109,9 @@ final class NodeDirectory {
         List<GroupId> held = current.layout().groupsOf(node());
         boolean opensReplicas = next.phase() == ScalePhase.CONNECTING || next.phase() == ScalePhase.OPENING_GROUPS;
         for (GroupId group : layout.groupsOf(node())) {
+            if (!held.contains(group)) {
+                requireNoLeftovers(group);
+            }
             if (held.contains(group) || raft(group).exist()) {
                 continue;
             }
@@ -138,17 +141,34 @@ final class NodeDirectory {
                 snapshot.finishInstallation();
                 snapshot.discard();
                 PinnedFiles.releaseAll(streams(group));
-                deleteDurably(streams(group));
-                deleteDurably(raft(group).directory());
-                deleteDurably(root.resolve("log").resolve(group.name()));
+                directoriesOf(group).forEach(NodeDirectory::deleteDurably);
+            }
+        }
+    }
+
+    private List<Path> directoriesOf(GroupId group) {
+        return List.of(
+                streams(group), raft(group).directory(), root.resolve("log").resolve(group.name()));
+    }
+
+    /// A new group must not take the files of a dropped one for its own, also not after a power cut.
+    private void requireNoLeftovers(GroupId group) throws IOException {
+        for (Path directory : directoriesOf(group)) {
+            if (ObsoleteFiles.isPending(directory)) {
+                throw new IOException("the files of an earlier Raft group " + group + " in " + directory
+                        + " cannot be deleted; close the program that has them open");
+            }
+            Path parent = Objects.requireNonNull(directory.getParent());
+            if (Files.exists(parent)) {
+                new FlushTarget(parent).flush();
             }
         }
     }
 
     /// A group of the same name may be created later, and must not find these files after a power cut.
-    private static void deleteDurably(Path directory) throws IOException {
+    private static void deleteDurably(Path directory) {
         if (Files.exists(directory)) {
-            FileTrees.delete(directory);
+            ObsoleteFiles.deleteTree(directory);
             new FlushTarget(Objects.requireNonNull(directory.getParent())).flush();
         }
     }
@@ -291,8 +311,8 @@ final class NodeDirectory {
         return raftGroups().stream().allMatch(group -> raft(group).isVoter());
     }
 
-    void deleteReplaced() throws IOException {
-        FileTrees.delete(replaced());
+    void deleteReplaced() {
+        ObsoleteFiles.deleteTree(replaced());
     }
 
     /// Whether the volume can hold new replicas as large as the old ones beside them.
@@ -311,6 +331,7 @@ final class NodeDirectory {
                 .distinct()
                 .map(GroupId::name)
                 .collect(Collectors.joining("\n"));
+        ObsoleteFiles.reclaim(lostStreamsFile());
         WholeFile.write(lostStreamsFile(), names.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -324,8 +345,8 @@ final class NodeDirectory {
                 .toList();
     }
 
-    void onStreamsRecreated() throws IOException {
-        Files.deleteIfExists(lostStreamsFile());
+    void onStreamsRecreated() {
+        ObsoleteFiles.delete(lostStreamsFile());
     }
 
     private Path lostStreamsFile() {

@@ -43,8 +43,9 @@ final class ReplacementCleanup implements AutoCloseable {
             } else if (directory.hasJoined()) {
                 directory.deleteReplaced();
                 LOG.info(
-                        "This node has rejoined all its Raft groups; deleted its old replicas in {}",
+                        "This node has rejoined all its Raft groups; deleting its old replicas in {}",
                         directory.replaced());
+                close();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -5,6 +5,7 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.router.Router;
+import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,7 +81,7 @@ public final class RestoreCalls {
         Files.createDirectories(folder);
         try (var files = Files.newDirectoryStream(folder)) {
             for (Path file : files) {
-                Files.deleteIfExists(file);
+                ObsoleteFiles.delete(file);
             }
         }
     }

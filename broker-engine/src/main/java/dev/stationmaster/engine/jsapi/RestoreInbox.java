@@ -6,6 +6,7 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.router.Subscriber;
 import dev.stationmaster.engine.router.Subscription;
+import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.stream.StreamConfig;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -86,7 +87,7 @@ final class RestoreInbox implements Subscriber {
             Thread.currentThread().interrupt();
         } finally {
             router.unsubscribe(subscription);
-            removeFile();
+            ObsoleteFiles.delete(file);
             onEnd.accept(config.name());
         }
         answer.run();
@@ -105,14 +106,6 @@ final class RestoreInbox implements Subscriber {
             }
             out.write(chunk.payload());
             answers.sendMessage(chunk.reply(), Message.of(chunk.reply(), new byte[0]));
-        }
-    }
-
-    private void removeFile() {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            LOG.warn("Failed to delete {}: {}", file, e.toString());
         }
     }
 }

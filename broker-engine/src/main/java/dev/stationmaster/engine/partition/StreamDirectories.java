@@ -1,25 +1,18 @@
 package dev.stationmaster.engine.partition;
 
-import dev.stationmaster.engine.storage.StorageException;
+import dev.stationmaster.engine.storage.ObsoleteFiles;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Where the streams of a group have their files: one directory for each, and no name is used
 /// twice. A deleted one goes when a checkpoint that does not name it is durable. Confined to the group loop.
 final class StreamDirectories {
-    private static final Logger LOG = LoggerFactory.getLogger(StreamDirectories.class);
 
     private final Path base;
     private final Executor deleter;
@@ -41,13 +34,8 @@ final class StreamDirectories {
     /// Where a new stream has its files; there are none, and the directory is made with the first.
     Path fresh(long streamId, long epoch) {
         Path directory = of(streamId, epoch);
-        try {
-            delete(directory);
-            return directory;
-        } catch (IOException e) {
-            throw new StorageException(
-                    "cannot delete the directory of an earlier stream with the same name", directory, 0, e);
-        }
+        ObsoleteFiles.deleteTree(directory);
+        return directory;
     }
 
     void dropAfterCheckpoint(Path directory) {
@@ -63,7 +51,7 @@ final class StreamDirectories {
         List<Path> gone = droppedAtImage;
         droppedAtImage = new ArrayList<>();
         if (!gone.isEmpty()) {
-            deleter.execute(() -> gone.forEach(StreamDirectories::deleteQuietly));
+            deleter.execute(() -> gone.forEach(ObsoleteFiles::deleteTree));
         }
     }
 
@@ -79,35 +67,8 @@ final class StreamDirectories {
         for (Path directory : found) {
             String name = directory.getFileName().toString();
             if (name.matches("\\d+(-\\d+)?") && !kept.contains(directory)) {
-                delete(directory);
+                ObsoleteFiles.deleteTree(directory);
             }
         }
-    }
-
-    private static void deleteQuietly(Path directory) {
-        try {
-            delete(directory);
-        } catch (IOException e) {
-            LOG.warn("Failed to delete directory {} of a deleted stream; will retry at the next start", directory, e);
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.deleteIfExists(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path visited, @Nullable IOException failure) throws IOException {
-                Files.deleteIfExists(visited);
-                return FileVisitResult.CONTINUE;
-            }
-        });
     }
 }

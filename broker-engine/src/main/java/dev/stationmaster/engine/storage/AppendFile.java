@@ -176,8 +176,15 @@ final class AppendFile {
     private FileChannel open() throws IOException {
         FileChannel open = channel;
         if (open == null) {
+            if (written == 0) {
+                ObsoleteFiles.reclaim(path);
+            }
             open = openOrMake();
             channel = open;
+            if (written == 0 && open.size() > 0) {
+                // An obsolete file of this name could not be deleted.
+                open.truncate(0);
+            }
         }
         return open;
     }

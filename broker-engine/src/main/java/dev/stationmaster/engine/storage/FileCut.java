@@ -17,6 +17,7 @@ final class FileCut {
     ///
     /// @throws StorageException when it is shorter: bytes that were durable are gone
     static void cutBack(Path file, long length) {
+        ObsoleteFiles.reclaim(file);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             long size = channel.size();
             if (size < length) {
@@ -41,11 +42,11 @@ final class FileCut {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + ending)) {
             for (Path file : files) {
                 if (!named.contains(file)) {
-                    Files.delete(file);
+                    ObsoleteFiles.delete(file);
                 }
             }
         } catch (IOException e) {
-            throw new StorageException("cannot delete files that no checkpoint refers to", directory, 0, e);
+            throw new StorageException("cannot list the directory", directory, 0, e);
         }
     }
 }

@@ -5,7 +5,6 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -184,11 +183,7 @@ public final class IdLog {
 
     private static void delete(AppendFile file) {
         file.close();
-        try {
-            Files.deleteIfExists(file.path());
-        } catch (IOException e) {
-            throw new StorageException("unlink failed", file.path(), 0, e);
-        }
+        ObsoleteFiles.delete(file.path());
     }
 
     private Path path(long number) {

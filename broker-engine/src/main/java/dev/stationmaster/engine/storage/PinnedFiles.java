@@ -25,6 +25,7 @@ public final class PinnedFiles {
     /// @param name distinguishes the pins of one group
     public static PinnedFiles pin(Path group, String name) throws IOException {
         Path directory = FileTrees.sibling(group, SUFFIX).resolve(name);
+        ObsoleteFiles.reclaim(directory);
         List<SnapshotFile> files = new ArrayList<>();
         try {
             for (Path file : FileTrees.childrenFirst(group)) {
@@ -36,7 +37,7 @@ public final class PinnedFiles {
                 }
             }
         } catch (IOException e) {
-            FileTrees.delete(directory);
+            ObsoleteFiles.deleteTree(directory);
             throw e;
         }
         return new PinnedFiles(directory, files);
@@ -44,7 +45,7 @@ public final class PinnedFiles {
 
     /// Removes the pins that an earlier run left behind.
     public static void releaseAll(Path group) throws IOException {
-        FileTrees.delete(FileTrees.sibling(group, SUFFIX));
+        ObsoleteFiles.deleteTree(FileTrees.sibling(group, SUFFIX));
     }
 
     public List<SnapshotFile> files() {
@@ -58,6 +59,6 @@ public final class PinnedFiles {
     }
 
     public void release() throws IOException {
-        FileTrees.delete(directory);
+        ObsoleteFiles.deleteTree(directory);
     }
 }

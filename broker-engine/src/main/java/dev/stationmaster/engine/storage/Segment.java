@@ -6,7 +6,6 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -299,10 +298,6 @@ final class Segment {
 
     void delete() {
         file.close();
-        try {
-            Files.deleteIfExists(file.path());
-        } catch (IOException e) {
-            throw new StorageException("unlink failed", file.path(), 0, e);
-        }
+        ObsoleteFiles.delete(file.path());
     }
 }

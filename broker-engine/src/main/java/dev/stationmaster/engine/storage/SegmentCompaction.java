@@ -233,7 +233,7 @@ public final class SegmentCompaction {
                 running.abandon();
             } catch (StorageException e) {
                 LOG.warn(
-                        "Failed to delete a file left by a canceled compaction; will retry at the next start: {}",
+                        "Failed to close a file of a canceled compaction; it is deleted at the next start: {}",
                         e.getMessage());
             }
         }

@@ -4,6 +4,7 @@ import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -57,6 +58,8 @@ public final class StagedFiles {
     ///
     /// @param progress gets the number of bytes that are staged so far
     public void receive(List<SnapshotFile> files, Source source, LongConsumer progress) throws IOException {
+        // What could not be discarded is compared with the source like any other staged file.
+        ObsoleteFiles.reclaim(staged);
         removeOthers(files);
         long done = 0;
         for (int index = 0; index < files.size(); index++) {
@@ -79,7 +82,7 @@ public final class StagedFiles {
         }
         for (Path path : FileTrees.childrenFirst(staged)) {
             if (!Files.isDirectory(path) && !wanted.contains(path.normalize())) {
-                Files.delete(path);
+                ObsoleteFiles.delete(path);
             }
         }
     }
@@ -101,7 +104,9 @@ public final class StagedFiles {
         }
         // The target may be a hard link of a file that is in use, so it is replaced instead of written to.
         Path download = FileTrees.sibling(target, ".download");
-        try (FileChannel out = FileChannel.open(download, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        ObsoleteFiles.reclaim(download);
+        try (FileChannel out = FileChannel.open(
+                download, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             for (long offset = 0; offset < file.length(); offset += SnapshotFile.CHUNK_BYTES) {
                 byte[] chunk = offset < equal ? file.readChunk(target, offset) : source.readChunk(index, offset);
                 if (chunk.length != file.chunkLength(offset)) {
@@ -135,18 +140,36 @@ public final class StagedFiles {
     /// Finishes an installation that was interrupted. To be called before the group is opened.
     public void finishInstallation() throws IOException {
         if (Files.exists(complete)) {
+            ObsoleteFiles.reclaim(group);
             if (Files.exists(group)) {
-                FileTrees.delete(replaced);
-                rename(group, replaced);
+                rename(group, unusedReplacedPath());
             }
             rename(complete, group);
         }
-        FileTrees.delete(replaced);
+        deleteReplaced();
+    }
+
+    /// An earlier replaced directory may still be waiting for its deletion.
+    private Path unusedReplacedPath() {
+        Path path = replaced;
+        for (int number = 2; Files.exists(path); number++) {
+            path = FileTrees.sibling(replaced, "-" + number);
+        }
+        return path;
+    }
+
+    private void deleteReplaced() throws IOException {
+        Path parent = group.toAbsolutePath().resolveSibling(".").normalize();
+        if (Files.isDirectory(parent)) {
+            try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, replaced.getFileName() + "*")) {
+                found.forEach(ObsoleteFiles::deleteTree);
+            }
+        }
     }
 
     /// Deletes what was received but not installed.
     public void discard() throws IOException {
-        FileTrees.delete(staged);
+        ObsoleteFiles.deleteTree(staged);
     }
 
     private static void rename(Path from, Path to) throws IOException {

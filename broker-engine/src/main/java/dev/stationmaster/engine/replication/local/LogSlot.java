@@ -3,11 +3,11 @@ package dev.stationmaster.engine.replication.local;
 import dev.stationmaster.engine.replication.ReplicationException;
 import dev.stationmaster.engine.storage.Ballast;
 import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -64,6 +64,7 @@ final class LogSlot {
 
     /// A new one, there under its name only once it is whole.
     static LogSlot make(Path path) throws IOException {
+        ObsoleteFiles.reclaim(path);
         Path aside = path.resolveSibling(path.getFileName() + ".new");
         try (FileChannel made = Ballast.retrying(
                 aside,
@@ -241,6 +242,6 @@ final class LogSlot {
 
     void delete() throws IOException {
         close();
-        Files.deleteIfExists(path);
+        ObsoleteFiles.delete(path);
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;
 import java.nio.file.CopyOption;
 import java.nio.file.DirectoryNotEmptyException;
@@ -35,6 +36,9 @@ final class MemoryProvider extends FileSystemProvider {
     private final DirectoryInode root;
     private final Runnable beforeWrite;
     private boolean open = true;
+
+    /// See [HeldFiles].
+    boolean refusesDeletes;
 
     /// @param beforeWrite runs before each change and each fsync, and may close the file system
     MemoryProvider(DirectoryInode root, Runnable beforeWrite) {
@@ -158,6 +162,9 @@ final class MemoryProvider extends FileSystemProvider {
 
     @Override
     public void delete(Path path) throws IOException {
+        if (refusesDeletes && require(path) instanceof FileInode) {
+            throw new AccessDeniedException(path.toString());
+        }
         if (require(path) instanceof DirectoryInode directory
                 && !directory.entries().isEmpty()) {
             throw new DirectoryNotEmptyException(path.toString());

@@ -1,0 +1,12 @@
+package dev.stationmaster.engine.simulation.disk;
+
+import java.nio.file.Path;
+
+/// Makes the files of a mounted [SimulatedDisk] undeletable, as on Windows while another program has them open.
+public final class HeldFiles {
+    private HeldFiles() {}
+
+    public static void setHeld(Path mount, boolean held) {
+        ((MemoryProvider) mount.getFileSystem().provider()).refusesDeletes = held;
+    }
+}
