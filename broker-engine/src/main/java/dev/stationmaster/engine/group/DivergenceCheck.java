@@ -3,7 +3,9 @@ package dev.stationmaster.engine.group;
 import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
 
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.replication.ReplicatedLog;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,7 +55,19 @@ final class DivergenceCheck {
     }
 
     void serve() {
-        peers.register(method, (_, _) -> ownReport().thenApply(HashReport::toBytes));
+        peers.register(method, (_, request) -> {
+            long index = ByteBuffer.wrap(request).getLong();
+            CompletableFuture<HashReport> report = index >= 0 && index < replica.appliedIndex()
+                    ? ownReport().thenApplyAsync(own -> withEntryAt(index, own), Thread::startVirtualThread)
+                    : ownReport();
+            return report.thenApply(HashReport::toBytes);
+        });
+    }
+
+    /// A replica that is stuck at a conflicting entry reaches no sample, but the term of that entry gives it away.
+    private HashReport withEntryAt(long index, HashReport report) {
+        ReplicatedLog log = replica.log();
+        return log == null ? report : log.positionAt(index).map(report::with).orElse(report);
     }
 
     private CompletableFuture<HashReport> ownReport() {
@@ -87,8 +101,10 @@ final class DivergenceCheck {
             differing.clear();
         }
         Map<Integer, CompletableFuture<HashReport>> others = new HashMap<>();
+        byte[] request =
+                ByteBuffer.allocate(Long.BYTES).putLong(replica.appliedIndex()).array();
         for (int node : replica.sources()) {
-            others.put(node, peers.call(node, method, new byte[0]).thenApply(HashReport::read));
+            others.put(node, peers.call(node, method, request).thenApply(HashReport::read));
         }
         if (!others.isEmpty() || !differing.isEmpty()) {
             round = new Round(ownReport(), others);

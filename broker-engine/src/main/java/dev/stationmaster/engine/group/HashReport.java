@@ -65,6 +65,11 @@ record HashReport(List<Sample> samples, List<Position> positions) {
         return Stream.concat(positions.stream(), samples.stream().map(Sample::position));
     }
 
+    HashReport with(Position applied) {
+        return new HashReport(
+                samples, Stream.concat(positions.stream(), Stream.of(applied)).toList());
+    }
+
     HashReport through(long indexInclusive) {
         return new HashReport(
                 samples.stream()

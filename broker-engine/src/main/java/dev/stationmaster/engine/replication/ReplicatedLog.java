@@ -63,6 +63,11 @@ public interface ReplicatedLog {
     /// Where the replicas are; empty followers unless this node leads.
     Status status();
 
+    /// The position of the entry at an index; empty if the log does not have it. May block.
+    default Optional<LogReplica.Position> positionAt(long index) {
+        return Optional.empty();
+    }
+
     /// Sets the members that the group's leader works towards, one Raft configuration change at a time.
     ///
     /// @param leaving nodes that the leader removes once all members are voters

@@ -47,8 +47,8 @@ class DivergenceTest {
     }
 
     @Test
-    void theStartOfATermShowsADifferenceAfterTheMajorityHasMovedOn() {
-        HashReport majority = new HashReport(List.of(sample(2, 900, 6)), List.of(new Position(2, 25)));
+    void theTermOfAnEntryShowsADifferenceAfterTheMajorityHasMovedOn() {
+        HashReport majority = report(sample(2, 900, 6)).with(new Position(2, 70));
 
         assertThat(Divergence.fromMajority(report(sample(1, 70, 5)), Map.of(2, majority, 3, majority), 2))
                 .isPresent();
