@@ -1,6 +1,9 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.engine.contract.StopTimeouts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -10,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +53,24 @@ final class Processes {
         }
     }
 
-    private record Form(Map<String, Recorded> processes) {}
+    /// @param bootId null in the files of earlier releases, and on systems other than Linux
+    private record Form(
+            Map<String, Recorded> processes, @Nullable String bootId) {
+        /// A quick reboot, or a clock without a battery, can repeat a pid together with its start time.
+        boolean mayBeOfThisBoot() {
+            return bootId == null || bootId.equals(currentBootId());
+        }
+    }
+
+    private static @Nullable String currentBootId() {
+        try {
+            return Files.readAllLines(Path.of("/proc/sys/kernel/random/boot_id")).stream()
+                    .findFirst()
+                    .orElse(null);
+        } catch (IOException _) {
+            return null;
+        }
+    }
 
     void add(String name, ProcessHandle process) {
         running.put(name, Recorded.of(process));
@@ -74,6 +95,7 @@ final class Processes {
     /// @return names with pids of what still ran
     List<String> endLeftOvers() {
         Map<String, Recorded> recorded = JsonFile.readIfWhole(data.pidsFile(), Form.class)
+                .filter(Form::mayBeOfThisBoot)
                 .map(Form::processes)
                 .orElse(Map.of());
         List<Map.Entry<String, Recorded>> left = recorded.entrySet().stream()
@@ -96,7 +118,7 @@ final class Processes {
             return;
         }
         try {
-            JsonFile.write(data.pidsFile(), new Form(running));
+            JsonFile.write(data.pidsFile(), new Form(running, currentBootId()));
         } catch (ClusterException cause) {
             // A full disk must not keep a process from being restarted.
             LOG.warn("Failed to update the list of running processes: {}", cause.text());
