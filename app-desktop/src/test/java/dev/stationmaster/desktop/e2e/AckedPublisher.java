@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
 import org.awaitility.Awaitility;
 
 /// Publishes numbered messages from a thread of its own and remembers the sequence that each acknowledgement named.
@@ -28,6 +29,7 @@ final class AckedPublisher implements AutoCloseable {
     private final Connection connection;
     private final String subject;
     private final boolean retry;
+    private final IntUnaryOperator sizeOfId;
     private final Semaphore window = new Semaphore(WINDOW);
     private final Map<Integer, Long> acked = new ConcurrentSkipListMap<>();
     private final Thread thread;
@@ -37,6 +39,11 @@ final class AckedPublisher implements AutoCloseable {
     private int next;
 
     AckedPublisher(List<Integer> ports, String station, int firstId, boolean retry) {
+        this(ports, station, firstId, retry, _ -> 256);
+    }
+
+    AckedPublisher(List<Integer> ports, String station, int firstId, boolean retry, IntUnaryOperator sizeOfId) {
+        this.sizeOfId = sizeOfId;
         this.connection = RawClient.connect(ports);
         this.subject = station + "$1.final";
         this.retry = retry;
@@ -64,7 +71,7 @@ final class AckedPublisher implements AutoCloseable {
         NatsMessage message = NatsMessage.builder()
                 .subject(subject)
                 .headers(new Headers().add("msg-id", subject + id))
-                .data(RawClient.payload(id, 256))
+                .data(RawClient.payload(id, sizeOfId.applyAsInt(id)))
                 .build();
         CompletableFuture<PublishAck> sent;
         try {

@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
 /// A NATS client of the Java kind, and a bare socket where a client library would refuse to misbehave.
@@ -69,6 +70,10 @@ final class RawClient {
 
     /// All messages of a stream, in the order in which an ordered consumer delivers them.
     static List<Stored> readAll(int port, String stream) {
+        return readAll(port, stream, _ -> {});
+    }
+
+    static List<Stored> readAll(int port, String stream, Consumer<byte[]> payloadCheck) {
         try (Connection connection = connect(List.of(port))) {
             StreamInfo info = connection.jetStreamManagement().getStreamInfo(stream);
             List<Stored> all = new ArrayList<>();
@@ -88,6 +93,7 @@ final class RawClient {
                                 : all.getLast().sequence());
                 try (FetchConsumer fetch = consumer.fetchMessages((int) Math.min(1000, left))) {
                     for (Message message = fetch.nextMessage(); message != null; message = fetch.nextMessage()) {
+                        payloadCheck.accept(message.getData());
                         all.add(new Stored(message.metaData().streamSequence(), id(message.getData())));
                     }
                 }

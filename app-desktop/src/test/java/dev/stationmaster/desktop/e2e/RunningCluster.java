@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
 import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.testing.LoopDisk;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -283,10 +284,25 @@ final class RunningCluster implements AutoCloseable {
 
     /// SIGKILL to everything in one `kill` call, as a power cut would end it.
     void killEverything() {
-        Set<ProcessHandle> all = processes();
+        kill(processes());
+    }
+
+    private void kill(Set<ProcessHandle> all) {
         signal("KILL", all.stream().map(ProcessHandle::pid).toList());
         all.forEach(handle -> handle.onExit().orTimeout(30, SECONDS).join());
         supervisor.onExit().join();
+    }
+
+    /// Suspends all processes, cuts the power of their disk and kills them.
+    void cutPower(LoopDisk disk) throws IOException {
+        signal("STOP", processes().stream().map(ProcessHandle::pid).toList());
+        // Includes those that were started during the first listing.
+        Set<ProcessHandle> all = processes();
+        try {
+            disk.cutPower();
+        } finally {
+            kill(all);
+        }
     }
 
     static void signal(String name, List<Long> pids) {
