@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -30,12 +31,18 @@ final class ClusterProcess implements AutoCloseable {
 
     /// Returns once the cluster is ready.
     static ClusterProcess start(Path launcher, Path data, String... options) throws IOException, InterruptedException {
+        return start(launcher, Map.of(), data, options);
+    }
+
+    static ClusterProcess start(Path launcher, Map<String, String> environment, Path data, String... options)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
                 List.of(launcher.toString(), "up", "--json", "--ports", "auto", "--data", data.toString()));
         command.addAll(List.of(options));
         Path log = data.resolveSibling("up.log");
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(log.toFile());
         builder.environment().put("STATIONMASTER_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
+        builder.environment().putAll(environment);
         Process supervisor = builder.start();
         String line = CompletableFuture.supplyAsync(
                         () -> supervisor.inputReader(UTF_8).lines().findFirst().orElse("{}"),

@@ -67,14 +67,13 @@ class DataFixtureGenerator {
         new DataFixture(release.resolve("scaled-to-three-nodes")).write(data, contents);
     }
 
-    private static String[] options(int nodes) {
+    static String[] options(int nodes) {
         return new String[] {
             "--nodes", "" + nodes, "--password", SampleData.ROOT_PASSWORD, "--token", SampleData.CONNECTION_TOKEN
         };
     }
 
-    private static SortedMap<String, JsonNode> writeRound(ClusterProcess cluster, int nodes, int round)
-            throws Exception {
+    static SortedMap<String, JsonNode> writeRound(ClusterProcess cluster, int nodes, int round) throws Exception {
         try (ClusterClient client = new ClusterClient(cluster)) {
             SampleData sample = new SampleData(client, nodes);
             if (round == 1) {
@@ -87,7 +86,7 @@ class DataFixtureGenerator {
     }
 
     /// The management API accepts 30 days at most, after which the fixture would lose its dead letters.
-    private static void keepDeadLettersForACentury(Path data) throws SQLException {
+    static void keepDeadLettersForACentury(Path data) throws SQLException {
         JsonNode metadata =
                 JsonMapper.shared().readTree(data.resolve("run/gateway.json")).get("metadata");
         try (Connection database = DriverManager.getConnection(

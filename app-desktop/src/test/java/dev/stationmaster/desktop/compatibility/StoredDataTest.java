@@ -43,8 +43,11 @@ class StoredDataTest {
     private static final Path FIXTURE_OF_EVERY_RUN = FIXTURES.resolve("1bffbb1f/three-nodes-killed");
 
     static List<DataFixture> fixtures() throws IOException {
+        String namePart = System.getenv("STATIONMASTER_FIXTURES");
         return DataFixture.findAll(FIXTURES).stream()
-                .filter(fixture -> TestRun.isLong() || fixture.directory().equals(FIXTURE_OF_EVERY_RUN))
+                .filter(fixture -> namePart != null
+                        ? fixture.toString().contains(namePart)
+                        : TestRun.isLong() || fixture.directory().equals(FIXTURE_OF_EVERY_RUN))
                 .toList();
     }
 
