@@ -9,6 +9,8 @@ import dev.stationmaster.desktop.e2e.FaultSchedule.Kind;
 import dev.stationmaster.desktop.e2e.FaultSchedule.Step;
 import dev.stationmaster.desktop.e2e.HealthAudit.Defect;
 import dev.stationmaster.desktop.e2e.ReplicaFiles.Damage;
+import dev.stationmaster.desktop.fault.SystemFaults;
+import dev.stationmaster.desktop.fault.TrappedWrite;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.SupervisorClient;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -30,9 +33,14 @@ final class FaultRun implements AutoCloseable {
     /// How long a step lasts at most; without a quorum no message is acknowledged.
     private static final Duration STEP_MAX = Duration.ofMillis(1500);
 
+    private static final Duration CLOCK_ERROR = Duration.ofDays(30);
+    private static final Duration SLEEP = Duration.ofHours(8);
+    private static final int SECTOR_BYTES = 512;
+
     private final RunningCluster cluster;
     private final SupervisorClient supervisor;
     private final NodeVolumes volumes;
+    private final Optional<SystemFaults> system;
     private final Random random;
     private final ReplicatedStream stream;
     private final CheckedWorkload workload;
@@ -40,14 +48,18 @@ final class FaultRun implements AutoCloseable {
     private final int leader;
     private final Map<Fault, Defect> activeFaults = new ConcurrentHashMap<>();
     private final Map<Damage, Defect> flips = new ConcurrentHashMap<>();
+    private final List<Damage> logFlips = new ArrayList<>();
     private final Map<Integer, Long> frozenPidByNode = new ConcurrentHashMap<>();
     private final List<CompletableFuture<Void>> recoveries = new ArrayList<>();
     private final List<String> history = new ArrayList<>();
+    private String raftGroup;
+    private OlderCopy olderCopy;
     private volatile boolean closed;
 
-    FaultRun(RunningCluster cluster, NodeVolumes volumes, String name, Random random) {
+    FaultRun(RunningCluster cluster, NodeVolumes volumes, Optional<SystemFaults> system, String name, Random random) {
         this.cluster = cluster;
         this.volumes = volumes;
+        this.system = system;
         this.random = random;
         supervisor = cluster.supervisorClient();
         stream = new ReplicatedStream(cluster, name);
@@ -60,6 +72,15 @@ final class FaultRun implements AutoCloseable {
         workload.startConsumer(random.nextInt(1, 4));
         workload.startPublishers();
         workload.awaitAcknowledged(random.nextInt(30, 120));
+        raftGroup = await("the stream's Raft log")
+                .until(() -> stream.files(leader).findRaftGroup(workload.marker()), Optional::isPresent)
+                .orElseThrow();
+        for (Step step : schedule.steps()) {
+            if (step.inject() && step.fault().kind() == Kind.OLDER_COPY) {
+                olderCopy = OlderCopy.take(cluster, node(step.fault()));
+                workload.awaitAcknowledged(50);
+            }
+        }
         for (Step step : schedule.steps()) {
             note(step + " on node " + node(step.fault()));
             if (step.inject()) {
@@ -82,7 +103,9 @@ final class FaultRun implements AutoCloseable {
                                 .flatMap(this::defects)
                                 .filter(defect -> defect.sinceNanos() - recoveredNanos < 0))
                         .isEmpty());
+        await("a repaired Raft log").untilAsserted(() -> assertThat(logFlips).noneMatch(Damage::isPresent));
         note("all replicas have recovered");
+        awaitCurrentTimestamps();
         workload.finishAndVerify(cluster.clientPort(random.nextInt(1, 4)));
         note("the stream is verified");
         stream.awaitIdenticalReplicas(workload.acknowledged());
@@ -119,8 +142,22 @@ final class FaultRun implements AutoCloseable {
             case BIT_FLIPS -> flipBits(node, fault.variant());
             case FULL_DISK -> volumes.fill(cluster.nodeDirectory(node));
             case LONG_ABSENCE -> outrun(node, fault.variant());
+            case TORN_WRITE -> tearWrite(node);
+            case TRUNCATED_LOG -> {
+                supervisor.node("node-kill", node);
+                note(stream.files(node).truncateLog(raftGroup, fault.variant(), random));
+            }
+            case LOG_BIT_FLIP -> flipLogBit(node, fault.variant());
+            case OLDER_COPY -> {
+                supervisor.node("node-kill", node);
+                olderCopy.putBack();
+            }
+            case HUNG_DISK -> system.orElseThrow().hangDisk(node, fault.variant());
+            case WRONG_CLOCK -> system.orElseThrow().shiftClock(node, clockError(fault));
+            case SLEEP -> sleep();
         }
-        if (fault.kind() != Kind.BIT_FLIPS) {
+        if (fault.stopsProcess()
+                || Set.of(Kind.FULL_DISK, Kind.HUNG_DISK, Kind.WRONG_CLOCK).contains(fault.kind())) {
             activeFaults.put(fault, new Defect("node " + node + " had the fault " + fault, System.nanoTime()));
         }
     }
@@ -129,11 +166,19 @@ final class FaultRun implements AutoCloseable {
         int node = node(fault);
         activeFaults.remove(fault);
         switch (fault.kind()) {
-            case KILL, FREEZE, LONG_ABSENCE -> resume(node);
+            case KILL, FREEZE, LONG_ABSENCE, TORN_WRITE, TRUNCATED_LOG, OLDER_COPY -> resume(node);
             case EMPTY_DISK -> recover("node replace " + node, () -> replace(node));
             case FULL_DISK -> volumes.free(cluster.nodeDirectory(node));
-            case BIT_FLIPS -> {
-                // The cluster repairs them without help.
+            case HUNG_DISK -> system.orElseThrow().resumeDisk(node);
+            case WRONG_CLOCK ->
+                system.orElseThrow().shiftClock(node, clockError(fault).negated());
+            case LOG_BIT_FLIP -> {
+                if (fault.stopsProcess()) {
+                    resume(node);
+                }
+            }
+            case BIT_FLIPS, SLEEP -> {
+                // The cluster recovers without help.
             }
         }
     }
@@ -195,10 +240,62 @@ final class FaultRun implements AutoCloseable {
         });
     }
 
+    private void flipLogBit(int node, boolean stopped) throws IOException {
+        if (stopped) {
+            supervisor.node("node-kill", node);
+        }
+        stream.files(node).damageLog(raftGroup, random).ifPresent(damage -> {
+            logFlips.add(damage);
+            note(damage.file() + " had a flipped bit after offset " + damage.offset());
+        });
+    }
+
+    /// Only kills the node if it writes nothing, as without a leader.
+    private void tearWrite(int node) throws IOException {
+        SystemFaults faults = system.orElseThrow();
+        faults.trapWrites(node, SystemFaults.RAFT_LOG, SECTOR_BYTES);
+        long deadline = System.nanoTime() + STEP_MAX.multipliedBy(4).toNanos();
+        await("a write to the Raft log")
+                .until(() -> faults.countTrapped(List.of(node), SystemFaults.RAFT_LOG) > 0
+                        || System.nanoTime() - deadline > 0);
+        supervisor.node("node-kill", node);
+        for (TrappedWrite write : faults.takeTrapped(node)) {
+            write.tear(SECTOR_BYTES, random)
+                    .ifPresent(blocks -> note(write.file() + " was torn at offset " + write.offset() + ": " + blocks));
+        }
+    }
+
+    private static Duration clockError(Fault fault) {
+        return fault.variant() ? CLOCK_ERROR.negated() : CLOCK_ERROR;
+    }
+
+    private void sleep() {
+        List<Long> running = cluster.processes().stream()
+                .map(ProcessHandle::pid)
+                .filter(pid -> !frozenPidByNode.containsValue(pid))
+                .toList();
+        RunningCluster.signal("STOP", running);
+        system.orElseThrow().shiftClock(SystemFaults.OTHER_PROCESSES, SLEEP);
+        NODES.forEach(node -> system.orElseThrow().shiftClock(node, SLEEP));
+        RunningCluster.signal("CONT", running);
+    }
+
+    private void awaitCurrentTimestamps() {
+        Duration slept = system.map(faults -> faults.clockOffset(SystemFaults.OTHER_PROCESSES))
+                .orElse(Duration.ZERO);
+        await("a message with the current time").untilAsserted(() -> {
+            String newest = stream.request(1, "$JS.API.STREAM.INFO." + stream.name(), Map.of())
+                    .at("/state/last_ts")
+                    .asString();
+            assertThat(Duration.between(Instant.parse(newest), Instant.now().plus(slept))
+                            .abs())
+                    .isLessThan(Duration.ofHours(1));
+        });
+    }
+
     /// Stops a node, and publishes until no other node has the next Raft log entry that it needs.
     private void outrun(int node, boolean frozen) {
         List<Integer> others = NODES.stream().filter(other -> other != node).toList();
-        String raftGroup = stream.files(leader).findRaftGroup(workload.marker()).orElseThrow();
         if (frozen) {
             freeze(node);
         } else {
@@ -265,6 +362,7 @@ final class FaultRun implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        system.ifPresent(faults -> NODES.forEach(faults::resumeDisk));
         frozenPidByNode.values().forEach(pid -> RunningCluster.signal("CONT", List.of(pid)));
         health.close();
         workload.close();

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.e2e;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.stationmaster.desktop.e2e.FaultSchedule.Kind;
+import dev.stationmaster.desktop.fault.SystemFaults;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestRun;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +40,7 @@ class FaultRunsTest {
 
     private Path data;
     private NodeVolumes volumes;
+    private Optional<SystemFaults> system = Optional.empty();
     private RunningCluster cluster;
 
     @TestFactory
@@ -60,12 +63,19 @@ class FaultRunsTest {
         if (!volumes.problem().isEmpty()) {
             kinds.remove(Kind.FULL_DISK);
         }
-        FaultSchedule schedule = FaultSchedule.of(random, kinds);
+        if (system.isEmpty()) {
+            kinds.removeIf(Kind::needsSystemFaults);
+        }
+        Optional<Kind> first = Product.setting("stationmaster.fault.first")
+                .map(names -> names.toUpperCase(Locale.ROOT).split(",", -1))
+                .map(names -> Kind.valueOf(names[Math.floorMod(seed, names.length)]));
+        assumeTrue(first.map(kinds::contains).orElse(true), "the first fault is not available on this machine");
+        FaultSchedule schedule = FaultSchedule.of(random, kinds, first);
         long startNanos = System.nanoTime();
         FaultRun run = null;
         String result = "passed";
         try {
-            run = new FaultRun(cluster, volumes, "faults-" + seed, random);
+            run = new FaultRun(cluster, volumes, system, "faults-" + seed, random);
             run.run(schedule);
         } catch (IOException | RuntimeException | AssertionError failure) {
             result = "FAILED, logs in " + data.getParent() + ": "
@@ -95,14 +105,20 @@ class FaultRunsTest {
         }
     }
 
-    private void startCluster() throws IOException {
+    private void startCluster() throws IOException, InterruptedException {
         stopCluster();
         data = Product.newData("faults");
         volumes = new NodeVolumes(data);
         if (!volumes.problem().isEmpty()) {
             System.out.println("Full disks are left out, which changes the schedules: " + volumes.problem());
         }
-        cluster = RunningCluster.start(Product.interruptibleCommand(), ENVIRONMENT, data, "--nodes", "3");
+        Map<String, String> environment = new HashMap<>(ENVIRONMENT);
+        system = SystemFaults.compile(data.resolveSibling("faults"));
+        system.ifPresentOrElse(
+                faults -> environment.putAll(faults.environment()),
+                () -> System.out.println("Torn writes, hung disks and clock jumps need Linux and a C compiler. "
+                        + "They are left out, which changes the schedules."));
+        cluster = RunningCluster.start(Product.interruptibleCommand(), environment, data, "--nodes", "3");
     }
 
     private void stopCluster() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -22,19 +23,52 @@ record FaultSchedule(List<Step> steps) {
         BIT_FLIPS,
         FULL_DISK,
         /// The node is killed until the others have purged the Raft log that it needs. Variant: it is frozen.
-        LONG_ABSENCE;
+        LONG_ABSENCE,
+        /// The node is killed in a write to its Raft log, of which some blocks are stored.
+        TORN_WRITE,
+        /// The node is killed and the newest file of its Raft log is cut short. Variant: any file of that log.
+        TRUNCATED_LOG,
+        /// In the Raft log of a running node. Variant: the node is killed first.
+        LOG_BIT_FLIP,
+        /// The node is killed and its directory is put back as it was early in the run.
+        OLDER_COPY,
+        /// The node's fsyncs block. Variant: its writes too.
+        HUNG_DISK,
+        /// The node's wall clock is a month ahead. Variant: behind.
+        WRONG_CLOCK,
+        /// All processes are suspended while the wall clock advances by eight hours.
+        SLEEP;
 
-        boolean stopsProcess() {
-            return this != BIT_FLIPS && this != FULL_DISK;
+        boolean hasVariant() {
+            return !Set.of(KILL, FREEZE, FULL_DISK, TORN_WRITE, OLDER_COPY, SLEEP)
+                    .contains(this);
         }
 
+        boolean needsSystemFaults() {
+            return Set.of(TORN_WRITE, HUNG_DISK, WRONG_CLOCK, SLEEP).contains(this);
+        }
+
+        boolean excludesOthersOnItsNode() {
+            return Set.of(EMPTY_DISK, TORN_WRITE, OLDER_COPY).contains(this);
+        }
+
+        /// Includes a torn write, which a node cannot always tell from lost entries.
         boolean destroysData() {
-            return this == EMPTY_DISK || this == BIT_FLIPS;
+            return Set.of(EMPTY_DISK, BIT_FLIPS, TORN_WRITE, TRUNCATED_LOG, LOG_BIT_FLIP, OLDER_COPY)
+                    .contains(this);
         }
     }
 
     /// @param role 0 for the node that leads the stream at the start of the run, 1 and 2 for the nodes after it
     record Fault(Kind kind, int role, boolean variant) {
+        boolean stopsProcess() {
+            return switch (kind) {
+                case KILL, FREEZE, EMPTY_DISK, LONG_ABSENCE, TORN_WRITE, TRUNCATED_LOG, OLDER_COPY -> true;
+                case BIT_FLIPS, FULL_DISK, HUNG_DISK, WRONG_CLOCK, SLEEP -> false;
+                case LOG_BIT_FLIP -> variant;
+            };
+        }
+
         @Override
         public String toString() {
             return kind.name().toLowerCase(Locale.ROOT) + (variant ? "*" : "") + "@"
@@ -51,8 +85,9 @@ record FaultSchedule(List<Step> steps) {
         }
     }
 
-    static FaultSchedule of(Random random, Set<Kind> available) {
-        List<Fault> faults = faults(random, available);
+    /// Starts with a fault of the kind `first`, if that is given.
+    static FaultSchedule of(Random random, Set<Kind> available, Optional<Kind> first) {
+        List<Fault> faults = faults(random, available, first);
         List<Fault> ending = new ArrayList<>(faults.subList(0, 2));
         Collections.shuffle(ending, random);
         List<Step> steps = new ArrayList<>();
@@ -73,16 +108,16 @@ record FaultSchedule(List<Step> steps) {
         return new Step(fault, inject, random.nextInt(10, 150));
     }
 
-    private static List<Fault> faults(Random random, Set<Kind> available) {
+    private static List<Fault> faults(Random random, Set<Kind> available, Optional<Kind> first) {
         int count = random.nextInt(2, 4);
         List<Fault> faults = new ArrayList<>();
+        first.ifPresent(kind -> faults.add(fault(kind, random)));
         while (faults.size() < count) {
             // A long absence needs a quorum, so it can only be first. It gets extra weight there.
             Kind kind = faults.isEmpty() && random.nextInt(6) == 0
                     ? Kind.LONG_ABSENCE
                     : Kind.values()[random.nextInt(Kind.values().length)];
-            boolean hasVariant = kind.destroysData() || kind == Kind.LONG_ABSENCE;
-            Fault fault = new Fault(kind, random.nextInt(3), random.nextBoolean() && hasVariant);
+            Fault fault = fault(kind, random);
             Predicate<Fault> conflicts = earlier -> conflicts(earlier, fault);
             if (available.contains(kind) && faults.stream().noneMatch(conflicts)) {
                 faults.add(fault);
@@ -91,16 +126,24 @@ record FaultSchedule(List<Step> steps) {
         return faults;
     }
 
+    private static Fault fault(Kind kind, Random random) {
+        return new Fault(kind, random.nextInt(3), random.nextBoolean() && kind.hasVariant());
+    }
+
     private static boolean conflicts(Fault earlier, Fault later) {
         if (later.kind() == Kind.LONG_ABSENCE) {
+            return true;
+        }
+        if (earlier.kind() == Kind.WRONG_CLOCK && later.kind() == Kind.WRONG_CLOCK) {
+            // They would be the majority.
             return true;
         }
         if (earlier.role() != later.role()) {
             return earlier.kind().destroysData() && later.kind().destroysData();
         }
         return earlier.kind() == later.kind()
-                || Stream.of(earlier, later).allMatch(fault -> fault.kind().stopsProcess())
-                || Stream.of(earlier, later).anyMatch(fault -> fault.kind() == Kind.EMPTY_DISK);
+                || Stream.of(earlier, later).allMatch(Fault::stopsProcess)
+                || Stream.of(earlier, later).anyMatch(fault -> fault.kind().excludesOthersOnItsNode());
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -48,8 +49,15 @@ final class HealthAudit implements AutoCloseable {
         this.defects = defects;
         SupervisorClient supervisor = cluster.supervisorClient();
         String url = cluster.ready().get("api").asString() + "/api/console/cluster";
+        AtomicReference<HttpLogin> current = new AtomicReference<>(login);
         sources.add(new Source("the console API", NODES, () -> {
-            return login.call("GET", url, "").json().get("state").asString().equals("healthy");
+            HttpLogin.Answer answer = current.get().call("GET", url, "");
+            if (answer.status() == 401) {
+                // The token expired in a clock jump.
+                current.set(HttpLogin.ofApi(cluster, login.user(), login.password()));
+                answer = current.get().call("GET", url, "");
+            }
+            return answer.json().get("state").asString().equals("healthy");
         }));
         sources.add(new Source("status", NODES, () -> {
             return "healthy".equals(HealthProbe.assess(supervisor.status()).health());

@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -60,6 +61,53 @@ record ReplicaFiles(Path nodeDirectory, String group, String streamId) {
     Optional<Damage> damageCheckpoint(Random random) throws IOException {
         // The whole file identifies the damage, because the next checkpoint is similar.
         return flip(checkpoint(), random.nextDouble(), random.nextInt(8), 1 << 20);
+    }
+
+    /// Flips a bit anywhere in the written part of a Raft log; empty if it has no file.
+    Optional<Damage> damageLog(String raftGroup, Random random) throws IOException {
+        Optional<Path> file = logSegment(raftGroup, random.nextDouble());
+        double position = random.nextDouble();
+        int bit = random.nextInt(8);
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        // The context must not reach the part that is still to be written.
+        double written = Math.max(0, writtenBytes(file.get()) - 16)
+                / (file.get().toFile().length() + 1.0);
+        return flip(file.get(), position * written, bit, 16);
+    }
+
+    /// Cuts a file of a stopped node's Raft log short, and returns what it did.
+    String truncateLog(String raftGroup, boolean anyFile, Random random) throws IOException {
+        Optional<Path> file = logSegment(raftGroup, anyFile ? random.nextDouble() : 0);
+        double position = random.nextDouble();
+        if (file.isEmpty()) {
+            return "there was no log to truncate";
+        }
+        int written = writtenBytes(file.get());
+        try (FileChannel channel = FileChannel.open(file.get(), StandardOpenOption.WRITE)) {
+            channel.truncate((long) (position * written));
+            return file.get() + " was truncated from " + written + " to " + channel.size() + " bytes";
+        }
+    }
+
+    /// Selects by an age from 0, the newest, to below 1.
+    private Optional<Path> logSegment(String raftGroup, double age) {
+        List<Path> files = logSegments(raftGroup);
+        return files.stream()
+                .sorted(Comparator.comparingLong(ReplicaFiles::firstIndex).reversed())
+                .skip((long) (age * files.size()))
+                .findFirst();
+    }
+
+    /// The length without the preallocated zeros.
+    private static int writtenBytes(Path file) {
+        ByteBuffer bytes = read(file, 0, (int) file.toFile().length());
+        int length = bytes.limit();
+        while (length > 0 && bytes.get(length - 1) == 0) {
+            length--;
+        }
+        return length;
     }
 
     private static Optional<Damage> flip(Path file, double position, int bit, int contextBytes) throws IOException {

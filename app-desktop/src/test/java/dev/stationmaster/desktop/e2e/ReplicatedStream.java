@@ -38,8 +38,11 @@ final class ReplicatedStream implements AutoCloseable {
                 List.of(name),
                 "num_replicas",
                 3,
+                // Both outlast a run's sleeps; the age limit does not outlast a clock that is a month ahead.
+                "max_age",
+                Duration.ofDays(7).toNanos(),
                 "duplicate_window",
-                Duration.ofHours(1).toNanos());
+                Duration.ofDays(2).toNanos());
         await("stream " + name).untilAsserted(() -> request(1, "$JS.API.STREAM.CREATE." + name, config));
         partition = await("the placement of " + name)
                 .until(
