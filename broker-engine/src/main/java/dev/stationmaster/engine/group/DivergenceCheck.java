@@ -1,7 +1,5 @@
 package dev.stationmaster.engine.group;
 
-import static dev.stationmaster.engine.boot.ProtocolCluster.TIMEOUT;
-
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogProblem;
+import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -258,6 +259,12 @@ final class RatisLog implements ReplicatedLog {
     @Override
     public int roll() {
         return RaftSettings.SEGMENT_BYTES;
+    }
+
+    @Override
+    public Optional<Position> positionAt(long index) {
+        return Optional.ofNullable(division.getRaftLog().getTermIndex(index))
+                .map(entry -> new Position(entry.getTerm(), entry.getIndex()));
     }
 
     @Override
