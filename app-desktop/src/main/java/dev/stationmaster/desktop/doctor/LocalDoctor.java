@@ -106,7 +106,7 @@ public final class LocalDoctor {
                 case PORTS -> status.map(this::portsOfRunningCluster).orElseGet(this::portsOfNextStart);
                 case DISK -> disk();
                 case MEMORY -> memory();
-                case CLOCK -> clock();
+                case CLOCK -> NodeChecks.clockProblem(nodes()).orElseGet(this::clock);
                 case PERMISSIONS -> new PermissionCheck(inspection).run();
                 case PROCESSES -> processes();
                 case VERSION -> version();

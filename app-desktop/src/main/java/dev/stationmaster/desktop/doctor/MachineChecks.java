@@ -21,7 +21,7 @@ final class MachineChecks {
 
     /// The skew that elections and expiry tolerate without visible effects.
     private static final Duration SKEW_WARNING = Duration.ofSeconds(2);
-    /// Beyond this, a Raft group ignores a node's clock.
+
     private static final Duration SKEW_FAILURE = Duration.ofSeconds(60);
 
     /// @param reserveBytes below this much free space, a node rejects messages
@@ -130,7 +130,7 @@ final class MachineChecks {
                         "The system clock is " + Figures.span(ahead.toMillis())
                                 + " behind the latest write to the data directory.",
                         Remedy.manual(
-                                "Synchronize the system clock. If it is correct, new messages have later timestamps until it has caught up.",
+                                "Synchronize the system clock. If it is correct, timestamps in the future are set back automatically.",
                                 List.of())));
     }
 }

@@ -174,6 +174,20 @@ final class NodeChecks {
                                 List.of(List.of("station", "ls")))));
     }
 
+    static Optional<Finding> clockProblem(List<NodeFacts> nodes) {
+        return nodes.stream()
+                .flatMap(node -> node
+                        .problem(NodeHealth.Finding.CLOCK)
+                        .map(text -> "Node " + node.id() + " reports that " + text + ".")
+                        .stream())
+                .findFirst()
+                .map(text -> Check.CLOCK.failed(
+                        text,
+                        Remedy.manual(
+                                "Run all nodes, with the same release and synchronized clocks. A corrected clock needs no restart.",
+                                List.of())));
+    }
+
     /// @param commands restart the nodes with a larger heap
     static Optional<Finding> memoryFull(List<NodeFacts> nodes, List<List<String>> commands) {
         return nodes.stream()

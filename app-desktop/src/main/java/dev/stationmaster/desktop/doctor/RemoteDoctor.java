@@ -17,8 +17,10 @@ public final class RemoteDoctor {
     private static Finding run(Check check, ClusterView view) {
         List<NodeFacts> nodes = NodeFacts.of(view);
         return switch (check) {
-            case PORTS, CLOCK, PERMISSIONS, PROCESSES, VERSION ->
+            case PORTS, PERMISSIONS, PROCESSES, VERSION ->
                 check.unknown("Can be checked only on the cluster's machine.");
+            case CLOCK ->
+                NodeChecks.clockProblem(nodes).orElse(check.unknown("Can be checked only on the cluster's machine."));
             case DISK -> NodeChecks.diskFull(nodes).orElse(ifAllReport(check, nodes, "No node reports a full disk."));
             case MEMORY ->
                 NodeChecks.memoryFull(nodes, List.of())

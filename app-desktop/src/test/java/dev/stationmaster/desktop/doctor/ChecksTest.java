@@ -54,6 +54,16 @@ class ChecksTest {
     }
 
     @Test
+    void aNodeThatReportsAClockProblemIsNamed() {
+        NodeHealth wrong = new NodeHealth(
+                List.of(new NodeHealth.Finding(NodeHealth.Finding.CLOCK, "its clock is 1h0m0s behind")), List.of());
+        List<NodeFacts> nodes = List.of(running(1, IN_SYNC), new NodeFacts(2, "degraded", "", wrong));
+
+        assertThat(NodeChecks.clockProblem(nodes).orElseThrow().text()).contains("Node 2", "1h0m0s behind");
+        assertThat(NodeChecks.clockProblem(nodes.subList(0, 1))).isEmpty();
+    }
+
+    @Test
     void theWorstClockDecides() {
         assertThat(Stream.of(1, -5, 61)
                         .map(seconds -> MachineChecks.nodeClocks(
@@ -97,16 +107,17 @@ class ChecksTest {
     }
 
     @Test
-void theFilesOfADivergedReplicaAreNamedAfterItsRepair() {
-NodeHealth.Replica repaired = new NodeHealth.Replica("r3-1", NodeHealth.Replica.IN_SYNC, true, 0L, 0, 0, 0, 0, 0, 1, false, List.of("diverged/r3-1.1"));
+    void theFilesOfADivergedReplicaAreNamedAfterItsRepair() {
+        NodeHealth.Replica repaired = new NodeHealth.Replica(
+                "r3-1", NodeHealth.Replica.IN_SYNC, true, 0L, 0, 0, 0, 0, 0, 1, false, List.of("diverged/r3-1.1"));
 
-Finding finding = NodeChecks.replicas(List.of(running(1, repaired)), List.of());
+        Finding finding = NodeChecks.replicas(List.of(running(1, repaired)), List.of());
 
-assertThat(finding.status()).isEqualTo(Finding.Status.WARNING);
-assertThat(finding.text()).contains("diverged/r3-1.1 on node 1");
-}
+        assertThat(finding.status()).isEqualTo(Finding.Status.WARNING);
+        assertThat(finding.text()).contains("diverged/r3-1.1 on node 1");
+    }
 
-@Test
+    @Test
     void anUnavailableOrNewerDatabaseFails() {
         assertThat(Stream.of(
                                 new MetadataStatus.Ready(12),

@@ -237,7 +237,10 @@ final class StreamPart {
     }
 
     private boolean mayLead(int node) {
-        return (node == config.node() || links.isUp(node)) && !groups().isDiskFull(node) && !groups().isDamaged(node);
+        return (node == config.node() || links.isUp(node))
+                && !groups().isDiskFull(node)
+                && !groups().isDamaged(node)
+                && !groups().hasWrongClock(node);
     }
 
     private void handOver(GroupId group, int to) {

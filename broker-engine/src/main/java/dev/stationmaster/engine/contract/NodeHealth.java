@@ -10,11 +10,26 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param problems the most severe first; empty when the node is healthy
 /// @param replicas one for each Raft group that the node is a member of
-public record NodeHealth(List<Finding> problems, List<Replica> replicas) {
+/// @param clock null from a node of an earlier release
+public record NodeHealth(
+        List<Finding> problems,
+        List<Replica> replicas,
+        @Nullable ClockOffsets clock) {
     public NodeHealth {
         problems = List.copyOf(problems);
         replicas = List.copyOf(replicas);
     }
+
+    public NodeHealth(List<Finding> problems, List<Replica> replicas) {
+        this(problems, replicas, null);
+    }
+
+    /// Differences from the clock that a majority of the nodes agrees on; null while they are unknown.
+    ///
+    /// @param offsetMillis of the node's clock; positive if it is ahead
+    /// @param groupTimeAheadMillis of the latest time among the node's Raft groups; 0 if none is ahead
+    public record ClockOffsets(
+            @Nullable Long offsetMillis, @Nullable Long groupTimeAheadMillis) {}
 
     /// One reason why a node is not healthy.
     ///
@@ -32,6 +47,9 @@ public record NodeHealth(List<Finding> problems, List<Replica> replicas) {
 
         /// A background thread hangs or fails repeatedly.
         public static final String WORKER = "worker";
+
+        /// No majority agrees with the node's clock, or a Raft group's time is ahead.
+        public static final String CLOCK = "clock";
     }
 
     /// One replica. Totals count since the node started.

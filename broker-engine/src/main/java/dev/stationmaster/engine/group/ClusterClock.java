@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 /// The wall clock that a majority of the nodes agrees on: this node's own if it is part of that majority, else the
 /// majority's. An agreement lasts until this node's wall clock jumps against its monotonic clock, so it outlives the
 /// loss of the other nodes. Thread-safe; no call blocks.
-public final class ClusterClock {
+final class ClusterClock {
     /// Clocks that differ by at most this much agree.
     static final long TOLERANCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -99,7 +99,7 @@ public final class ClusterClock {
     }
 
     /// Whether this node's clock is known to agree with a majority.
-    public boolean agrees() {
+    boolean agrees() {
         return agreement.offsetNanos() == 0;
     }
 
@@ -110,7 +110,7 @@ public final class ClusterClock {
     }
 
     /// False also if the node has not replied recently, as one of an earlier release never does.
-    public boolean isKnownToDisagree(int node) {
+    boolean isKnownToDisagree(int node) {
         Sample sample = samples.get(node);
         return sample != null && isRecent(sample) && !sample.agrees();
     }

@@ -41,6 +41,10 @@ public interface GroupHost extends GroupClient, AutoCloseable {
     /// This node's replicas as they are now.
     List<GroupStatus> status();
 
+    default ClockHealth clockHealth() {
+        return ClockHealth.UNKNOWN;
+    }
+
     /// Numbers of the nodes that hold a replica of the group, ascending; empty if there is no such group.
     List<Integer> members(GroupId group);
 

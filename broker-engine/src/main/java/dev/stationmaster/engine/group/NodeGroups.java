@@ -270,8 +270,25 @@ public final class NodeGroups implements GroupHost {
         return features;
     }
 
-    public ClusterClock clock() {
+    /// Whether a node is known to lack a majority for its clock.
+    public boolean hasWrongClock(int node) {
+        return node == config.node()
+                ? !clock.agrees() && features.allows(GroupTime.FEATURE_LEVEL)
+                : clock.isKnownToDisagree(node);
+    }
+
+    ClusterClock clock() {
         return clock;
+    }
+
+    @Override
+    public ClockHealth clockHealth() {
+        long latest = groups.values().stream()
+                .flatMap(group -> Stream.ofNullable(group.replica().loop()))
+                .mapToLong(GroupLoop::groupTimeNanos)
+                .max()
+                .orElse(0);
+        return ClockHealth.assess(clock, latest, features);
     }
 
     private List<Integer> otherNodes() {

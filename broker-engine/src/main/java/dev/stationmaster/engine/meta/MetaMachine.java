@@ -160,8 +160,12 @@ public final class MetaMachine implements GroupMachine {
     /// Changes that are half done since before `sinceNanos`, read on the loop and handed over.
     public void halfDone(long olderThanNanos, java.util.function.Consumer<List<HalfDone>> taker) {
         boolean queued = context.execute(() -> {
-            long limit = context.leaderTimeNanos() - olderThanNanos;
-            taker.accept(state.halfDone(limit).stream().map(HalfDone::new).toList());
+            long now = context.leaderTimeNanos();
+            // A change from the future began before group time was set back.
+            taker.accept(state.halfDone(Long.MAX_VALUE).stream()
+                    .filter(owner -> owner.isHalfDone(now - olderThanNanos) || !owner.isHalfDone(now))
+                    .map(HalfDone::new)
+                    .toList());
         });
         if (!queued) {
             taker.accept(List.of());

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.nodeapi;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
 import dev.stationmaster.engine.contract.NodeHealth.Replica;
+import dev.stationmaster.engine.group.ClockHealth;
 import dev.stationmaster.engine.group.GroupHost;
 import dev.stationmaster.engine.group.GroupStatus;
 import dev.stationmaster.engine.group.RepairStatus;
@@ -42,6 +43,7 @@ public final class HealthMonitor {
             Finding.MEMORY_FULL,
             Replica.DAMAGED,
             Replica.BEHIND,
+            Finding.CLOCK,
             Finding.METADATA,
             Finding.WORKER);
 
@@ -82,9 +84,11 @@ public final class HealthMonitor {
         } else if (groups.isDiskFull(node)) {
             problems.add(new Finding(Finding.DISK_FULL, "its disk is full, so it rejects new messages"));
         }
+        ClockHealth clock = groups.clockHealth();
+        problems.addAll(clock.problems());
         otherProblems.get().forEach(problems::add);
         problems.sort(Comparator.comparingInt(problem -> SEVERITY.indexOf(problem.kind())));
-        return new NodeHealth(problems, replicas);
+        return new NodeHealth(problems, replicas, clock.offsets());
     }
 
     /// What is wrong with this node's replica of one group; empty when it is in sync.

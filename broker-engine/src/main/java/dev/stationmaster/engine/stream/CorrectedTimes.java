@@ -6,7 +6,9 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// The [TimeCorrection]s that affect one stream. Records and message IDs keep the time they were written with, and it
@@ -77,7 +79,8 @@ final class CorrectedTimes {
         upgradeNanos = upgradeNanos == 0 ? 0 : correction.correct(upgradeNanos);
         switch (correction) {
             case TimeCorrection.Rewind _ -> {
-                if (lastNanos > now) {
+                // Without a rule of its own, an undo could mistake an earlier rewind for this one.
+                if (lastNanos > now || !rules.isEmpty()) {
                     append(new Rule(0, lastSequence, now, 0, now, now));
                 }
             }
@@ -102,15 +105,17 @@ final class CorrectedTimes {
 
     /// Gives the messages that preceded a rewind their earlier times back, and returns the last of them, 0 for none.
     private long undoRewind(long targetNanos) {
-        for (int i = 0; i < rules.size(); i++) {
-            Rule rule = rules.get(i);
-            if (rule.after() == 0 && rule.shift() == 0 && Math.abs(rule.ceiling() - targetNanos) <= SAME_REWIND_NANOS) {
-                rules.remove(i);
-                rules.subList(i, rules.size()).replaceAll(later -> later.onlyAbove(rule.through()));
-                return rule.through();
-            }
+        Optional<Rule> closest = rules.stream()
+                .filter(rule -> rule.after() == 0 && rule.shift() == 0)
+                .filter(rule -> Math.abs(rule.ceiling() - targetNanos) <= SAME_REWIND_NANOS)
+                .min(Comparator.comparingLong(rule -> Math.abs(rule.ceiling() - targetNanos)));
+        if (closest.isEmpty()) {
+            return 0;
         }
-        return 0;
+        int index = rules.indexOf(closest.get());
+        long through = rules.remove(index).through();
+        rules.subList(index, rules.size()).replaceAll(later -> later.onlyAbove(through));
+        return through;
     }
 
     /// Drops the rules that affect only sequences below this one.

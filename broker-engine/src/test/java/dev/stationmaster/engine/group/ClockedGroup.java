@@ -1,6 +1,5 @@
 package dev.stationmaster.engine.group;
 
-import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.partition.DataMachine;
 import dev.stationmaster.engine.partition.Effect;
 import dev.stationmaster.engine.partition.LeaderSide;
@@ -12,13 +11,13 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.simulation.disk.SimulatedDisk;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -35,7 +34,7 @@ final class ClockedGroup {
     final Map<Integer, Duration> peerErrors = new TreeMap<>();
     boolean connected = true;
     boolean refusesNextEntry;
-    FeatureLevel features = new FeatureLevel();
+    final FeatureLevel features = new FeatureLevel();
     ClusterClock clock;
     final List<ReplicatedLog.Proposal> entries = new ArrayList<>();
 
@@ -49,7 +48,7 @@ final class ClockedGroup {
     void start() {
         GroupRuntime runtime = new GroupRuntime(() -> ticks, () -> now.plus(ownError), _ -> {}, (_, _) -> {});
         clock = new ClusterClock(
-                new PeerRpc(new Peers()),
+                PeerClocks.rpc(node -> connected ? Optional.of(now.plus(peerErrors.get(node))) : Optional.empty()),
                 () -> List.copyOf(peerErrors.keySet()),
                 runtime.ticker(),
                 runtime.wallClock());
@@ -123,26 +122,6 @@ final class ClockedGroup {
     private void deliver(int index, Runnable done) {
         ReplicatedLog.Proposal entry = entries.get(index);
         loop.onEntry(new Position(1, index), ByteBuffer.wrap(entry.header()), entry.payload(), done);
-    }
-
-    private final class Peers implements BatchTransport {
-        @Override
-        public CompletableFuture<byte[]> call(int node, String method, byte[] request) {
-            byte[] reply = ClusterClock.reply(GroupClock.nanos(now.plus(peerErrors.get(node))), true);
-            return connected
-                    ? CompletableFuture.completedFuture(reply)
-                    : CompletableFuture.failedFuture(new IOException("not connected"));
-        }
-
-        @Override
-        public boolean sendBatch(int node, Batch batch) {
-            return false;
-        }
-
-        @Override
-        public boolean sendRequest(int node, GroupId group, GroupRequest request) {
-            return false;
-        }
     }
 
     private final class Log implements ReplicatedLog {

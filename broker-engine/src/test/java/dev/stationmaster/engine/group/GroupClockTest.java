@@ -59,6 +59,7 @@ class GroupClockTest {
 
         assertThat(sequences()).containsExactly(1L, 2L, 3L);
         assertThat(timeOf(3)).isEqualTo(group.now);
+        assertThat(health().offsets().offsetMillis()).isEqualTo(ofDays(days).toMillis());
         assertThat(group.scope().wallClockNanos()).isEqualTo(GroupClock.nanos(group.now));
     }
 
@@ -74,6 +75,8 @@ class GroupClockTest {
         publish("b");
 
         assertThat(sequences()).containsExactly(1L, 2L);
+        assertThat(health().problems().getFirst().text()).startsWith("no majority of the nodes confirms its clock");
+        assertThat(health().offsets().offsetMillis()).isNull();
     }
 
     @Test
@@ -100,6 +103,7 @@ class GroupClockTest {
         pass(ofMinutes(10));
 
         assertThat(group.clock.agrees()).isTrue();
+        assertThat(health().problems()).isEmpty();
     }
 
     @Test
@@ -241,6 +245,7 @@ class GroupClockTest {
         group.ownError = ZERO;
         publish("a");
         assertThat(timeOf(1)).isAfter(group.now.plus(ofDays(364)));
+        assertThat(health().problems().getFirst().text()).contains("8760h0m0s ahead", "all nodes are upgraded");
 
         group.features.raiseTo(6);
         group.run(ofSeconds(1));
@@ -256,7 +261,8 @@ class GroupClockTest {
         for (int round = 0; round < TestRun.repetitions(300, 3000); round++) {
             switch (random.nextInt(6)) {
                 case 0, 1 -> {
-                    group.ownError = ofMinutes(random.nextInt(-3, 4) * (random.nextBoolean() ? 1L : 1_000_000L));
+                    group.ownError = ofMinutes(random.nextInt(-3, 4) * (random.nextBoolean() ? 1L : 1_000_000L))
+                            .plusNanos(round);
                     group.peerErrors.replaceAll((_, _) -> group.ownError);
                 }
                 case 2 -> group.connected = random.nextInt(3) > 0;
@@ -292,6 +298,10 @@ class GroupClockTest {
         Settings settings = new Settings();
         settings.maxAge = ofHours(1).toNanos();
         group.commit(new PartitionCommand.CreateStream(1, settings.stream()));
+    }
+
+    private ClockHealth health() {
+        return ClockHealth.assess(group.clock, group.scope().groupTimeNanos(), group.features);
     }
 
     private void restart() {

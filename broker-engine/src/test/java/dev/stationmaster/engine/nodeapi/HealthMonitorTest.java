@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.NodeHealth.Finding;
 import dev.stationmaster.engine.group.BatchTransport;
+import dev.stationmaster.engine.group.ClockHealth;
 import dev.stationmaster.engine.group.GroupHost;
 import dev.stationmaster.engine.group.GroupStatus;
 import dev.stationmaster.engine.group.PeerRpc;
@@ -174,6 +175,7 @@ class HealthMonitorTest {
                     case "isJoining" -> joining;
                     case "isDiskFull" -> diskFull;
                     case "isAtDiskLimit" -> false;
+                    case "clockHealth" -> ClockHealth.UNKNOWN;
                     case "peers" -> new PeerRpc(transport);
                     case "status" -> open ? List.of(status()) : List.of();
                     default -> throw new UnsupportedOperationException(method.getName());

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.PartitionCommand.Step;
 import dev.stationmaster.engine.stream.StreamConfig;
+import dev.stationmaster.engine.time.TimeCorrection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -138,6 +139,28 @@ class GroupMovesTest {
         assertThat(publish(source, "d")).isEqualTo(MOVING);
         commit(source, new PartitionCommand.ResumePublishing(ID));
         assertThat(publish(source, "c")).isEqualTo(new Outcome.Stored(3));
+    }
+
+    @Test
+    void aTimeCorrectionMovesWithTheStreamAndCanBeUndoneAtTheTarget() {
+        long stamped = source.node(1).stream("s").load(1).timeNanos();
+        long rewound = stamped - 500;
+        beginImport(EPOCH);
+        copy(0, 1);
+        source.node(1).correctTime(new TimeCorrection.Rewind(rewound, -500));
+        copy(1, 2);
+        step(source, EPOCH, Step.SEAL);
+        copy(2, 2);
+        step(target, EPOCH, Step.ADOPT);
+
+        PartitionView moved = target.node(1).stream("s");
+        assertThat(List.of(moved.load(1), moved.load(2)))
+                .extracting(StoredMessage::timeNanos)
+                .containsOnly(rewound);
+        target.node(1).correctTime(new TimeCorrection.Advance(source.now(), 500, rewound, source.now(), rewound));
+        assertThat(List.of(moved.load(1), moved.load(2)))
+                .extracting(StoredMessage::timeNanos)
+                .containsExactly(stamped, stamped + 1000);
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.storage.DamagedRecordException;
+import dev.stationmaster.engine.time.TimeCorrection;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -108,6 +109,10 @@ final class SteppedReplicas implements AutoCloseable {
 
         PartitionView stream(String name) {
             return ((Partitions) machine).named(name);
+        }
+
+        void correctTime(TimeCorrection correction) {
+            machine.correctTime(correction);
         }
 
         RepairStatus status() {

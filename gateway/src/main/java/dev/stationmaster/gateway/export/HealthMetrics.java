@@ -42,7 +42,27 @@ final class HealthMetrics {
         NodeHealth health = node.health();
         if (health != null) {
             refusal(node, "memory", health.has(NodeHealth.Finding.MEMORY_FULL));
+            if (health.clock() != null) {
+                clock(labels, health.clock());
+            }
             health.replicas().forEach(replica -> repairs(labels(node.id(), "group", replica.group()), replica));
+        }
+    }
+
+    private void clock(Tags labels, NodeHealth.ClockOffsets clock) {
+        if (clock.offsetMillis() != null) {
+            out.gauge(
+                    "memphis_node_clock_offset_seconds",
+                    "How far the node's clock is ahead of the majority's; negative if behind",
+                    labels,
+                    clock.offsetMillis() / 1000.0);
+        }
+        if (clock.groupTimeAheadMillis() != null) {
+            out.gauge(
+                    "memphis_node_group_time_ahead_seconds",
+                    "How far the time of the node's Raft groups is ahead of the majority's clock",
+                    labels,
+                    clock.groupTimeAheadMillis() / 1000.0);
         }
     }
 

@@ -15,6 +15,7 @@ class ClusterMetricsTest {
     private static final ClusterReply REPLY = Json.mapper().readValue("""
             {"nodes":[{"id":1,"up":true,"leads":4,"connections":9,"diskFull":false},
                       {"id":2,"up":true,"diskFull":true,"health":{
+                         "clock":{"offsetMillis":-1500,"groupTimeAheadMillis":200},
                          "problems":[{"kind":"installing-snapshot","text":"it installs a snapshot"}],
                          "replicas":[{"group":"r3-1","state":"installing-snapshot","damagedRecords":2,
                            "repairedRecords":3,"lostMessages":4,"snapshotBytes":50,"snapshotBytesTotal":200,
@@ -75,6 +76,8 @@ class ClusterMetricsTest {
                         "memphis_node_healthy{node=\"1\"} 1.0",
                         "memphis_node_healthy{node=\"2\"} 0.0",
                         "memphis_node_refusing_writes{node=\"2\",reason=\"disk\"} 1.0",
+                        "memphis_node_clock_offset_seconds{node=\"2\"} -1.5",
+                        "memphis_node_group_time_ahead_seconds{node=\"2\"} 0.2",
                         "memphis_replica_damaged_records" + replica + 2.0,
                         "memphis_replica_repaired_records_total" + replica + 3.0,
                         "memphis_replica_lost_messages_total" + replica + 4.0,
