@@ -1,6 +1,6 @@
 package dev.stationmaster.engine.replication;
 
-/// The only Raft log of a group has lost entries that may have been acknowledged.
+/// A Raft log has lost entries that may have been acknowledged, and the replica cannot be refilled as the same peer.
 public final class DamagedRaftLogException extends ReplicationException {
     public DamagedRaftLogException(String message) {
         super(message);

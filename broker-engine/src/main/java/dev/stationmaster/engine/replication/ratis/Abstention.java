@@ -59,6 +59,11 @@ final class Abstention {
                 : Optional.empty();
     }
 
+    /// The lowest term that a leader must have.
+    long termMin() {
+        return mark.current().votedUpToTerm();
+    }
+
     boolean acceptsLeader(long term) {
         MarkRecord state = mark.current();
         return !state.has(MarkRecord.VOTE_LOST) && term >= state.votedUpToTerm();

@@ -60,7 +60,7 @@ final class ConfigurationFile {
         }
     }
 
-    private static Optional<LogEntryProto> decode(byte[] bytes) {
+    static Optional<LogEntryProto> decode(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         if (bytes.length >= PREFIX_BYTES && in.getShort(0) == CHECKSUM_TAG) {
             if (in.getInt(Short.BYTES) != Checksums.crc32c(bytes, PREFIX_BYTES, bytes.length)) {

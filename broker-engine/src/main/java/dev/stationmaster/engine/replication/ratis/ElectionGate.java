@@ -6,10 +6,13 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -27,8 +30,9 @@ final class ElectionGate {
     static RaftServer inbound(RaftServer server) {
         return proxy(RaftServer.class, (_, method, arguments) -> {
             switch (arguments == null ? null : arguments[0]) {
-                case AppendEntriesRequestProto append ->
-                    guard(server, append.getServerRequest()).checkLeader(append.getLeaderTerm());
+                case AppendEntriesRequestProto append -> {
+                    return append(server, append);
+                }
                 case InstallSnapshotRequestProto snapshot ->
                     guard(server, snapshot.getServerRequest()).checkLeader(snapshot.getLeaderTerm());
                 case StartLeaderElectionRequestProto transfer ->
@@ -41,6 +45,28 @@ final class ElectionGate {
             }
             return forward(server, method, arguments);
         });
+    }
+
+    private static CompletableFuture<AppendEntriesReplyProto> append(
+            RaftServer server, AppendEntriesRequestProto request) throws IOException {
+        RaftRpcRequestProto header = request.getServerRequest();
+        ReplicaGuard guard = guard(server, header);
+        long termMin = guard.abstention().termMin();
+        if (request.getLeaderTerm() >= termMin) {
+            guard.checkLeader(request.getLeaderTerm());
+            return server.appendEntriesAsync(request);
+        }
+        // No other member may know of that term, so the leader must hear of it to step down.
+        return CompletableFuture.completedFuture(AppendEntriesReplyProto.newBuilder()
+                .setServerReply(RaftRpcReplyProto.newBuilder()
+                        .setRequestorId(header.getRequestorId())
+                        .setReplyId(header.getReplyId())
+                        .setRaftGroupId(header.getRaftGroupId())
+                        .setCallId(header.getCallId()))
+                .setResult(AppendEntriesReplyProto.AppendResult.NOT_LEADER)
+                .setTerm(termMin)
+                .setIsHearbeat(request.getEntriesCount() == 0)
+                .build());
     }
 
     private static RequestVoteReplyProto vote(RaftServer server, RequestVoteRequestProto request) throws IOException {

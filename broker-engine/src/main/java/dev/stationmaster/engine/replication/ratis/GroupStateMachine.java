@@ -207,7 +207,8 @@ final class GroupStateMachine extends BaseStateMachine {
     public CompletableFuture<Void> truncate(long logIndex) {
         directorySync.onTruncating();
         tryWrite(() -> mark.onTruncating(logIndex));
-        return CompletableFuture.completedFuture(null);
+        // The caller holds the log's lock; its writer waits for the result.
+        return CompletableFuture.runAsync(() -> tryWrite(mark::force), Thread::startVirtualThread);
     }
 
     /// Ratis has just written the file without a checksum, and ignores a failure.

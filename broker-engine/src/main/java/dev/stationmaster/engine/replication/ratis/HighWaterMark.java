@@ -48,7 +48,7 @@ final class HighWaterMark implements Closeable {
             file.setLength(initial.encode().length);
             HighWaterMark mark = new HighWaterMark(path, file, initial);
             mark.write(initial.withProvenance(provenance(groupDirectory), Provenance.ofBoot()));
-            mark.sync();
+            mark.force();
             return mark;
         } catch (IOException | RuntimeException e) {
             file.close();
@@ -84,14 +84,14 @@ final class HighWaterMark implements Closeable {
 
     void onTermLearned(long term) throws IOException {
         update(mark -> mark.withVotesUpTo(Math.max(term, mark.votedUpToTerm())));
-        sync();
+        force();
     }
 
     void onRefilled(long lastIndex) throws IOException {
         committed = Math.min(committed, lastIndex);
         update(mark ->
                 mark.withFlags(mark.flags() & ~MarkRecord.ENTRIES_LOST).withIndexes(mark.acknowledged(), committed));
-        sync();
+        force();
     }
 
     /// The log is closed and durable.
@@ -99,17 +99,23 @@ final class HighWaterMark implements Closeable {
         update(mark -> mark.withFlags(mark.flags() | MarkRecord.CLOSED).withIndexes(mark.acknowledged(), committed));
     }
 
+    /// The periodic fsync. It opens no file, so a shortage of descriptors does not stop the replica.
     void sync() throws IOException {
         if (committed > current.committed()) {
             update(mark -> mark.withIndexes(mark.acknowledged(), committed));
         }
         if (dirty) {
             dirty = false;
-            try {
-                new FlushTarget(path).flush();
-            } catch (StorageException e) {
-                throw new IOException(e.getMessage(), e);
-            }
+            file.getFD().sync();
+        }
+    }
+
+    /// Unlike [#sync], this also flushes the drive's cache on macOS.
+    void force() throws IOException {
+        try {
+            new FlushTarget(path).flush();
+        } catch (StorageException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 

@@ -2,11 +2,18 @@ package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.replication.DamagedRaftLogException;
+import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.LogGapException;
 import dev.stationmaster.engine.replication.LogReplica.Position;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +28,7 @@ final class LogRecovery {
     private LogRecovery() {}
 
     /// @throws LogGapException if the replica needs a snapshot
-    /// @throws DamagedRaftLogException if the group's only replica may have lost acknowledged entries
+    /// @throws DamagedRaftLogException if the other members cannot refill it
     static Result run(RaftFiles files, Position checkpoint, int members, NodeConfig.Sync sync) throws IOException {
         if (SegmentFile.list(files.logDirectory()).isEmpty() && checkpoint.index() < 0) {
             files.create();
@@ -31,14 +38,20 @@ final class LogRecovery {
         if (log.startsAfterCheckpoint()) {
             throw new LogGapException(files.group(), checkpoint.index(), log.firstIndex());
         }
+        if (found.copied() && files.group().equals(GroupId.META) && members < files.clusterSize()) {
+            // It would ask too few members, or elect itself.
+            throw new DamagedRaftLogException(files.directory() + " is a copy from before the cluster grew from "
+                    + members + " to " + files.clusterSize() + " nodes");
+        }
+        boolean alone = isOnlyVoter(files, log, members);
         Optional<String> damage = found.damage();
-        if (members == 1 && damage.isPresent()) {
+        if (alone && damage.isPresent()) {
             throw new DamagedRaftLogException(
                     "the only Raft log of group " + files.group() + " is damaged: " + damage.get());
         }
         repairConfiguration(files, log, checkpoint, members);
 
-        String reason = members == 1 ? "" : found.lostEntries().orElse("");
+        String reason = alone ? "" : found.lostEntries().orElse("");
         // The abstention must be durable before the repair removes the evidence.
         HighWaterMark mark = HighWaterMark.open(files.directory(), initialMark(found, !reason.isEmpty(), sync));
         try {
@@ -49,6 +62,19 @@ final class LogRecovery {
             throw e;
         }
         return new Result(mark, reason);
+    }
+
+    /// While the cluster is scaled or recovered, the voters are not yet the intended members.
+    private static boolean isOnlyVoter(RaftFiles files, ValidPrefix log, int members) throws IOException {
+        Set<RaftPeerId> voters = Stream.concat(
+                        files.configuration().read().stream(), log.latestConfiguration().stream())
+                .max(Comparator.comparingLong(LogEntryProto::getIndex))
+                .stream()
+                .map(LogEntryProto::getConfigurationEntry)
+                .flatMap(latest -> Stream.concat(latest.getPeersList().stream(), latest.getOldPeersList().stream()))
+                .map(peer -> RaftPeerId.valueOf(peer.getId()))
+                .collect(Collectors.toSet());
+        return (voters.contains(files.peerId()) ? voters.size() : members) == 1;
     }
 
     private static MarkRecord initialMark(LogAssessment found, boolean abstains, NodeConfig.Sync sync) {

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.storage.FlushTarget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -65,7 +66,12 @@ final class LogScrub {
             nextIndex = urgent ? 0 : nextIndex;
             urgent = false;
             lastRunNanos = System.nanoTime();
-            scrub(budget);
+            try {
+                scrub(budget);
+            } catch (FileSystemException e) {
+                // A file that cannot be opened just now is not damaged.
+                LOG.debug("[group {}] The scrub of the Raft log will be repeated: {}", group, e.toString());
+            }
         }
         Scan known = damaged;
         if (known != null) {
@@ -91,7 +97,7 @@ final class LogScrub {
     }
 
     /// @return the number of bytes that were read
-    private long verify(SegmentFile file, long lastIndex) {
+    private long verify(SegmentFile file, long lastIndex) throws FileSystemException {
         Scan scan = new Scan(file, file.firstIndex() - 1, 0, SegmentFile.Tail.DAMAGED);
         try {
             scan = file.scan(_ -> {});
@@ -100,6 +106,8 @@ final class LogScrub {
                 rewrite(scan, lastIndex);
                 LOG.warn("[group {}] Repaired the Raft log from memory: {} was damaged", group, scan.describeEnd());
             }
+        } catch (FileSystemException e) {
+            throw e;
         } catch (IOException e) {
             if (Files.exists(file.path()) && file.firstIndex() >= log.getStartIndex()) {
                 onDamaged(scan, e);

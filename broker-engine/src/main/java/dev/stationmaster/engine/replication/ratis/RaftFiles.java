@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 
 /// The files that Ratis 3.3 keeps for one group on one node. They may only be changed while the group is closed.
 public final class RaftFiles {
@@ -20,12 +21,14 @@ public final class RaftFiles {
     private final Path nodeDirectory;
     private final Path directory;
     private final RaftPeer self;
+    private final int clusterSize;
 
     public RaftFiles(NodeConfig config, GroupId group) {
         RaftNames names = new RaftNames(config);
         this.group = group;
         this.nodeDirectory = config.directory();
         this.directory = root(config).resolve(names.groupId(group).getUuid().toString());
+        this.clusterSize = config.members().size();
         this.self = names.peer(config.node());
     }
 
@@ -40,6 +43,15 @@ public final class RaftFiles {
 
     GroupId group() {
         return group;
+    }
+
+    RaftPeerId peerId() {
+        return self.getId();
+    }
+
+    /// The number of nodes in the node's configuration, which is not stored in its directory.
+    int clusterSize() {
+        return clusterSize;
     }
 
     Path logDirectory() {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /// The part of a closed Raft log that is intact and continues the replica's checkpoint.
@@ -31,6 +32,7 @@ final class ValidPrefix {
     private Position lastEntry = Position.NONE;
     private boolean conflicts;
     private byte[] configuration = new byte[0];
+    private byte[] latestConfiguration = new byte[0];
 
     private ValidPrefix(Path directory, Position checkpoint) {
         this.directory = directory;
@@ -64,8 +66,9 @@ final class ValidPrefix {
         conflicts |= entry.getIndex() == checkpoint.index()
                 ? entry.getTerm() != checkpoint.term()
                 : entry.getIndex() > checkpoint.index() && entry.getTerm() < checkpoint.term();
-        if (entry.hasConfigurationEntry() && entry.getIndex() <= checkpoint.index()) {
-            configuration = entry.toByteArray();
+        if (entry.hasConfigurationEntry()) {
+            latestConfiguration = entry.toByteArray();
+            configuration = entry.getIndex() <= checkpoint.index() ? latestConfiguration : configuration;
         }
     }
 
@@ -110,6 +113,11 @@ final class ValidPrefix {
     /// The last configuration entry up to the checkpoint; empty if the log does not prove which that is.
     byte[] configuration() {
         return isSuperseded() || !obsolete.isEmpty() ? new byte[0] : configuration;
+    }
+
+    /// The last configuration entry, committed or not.
+    Optional<LogEntryProto> latestConfiguration() {
+        return isSuperseded() ? Optional.empty() : ConfigurationFile.decode(latestConfiguration);
     }
 
     /// Saves the files that [#truncate] would take entries from.

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
@@ -144,12 +145,26 @@ class LogRecoveryTest {
     }
 
     @Test
+    void duringScalingTheStoredVotersDecideWhetherOthersCanRefillIt() throws IOException {
+        FileFaults.truncate(open.path(), FileFaults.endOf(open, 11));
+        RaftConfigurationProto.Builder voters = RaftConfigurationProto.newBuilder();
+        voters.addPeersBuilder().setId(files.peerId().toByteString());
+        files.configuration().write(1, 5, voters.build());
+        assertThatThrownBy(() -> recover(3)).isInstanceOf(DamagedRaftLogException.class);
+
+        voters.addOldPeersBuilder().setId(ByteString.copyFromUtf8("n2-disk2"));
+        files.configuration().write(1, 5, voters.build());
+        assertThat(recover(1)).contains("entry 12");
+    }
+
+    @Test
     void aCopyIsNoticedButARenameIsNot() throws IOException {
         Path elsewhere = directory.resolve("elsewhere");
         Files.move(Files.move(files.directory(), elsewhere), files.directory());
         assertThat(recover(3)).isEmpty();
 
         FileFaults.copy(Files.move(files.directory(), elsewhere), files.directory());
+        assertThatThrownBy(() -> recover(1)).hasMessageContaining("before the cluster grew from 1 to 3 nodes");
         assertThat(recover(3)).contains("restored from a copy");
     }
 
@@ -218,7 +233,7 @@ class LogRecoveryTest {
                                 + "000000000000000300000000000000044ae80273"));
         Files.writeString(files.vote().path(), "checksum=d1161b13\nterm=7\nvotedFor=n2-a\n");
         Files.write(
-                files.configuration().path(), HexFormat.of().parseHex("fd7fbd362b8c0801220c0a0a0a086e312d6469736b31"));
+                files.configuration().path(), HexFormat.of().parseHex("fd7f1663ad200801220c0a0a0a086e322d6469736b32"));
 
         assertThat(files.mark()).contains(new MarkRecord(MarkRecord.CLOSED | MarkRecord.ENTRIES_LOST, 14, 13, 2, 3, 4));
         assertThat(files.vote().read()).contains(new VoteFile.Vote(7, "n2-a", true));
@@ -251,7 +266,7 @@ class LogRecoveryTest {
     private static LogEntryProto entry(long index) {
         LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(1).setIndex(index);
         if (index == 0) {
-            entry.getConfigurationEntryBuilder().addPeersBuilder().setId(ByteString.copyFromUtf8("n1-disk1"));
+            entry.getConfigurationEntryBuilder().addPeersBuilder().setId(ByteString.copyFromUtf8("n2-disk2"));
         } else {
             entry.getStateMachineLogEntryBuilder().setLogData(ByteString.copyFromUtf8("x".repeat(1500)));
         }

@@ -89,6 +89,15 @@ class RaftRecoveryTest {
     }
 
     @Test
+    void aRecoveringReplicaWithAHigherTermThanTheLeaderRejoins() throws IOException {
+        second.stop();
+        second.files.writeTerm(leader.log().term() + 5);
+        Files.delete(second.files.directory().resolve(HighWaterMark.FILE));
+
+        group.verify();
+    }
+
+    @Test
     void aLeaderWhoseDiskHangsReportsItAndIsReplaced() throws IOException {
         leader.hangDisk();
         var _ = leader.append(100);

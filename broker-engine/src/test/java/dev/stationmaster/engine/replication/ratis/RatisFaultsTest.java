@@ -81,7 +81,7 @@ class RatisFaultsTest {
     private static List<Fault> faults(long seed) {
         return new SplittableRandom(seed)
                 .ints(FAULTS_PER_RUN, 0, Fault.values().length)
-                .mapToObj(i -> Fault.values()[i])
+                .mapToObj(List.of(Fault.values())::get)
                 .toList();
     }
 
