@@ -31,7 +31,7 @@ class ChangesTest {
     private final Set<Integer> behind = new HashSet<>();
     private final List<ClusterReply.LostMessage> lost = new ArrayList<>();
     private final List<String> divergedCopies = new ArrayList<>();
-private int leader = 3;
+    private int leader = 3;
     private long term = 1;
     private long pause;
     private String secondGroup = "r3-9";
@@ -145,7 +145,18 @@ private int leader = 3;
         return new NodeHealth(
                 inSync ? List.of() : List.of(new NodeHealth.Finding("behind", "its replica is behind")),
                 List.of(new NodeHealth.Replica(
-                        "r3-1", inSync ? "in-sync" : "behind", inSync, 0L, 0, 0, lost.size(), 0, 0, 0, false, List.copyOf(divergedCopies))));
+                        "r3-1",
+                        inSync ? "in-sync" : "behind",
+                        inSync,
+                        0L,
+                        0,
+                        0,
+                        lost.size(),
+                        0,
+                        0,
+                        0,
+                        false,
+                        List.copyOf(divergedCopies))));
     }
 
     private StationFigures figures(StationsReply.Station station) {
@@ -281,15 +292,15 @@ private int leader = 3;
     }
 
     @Test
-void reportsOnceForEachNodeWhereTheFilesOfADivergedReplicaAre() {
-divergedCopies.add("diverged/r3-1.1");
-looks(2);
-restart();
-looks(2);
-assertThat(texts()).hasSize(3).allMatch(text -> text.endsWith("Its files are kept in diverged/r3-1.1"));
-}
+    void reportsOnceForEachNodeWhereTheFilesOfADivergedReplicaAre() {
+        divergedCopies.add("diverged/r3-1.1");
+        looks(2);
+        restart();
+        looks(2);
+        assertThat(texts()).hasSize(3).allMatch(text -> text.endsWith("Its files are kept in diverged/r3-1.1"));
+    }
 
-@Test
+    @Test
     void tellsOfStationsAndTheirGroups() {
         stations.add(station("audit", "2026-02-01T00:00:00Z", 60, 1));
         groups.put("orders", List.of("billing"));
