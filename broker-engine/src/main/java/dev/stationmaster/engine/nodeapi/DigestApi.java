@@ -4,10 +4,14 @@ import dev.stationmaster.engine.group.GroupHost;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.partition.ReplicaDigest;
+import dev.stationmaster.engine.replication.GroupId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,6 +23,8 @@ record DigestApi(Directory directory, GroupHost groups) {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final long STEP_TIMEOUT_SECONDS = 10;
+    private static final int CATCH_UP_POLLS = 40;
+    private static final Executor AFTER_POLL_DELAY = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
     CompletableFuture<JsonNode> digest(byte[] request) {
         JsonNode body;
@@ -43,8 +49,32 @@ record DigestApi(Directory directory, GroupHost groups) {
                     "node " + node + " has no replica of stream " + name + "; its replicas are on nodes " + members));
         }
         CompletableFuture<JsonNode> result = new CompletableFuture<>();
-        step(stream, node, ReplicaDigest.START, result);
+        var _ = catchUp(groups, stream.group(), stream.id(), node)
+                .whenComplete((_, _) -> step(stream, node, ReplicaDigest.START, result));
         return result;
+    }
+
+    /// A follower learns of a commit only with the next heartbeat, and until then would seem to differ from its leader.
+    static CompletableFuture<Void> catchUp(GroupHost groups, GroupId group, long streamId, int node) {
+        IntFunction<CompletableFuture<Long>> appliedIndex = asked -> groups.askReplica(
+                        group, asked, ReplicaDigest.START.request(streamId))
+                .thenApply(reply -> ReplicaDigest.read(ByteBuffer.wrap(reply)).appliedIndex())
+                .orTimeout(1, TimeUnit.SECONDS);
+        int leader = groups.leader(group);
+        return leader == 0 || leader == node
+                ? CompletableFuture.completedFuture(null)
+                : appliedIndex
+                        .apply(leader)
+                        .thenCompose(target -> poll(() -> appliedIndex.apply(node), target, CATCH_UP_POLLS));
+    }
+
+    private static CompletableFuture<Void> poll(Supplier<CompletableFuture<Long>> index, long target, int pollsLeft) {
+        return index.get().thenCompose(reached -> {
+            CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+            return reached >= target || pollsLeft == 0
+                    ? done
+                    : done.thenComposeAsync(_ -> poll(index, target, pollsLeft - 1), AFTER_POLL_DELAY);
+        });
     }
 
     private void step(StreamRef stream, int node, ReplicaDigest before, CompletableFuture<JsonNode> result) {
