@@ -209,7 +209,7 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
 
     @Override
     public Instant now() {
-        return Instant.ofEpochSecond(1_767_225_600L, clockOffset + timeline.now());
+        return Instant.ofEpochSecond(1_798_761_600L, clockOffset + timeline.now());
     }
 
     /// This node's replica of one group.

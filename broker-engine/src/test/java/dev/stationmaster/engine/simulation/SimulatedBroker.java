@@ -64,7 +64,7 @@ final class SimulatedBroker {
     }
 
     long wallClockNanos() {
-        return 1_767_225_600L * Timeline.SECOND + wallClockOffset + timeline.now();
+        return 1_798_761_600L * Timeline.SECOND + wallClockOffset + timeline.now();
     }
 
     /// The highest time that the wall clock has shown.
