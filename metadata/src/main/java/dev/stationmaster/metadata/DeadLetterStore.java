@@ -41,7 +41,9 @@ public interface DeadLetterStore {
     /// Makes new rows get higher IDs than one that was seen earlier.
     ///
     /// @return whether this database had not assigned that ID yet, which means that it is an older copy
-    boolean reserveIdsThrough(long id);
+    default boolean reserveIdsThrough(long id) {
+        return false;
+    }
 
     /// Rows by ascending id, without their payloads.
     List<DeadLetter> between(long aboveExclusive, long upToInclusive, int limit);
