@@ -302,7 +302,12 @@ promise("sdk 31 together", async (t) => {
   const consumer = await member(memphis, name, "both", { consumerName: "javascript" });
   const members = async () => (await http("GET", `/api/console/stations/${name}`)).groups[0]?.memberNames.length === 2;
   yes(await until(members, 60000), "the member in Python does not come");
-  await fill(memphis, name, numbers(1, 200));
+  // A second attempt of the test would fill the same station again, so a publish that times out is repeated here.
+  const producer = await fill(memphis, name, []);
+  for (const number of numbers(1, 200)) {
+    const publish = () => producer.produce(sync(number, { msgId: number })).then(() => true, () => false);
+    yes(await until(publish), `message ${number} is not acknowledged`);
+  }
   await fill(memphis, log, [dataOf(await take(consumer, 100)).join()]);
   const lists = dataOf(await take(await member(memphis, log, "judge"), 2));
   eq(lists.join().split(",").sort((a, b) => a - b), numbers(1, 200), "what both got");
