@@ -110,6 +110,9 @@ final class LogFiles implements AutoCloseable {
         new FlushTarget(directory).flush();
         Recovery recovery = new Recovery(directory, filled, headless, durable);
         List<LogSlot> chain = recovery.follow(entries);
+        if (!chain.isEmpty() && chain.getLast().lastIndex() > durable.index()) {
+            chain.getLast().rewrite();
+        }
         LogFiles log = new LogFiles(directory, chain, highest + 1, recovery, uncached);
         for (LogSlot slot : opened) {
             if (!chain.contains(slot)) {

@@ -165,6 +165,15 @@ final class LogSlot {
         channel.force(false);
     }
 
+    /// Writes the records again and fsyncs them. After a failed fsync Linux marks their pages clean, so another fsync
+    /// alone would not store them.
+    void rewrite() throws IOException {
+        for (int offset = 0; offset < position; offset += SCAN_BYTES) {
+            writeFully(channel, readAt(offset, Math.min(SCAN_BYTES, position - offset)), offset);
+        }
+        flush();
+    }
+
     /// The valid record at an offset, whatever its index, or null.
     @Nullable
     LogRecord read(int offset, int bodyBytesMax) throws IOException {
