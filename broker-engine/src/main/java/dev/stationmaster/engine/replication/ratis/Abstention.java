@@ -27,8 +27,6 @@ import org.slf4j.LoggerFactory;
 ///    leader or, if *all* members respond, the most recent of their last entries: that log has every committed entry
 ///    that still exists.
 /// 3. **Refilling.** It votes as if its log ended at the target, until it does.
-///
-/// See Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, for the problem.
 final class Abstention {
     private static final Logger LOG = LoggerFactory.getLogger(Abstention.class);
 
