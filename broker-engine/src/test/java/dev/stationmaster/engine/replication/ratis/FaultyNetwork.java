@@ -54,7 +54,8 @@ final class FaultyNetwork implements AutoCloseable {
     void heal() {
         List<CompletableFuture<Void>> links = List.copyOf(blocked.values());
         blocked.clear();
-        links.forEach(link -> link.complete(null));
+        // Not on this thread: a delivery blocks while its recipient is paused.
+        links.forEach(link -> threads.execute(() -> link.complete(null)));
     }
 
     /// Nothing reaches or leaves the node until [#connect].
