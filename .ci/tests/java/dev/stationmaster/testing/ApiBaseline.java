@@ -22,10 +22,9 @@ public final class ApiBaseline {
         this.recordsAdditions = recordsAdditions;
     }
 
-    /// The baseline `src/test/baselines/NAME.txt` of the module under test.
-    public static ApiBaseline named(String name) {
-        return new ApiBaseline(
-                Path.of("src", "test", "baselines", name + ".txt"), "true".equals(System.getenv(RECORD_VARIABLE)));
+    /// The baseline in `file`, which is relative to the root of the repository.
+    public static ApiBaseline in(String file) {
+        return new ApiBaseline(Checkout.path(file), "true".equals(System.getenv(RECORD_VARIABLE)));
     }
 
     /// Fails unless `offered` contains every recorded line. Recording adds lines and never removes one.

@@ -13,7 +13,7 @@ public final class GeneratedPage {
 
     /// Fails unless `docs/NAME` has this text. When recording, writes the page instead.
     public static void assertCurrent(String name, String text) throws IOException {
-        Path page = Path.of("..", "docs", name);
+        Path page = Checkout.path("docs").resolve(name);
         if ("true".equals(System.getenv(RECORD_VARIABLE))) {
             Files.writeString(page, text);
         }

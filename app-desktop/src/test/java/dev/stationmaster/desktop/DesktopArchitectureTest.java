@@ -11,16 +11,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import dev.stationmaster.testing.ProductClasses;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class DesktopArchitectureTest {
     private static final String ROOT = "dev.stationmaster.desktop";
-    private static JavaClasses imported = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages(ROOT);
+    private static JavaClasses imported = ProductClasses.in(ROOT);
 
     /// A retained class graph lengthens every later full collection in this JVM.
     @AfterAll

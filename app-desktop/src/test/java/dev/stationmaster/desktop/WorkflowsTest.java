@@ -2,6 +2,7 @@ package dev.stationmaster.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class WorkflowsTest {
     private static List<String> values(String key) throws IOException {
         Pattern entry = Pattern.compile("\\b" + key + ": *['\"\\[]*([\\w./@-]+)");
         List<String> values = new ArrayList<>();
-        try (Stream<Path> files = Files.list(Path.of("..", ".github", "workflows"))) {
+        try (Stream<Path> files = Files.list(Checkout.path(".github/workflows"))) {
             for (Path file : files.toList()) {
                 entry.matcher(Files.readString(file)).results().forEach(match -> values.add(match.group(1)));
             }

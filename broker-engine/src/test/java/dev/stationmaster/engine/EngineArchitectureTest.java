@@ -11,8 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import dev.stationmaster.testing.ProductClasses;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -82,9 +81,7 @@ class EngineArchitectureTest {
 
     @BeforeAll
     static void readClasses() {
-        engine = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages(ROOT);
+        engine = ProductClasses.in(ROOT);
     }
 
     /// A retained class graph lengthens every later full collection in this JVM.

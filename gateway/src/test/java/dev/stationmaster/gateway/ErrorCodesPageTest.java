@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.GeneratedPage;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -31,7 +32,7 @@ class ErrorCodesPageTest {
     void pageIsCurrent() throws Exception {
         Map<String, Set<String>> statuses = declaredStatuses();
         Map<String, String> meanings = new TreeMap<>();
-        for (String line : Files.readAllLines(Path.of("src/test/resources/error-codes.txt"))) {
+        for (String line : Files.readAllLines(Checkout.path("gateway/src/test/resources/error-codes.txt"))) {
             if (!line.startsWith("#")) {
                 String[] columns = line.split("\\s*\\|\\s*", 3);
                 assertThat(statuses).as("codes in the sources").containsKey(columns[0]);
@@ -89,7 +90,7 @@ class ErrorCodesPageTest {
     /// Includes the codes of other modules that the gateway passes on.
     private static Map<String, Set<String>> declaredStatuses() throws IOException {
         List<Path> sources = new ArrayList<>();
-        sources.add(Path.of("../metadata/src/main/java/dev/stationmaster/metadata/MetadataException.java"));
+        sources.add(Checkout.path("metadata/src/main/java/dev/stationmaster/metadata/MetadataException.java"));
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
         }

@@ -46,12 +46,13 @@ class HttpCompatibilityTest {
 
     @Test
     void restGatewayKeepsItsBaseline() throws IOException {
-        ApiBaseline.named("openapi-rest").assertKeptBy(OpenApiFacts.of(json(get(gateway.rest() + "/openapi.json"))));
+        ApiBaseline.in("gateway/src/test/baselines/openapi-rest.txt")
+                .assertKeptBy(OpenApiFacts.of(json(get(gateway.rest() + "/openapi.json"))));
     }
 
     @Test
     void managementApiKeepsItsBaseline() throws IOException {
-        ApiBaseline.named("openapi-management")
+        ApiBaseline.in("gateway/src/test/baselines/openapi-management.txt")
                 .assertKeptBy(OpenApiFacts.of(json(get(gateway.api() + "/openapi.json"))));
     }
 

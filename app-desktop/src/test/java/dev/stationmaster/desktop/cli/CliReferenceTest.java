@@ -2,13 +2,14 @@ package dev.stationmaster.desktop.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class CliReferenceTest {
-    private static final Path PAGE = Path.of("..", "docs", "cli.md");
+    private static final Path PAGE = Checkout.path("docs/cli.md");
 
     @Test
     void referencePageIsCurrent() throws IOException {

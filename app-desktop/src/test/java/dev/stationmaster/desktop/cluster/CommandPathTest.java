@@ -6,17 +6,15 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.engine.boot.QuorumRecovery;
+import dev.stationmaster.testing.ProductClasses;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 class CommandPathTest {
-    private static JavaClasses imported = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("dev.stationmaster.desktop.cluster", "dev.stationmaster.desktop.cli");
+    private static JavaClasses imported =
+            ProductClasses.in("dev.stationmaster.desktop.cluster", "dev.stationmaster.desktop.cli");
 
     /// A retained class graph lengthens every later full collection in this JVM.
     @AfterAll

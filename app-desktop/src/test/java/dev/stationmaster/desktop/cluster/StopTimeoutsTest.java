@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.contract.StopTimeouts;
 import dev.stationmaster.gateway.Patience;
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,7 +30,8 @@ class StopTimeoutsTest {
     }
 
     private static Duration timeout(String file, String key) throws IOException {
-        Matcher value = Pattern.compile(key + "([0-9]+)").matcher(Files.readString(Path.of("../installers", file)));
+        Matcher value = Pattern.compile(key + "([0-9]+)")
+                .matcher(Files.readString(Checkout.path("installers").resolve(file)));
         assertThat(value.find()).as("%s in %s", key, file).isTrue();
         return Duration.ofSeconds(Long.parseLong(value.group(1)));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.testing.ApiBaseline;
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.GeneratedPage;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,7 +14,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -53,14 +53,15 @@ class MetricsBaselineTest {
                         assertThat(page.contains("consumer_group=\"metrics-baseline\""))
                                 .as("the consumer group is exported")
                                 .isTrue();
-                        ApiBaseline.named("metrics").assertKeptBy(describe(page));
+                        ApiBaseline.in("app-desktop/src/test/baselines/metrics.txt")
+                                .assertKeptBy(describe(page));
                         assertDocumented(page);
                     });
         }
     }
 
     private static void assertDocumented(String page) throws IOException {
-        List<String> baseline = Files.readAllLines(Path.of("src/test/baselines/metrics.txt"));
+        List<String> baseline = Files.readAllLines(Checkout.path("app-desktop/src/test/baselines/metrics.txt"));
         assertThat(baseline)
                 .as("recorded metrics; record new ones with STATIONMASTER_RECORD_API=true")
                 .containsAll(describe(page).stream()

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.e2e;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// named by the system property `stationmaster.command`.
 final class Product {
     static final JsonMapper JSON = JsonMapper.shared();
-    private static final Path ROOT = findRoot();
+    private static final Path ROOT = Checkout.root();
 
     /// What a finished command left.
     record Result(int exit, String out, String err) {
@@ -36,18 +37,6 @@ final class Product {
     }
 
     private Product() {}
-
-    private static Path findRoot() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.isExecutable(folder.resolve("stationmaster")) || !Files.exists(folder.resolve("pom.xml"))) {
-            folder = folder.getParent();
-            if (folder == null) {
-                throw new IllegalStateException(
-                        "not inside a checkout: " + Path.of("").toAbsolutePath());
-            }
-        }
-        return folder;
-    }
 
     static Path root() {
         return ROOT;

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.i18n;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TextsTest {
@@ -23,14 +23,11 @@ class TextsTest {
     void everyTextThatTheCodeNamesExists() throws IOException {
         List<String> missing = new ArrayList<>();
         Set<String> keys = bundle.keySet();
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            for (Path file :
-                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                Matcher use = USE.matcher(Files.readString(file));
-                while (use.find()) {
-                    if (!keys.contains(use.group(1))) {
-                        missing.add(file.getFileName() + ": " + use.group(1));
-                    }
+        for (Path file : Checkout.mainSources("app-desktop")) {
+            Matcher use = USE.matcher(Files.readString(file));
+            while (use.find()) {
+                if (!keys.contains(use.group(1))) {
+                    missing.add(file.getFileName() + ": " + use.group(1));
                 }
             }
         }

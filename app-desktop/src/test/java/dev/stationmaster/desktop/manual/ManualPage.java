@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.manual;
 
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import org.commonmark.renderer.text.TextContentRenderer;
 /// One parsed Markdown page.
 public record ManualPage(Path file, Node document) {
     /// Tests run in their module's directory.
-    static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+    static final Path ROOT = Checkout.root();
 
     private static final Pattern IMAGE_TAG = Pattern.compile("<img src=\"([^\"]+)\"");
 

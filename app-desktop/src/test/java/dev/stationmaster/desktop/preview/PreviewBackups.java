@@ -4,6 +4,7 @@ import dev.stationmaster.desktop.link.BackupLink;
 import dev.stationmaster.gateway.contract.RestorePlan;
 import dev.stationmaster.gateway.contract.RestoreProgress;
 import dev.stationmaster.gateway.contract.RestoreRequest;
+import dev.stationmaster.testing.Checkout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
 /// Serves the stored backup of format version 1, and records what is restored.
 public final class PreviewBackups implements BackupLink {
 
-    public static final Path FIXTURE = Path.of("src/test/fixtures-backup/version-1.smbackup");
+    public static final Path FIXTURE = Checkout.path("app-desktop/src/test/fixtures-backup/version-1.smbackup");
 
     public final List<Path> restored = new CopyOnWriteArrayList<>();
 

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.contract.PemFiles;
 import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @IntegrationTest
 class AmqpTlsTest {
-    private static final Path FILES = Path.of("src/test/resources/tls").toAbsolutePath();
+    private static final Path FILES = Checkout.path("broker-engine/src/test/resources/tls");
 
     @Test
     void withTlsOnlyEncryptedClientsAreServed(@TempDir Path folder) throws Exception {

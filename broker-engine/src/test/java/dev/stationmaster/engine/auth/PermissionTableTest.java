@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.jsapi.ApiSubject;
 import dev.stationmaster.engine.stationapi.StationWorld;
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,12 +27,10 @@ class PermissionTableTest {
         try (StationWorld world = new StationWorld()) {
             world.router.served().forEach(pattern -> requests.add(pattern.replace(".>", "")));
         }
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                OWN_REQUEST.matcher(Files.readString(file)).results().forEach(found -> requests.add(found.group(1)));
-            }
+        for (Path file : Checkout.mainSources("broker-engine")) {
+            OWN_REQUEST.matcher(Files.readString(file)).results().forEach(found -> requests.add(found.group(1)));
         }
-        String table = Files.readString(Path.of("../docs/nats-permissions.md"));
+        String table = Files.readString(Checkout.path("docs/nats-permissions.md"));
         assertThat(requests)
                 .contains("$memphis_pm_acks", "$SM.API.CLUSTER")
                 .filteredOn(request -> !table.contains("\n| `" + request))

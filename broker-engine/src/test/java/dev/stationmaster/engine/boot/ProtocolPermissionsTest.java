@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.metadata.Permissions;
 import dev.stationmaster.metadata.User.UserType;
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.IntegrationTest;
 import io.nats.client.api.StreamState;
 import java.io.IOException;
@@ -50,7 +51,7 @@ class ProtocolPermissionsTest {
     }
 
     static Stream<List<String>> rows() throws IOException {
-        return Files.readAllLines(Path.of("../docs/nats-permissions.md")).stream()
+        return Files.readAllLines(Checkout.path("docs/nats-permissions.md")).stream()
                 .filter(line -> line.matches("\\| (MQTT|AMQP|gRPC) .*"))
                 .map(line -> Arrays.stream(line.split("\\|", -1))
                         .map(String::strip)

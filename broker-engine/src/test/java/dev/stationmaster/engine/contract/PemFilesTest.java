@@ -3,6 +3,7 @@ package dev.stationmaster.engine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.Charset;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PemFilesTest {
-    private static final Path FILES = Path.of("src/test/resources/tls");
+    private static final Path FILES = Checkout.path("broker-engine/src/test/resources/tls");
 
     @TempDir
     Path folder;

@@ -29,7 +29,7 @@ class GrpcBaselineTest {
         }
         file.getMessageTypes().forEach(message -> describe(message, facts));
 
-        ApiBaseline.named("grpc").assertKeptBy(facts);
+        ApiBaseline.in("broker-engine/src/test/baselines/grpc.txt").assertKeptBy(facts);
     }
 
     @Test

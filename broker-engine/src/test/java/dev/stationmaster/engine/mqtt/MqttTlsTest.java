@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.contract.TlsFiles;
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @IntegrationTest
 class MqttTlsTest {
-    private static final Path FILES = Path.of("src/test/resources/tls").toAbsolutePath();
+    private static final Path FILES = Checkout.path("broker-engine/src/test/resources/tls");
 
     @Test
     void theTlsPortServesClientsWithCredentialsAndNoClearText(@TempDir Path folder) throws Exception {

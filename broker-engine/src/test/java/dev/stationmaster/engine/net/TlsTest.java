@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.stationmaster.engine.auth.Authenticator;
 import dev.stationmaster.engine.contract.PemFiles;
 import dev.stationmaster.engine.session.SessionLimits;
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.IntegrationTest;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @IntegrationTest
 class TlsTest {
-    private static final Path FILES = Path.of("src/test/resources/tls");
+    private static final Path FILES = Checkout.path("broker-engine/src/test/resources/tls");
     private static final char[] PASSWORD = "changeit".toCharArray();
 
     @Test

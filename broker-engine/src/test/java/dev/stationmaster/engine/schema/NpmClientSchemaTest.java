@@ -3,6 +3,7 @@ package dev.stationmaster.engine.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// text that it can not read ends its whole process.
 @StartsProcesses
 class NpmClientSchemaTest {
-    private static final Path MODULES = Path.of("../app-desktop/src/test/npm/node_modules");
+    private static final Path MODULES = Checkout.path("app-desktop/src/test/npm/node_modules");
     private static final JsonMapper JSON = new JsonMapper();
 
     private final List<Map<String, Object>> schemas = new ArrayList<>();

@@ -16,6 +16,7 @@ import dev.stationmaster.gateway.history.History;
 import dev.stationmaster.gateway.history.Series;
 import dev.stationmaster.gateway.watch.StateFile;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.testing.Checkout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each test starts with the files that release 1bffbb1f wrote, which state no version.
 class FileVersionsTest {
-    private static final Path RELEASE_FILES = Path.of("src/test/resources/format-1bffbb1f");
+    private static final Path RELEASE_FILES = Checkout.path("gateway/src/test/resources/format-1bffbb1f");
     private static final Series DEAD_LETTERS = Series.of(Figure.CLUSTER_DEAD_LETTERS);
 
     @TempDir

@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.SchemaRequest;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.testing.Checkout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Of each known pair of versions it says the right thing.
 class VersionVerdictsTest {
     private static final Path CORPUS =
-            Path.of("../broker-engine/src/test/resources/dev/stationmaster/engine/schema/corpus");
+            Checkout.path("broker-engine/src/test/resources/dev/stationmaster/engine/schema/corpus");
 
     /// By whether the new one reads old messages, and the old one new messages.
     private static final Map<String, String> WORDS = Map.of(

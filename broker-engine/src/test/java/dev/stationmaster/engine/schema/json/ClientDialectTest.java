@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.stationmaster.engine.schema.MessageSchema;
 import dev.stationmaster.engine.schema.SchemaKind;
 import dev.stationmaster.engine.schema.SchemaText;
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,10 +26,8 @@ import tools.jackson.databind.node.ArrayNode;
 @StartsProcesses
 class ClientDialectTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final Path MODULES = Path.of(
-                    System.getProperty("npm.modules", "../app-desktop/src/test/npm/node_modules"))
-            .toAbsolutePath()
-            .normalize();
+    private static final Path MODULES =
+            Checkout.path(System.getProperty("npm.modules", "app-desktop/src/test/npm/node_modules"));
 
     /// Words that the client is particular about, each with messages that pass.
     private static final List<List<String>> PARTICULAR = List.of(
