@@ -7,6 +7,18 @@
 #   target/tests.built            its time is that of the last compilation of the tests
 #   MODULE/target/test.classpath  the class path of a module's tests
 
+# The directories of the Maven modules, relative to the checkout.
+all_modules() {
+  sed -n 's,.*<module>\(.*\)</module>.*,\1,p' "$home/pom.xml"
+}
+
+# The modules that are shipped.
+product_modules() {
+  for module in $(all_modules); do
+    if [ "$module" != .ci/tests ] && [ -d "$home/$module/src/main" ]; then echo "$module"; fi
+  done
+}
+
 # Compiles the product if a source changed, without static analysis.
 build_if_stale() {
   build_is_stale || return 0
@@ -127,30 +139,50 @@ print_progress() {
   done
 }
 
-# Packs our classes into JARs, since the JVM caches no classes from directories, and writes target/run.args. A JAR is
-# replaced, not overwritten: a program may be running from it.
-package_product() {
-  mkdir -p "$home/target/run"
-  rm -f "$home/target/run/"*.aot
-  : >"$home/target/run/java.args"
-  entries=$home/app-desktop/target/classes:$(cat "$home/app-desktop/target/classpath"):
-  path=
-  while [ -n "$entries" ]; do
-    entry=${entries%%:*}
-    entries=${entries#*:}
-    if [ -d "$entry" ]; then
-      module=${entry%/target/classes}
-      jar=$home/target/run/${module##*/}.jar
-      "$JAVA_HOME/bin/jar" --create --no-compress --file "$jar.new" -C "$entry" . || return 1
-      mv "$jar.new" "$jar"
-      entry=$jar
-    fi
-    path=$path:$entry
-  done
-  printf -- '-cp\n"%s"\n' "${path#:}" >"$home/target/run.args.new"
+# Packs our classes into JARs, since the JVM caches no classes from directories, and writes target/run.args.
+#
+# A running supervisor of an earlier release starts this build on its own class path, and keeps copies of only those JARs.
+# So each top-level directory stays one JAR, and the manifest of the first lists the current class path, which the JVM
+# searches before the outdated libraries.
+package_product() (
+  run=$home/target/run
+  mkdir -p "$run" && cd "$home" || exit
+  rm -f "$run/"*.aot
+  : >"$run/java.args"
+  tr : '\n' <app-desktop/target/classpath | grep '\.jar$' >target/libraries.txt || exit
+  { printf '%s.jar\n' gateway broker-engine metadata && cat target/libraries.txt; } | class_path_manifest >target/manifest.txt
+  write_jar app-desktop --manifest target/manifest.txt && write_jar gateway && write_jar broker-engine && write_jar metadata || exit
+  path=$run/app-desktop.jar:$run/gateway.jar:$run/broker-engine.jar:$run/metadata.jar:$(paste -s -d : target/libraries.txt)
+  printf -- '-cp\n"%s"\n' "$path" >target/run.args.new
   # A source that was saved during the build is newer than this, and is compiled next time.
-  touch -r "$home/target/started" "$home/target/run.args.new"
-  mv "$home/target/run.args.new" "$home/target/run.args"
+  touch -r target/started target/run.args.new
+  mv target/run.args.new target/run.args
+)
+
+# Packs the modules below the directory $1; further arguments are options of jar. The file is replaced, not overwritten:
+# a program may be running from it.
+write_jar() {
+  name=$1
+  shift
+  for module in $(product_modules); do
+    case $module/ in "$name"/*) set -- "$@" -C "$module/target/classes" . ;; esac
+  done
+  "$JAVA_HOME/bin/jar" --create --no-compress --file "target/run/$name.jar.new" "$@" &&
+    mv "target/run/$name.jar.new" "target/run/$name.jar"
+}
+
+# Converts paths, one on each line, to a Class-Path attribute: percent-encoded URLs in lines of at most 72 bytes.
+class_path_manifest() {
+  LC_ALL=C awk '
+    BEGIN { text = "Class-Path:"; for (i = 1; i < 256; i++) code[sprintf("%c", i)] = i }
+    {
+      text = text " "
+      for (i = 1; i <= length($0); i++) {
+        c = substr($0, i, 1)
+        text = text (c ~ "[A-Za-z0-9/._-]" ? c : sprintf("%%%02X", code[c]))
+      }
+    }
+    END { for (i = 1; i <= length(text); i += 70) print (i > 1 ? " " : "") substr(text, i, 70) }'
 }
 
 train() {

@@ -6,8 +6,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -38,12 +42,12 @@ final class Installation {
     }
 
     /// A package has all its JARs in one folder, where a later release may have more or fewer. The order is kept,
-    /// since an archive of classes fits only one.
+    /// since an archive of classes fits only one. A checkout lists its current JARs in the manifest of the first.
     List<Path> classPath() {
         Path folder = label.getParent();
         Stream<Path> entries = startedWith.stream().filter(Files::exists);
         if (folder == null || !startedWith.stream().allMatch(entry -> folder.equals(entry.getParent()))) {
-            return entries.toList();
+            return manifestClassPath(startedWith.getFirst()).orElseGet(entries::toList);
         }
         try (Stream<Path> files = Files.list(folder)) {
             return Stream.concat(
@@ -54,6 +58,26 @@ final class Installation {
                     .toList();
         } catch (IOException cause) {
             throw unusable(DataDirectory.reason(cause));
+        }
+    }
+
+    private static Optional<List<Path>> manifestClassPath(Path mainJar) {
+        if (!Files.isRegularFile(mainJar)) {
+            return Optional.empty();
+        }
+        try (JarFile jar = new JarFile(mainJar.toFile())) {
+            Manifest manifest = jar.getManifest();
+            String urls = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            if (urls == null) {
+                return Optional.empty();
+            }
+            List<Path> entries = new ArrayList<>(List.of(mainJar));
+            for (String url : urls.strip().split(" +")) {
+                entries.add(Path.of(mainJar.toUri().resolve(url)));
+            }
+            return Optional.of(entries);
+        } catch (IOException | IllegalArgumentException cause) {
+            throw unusable("cannot read the manifest of " + mainJar + " (" + cause.getMessage() + ")");
         }
     }
 

@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,32 @@ class InstallationTest {
         assertThat(refuge).doesNotExist();
         Files.delete(ours);
         assertThatThrownBy(() -> installation.hold(refuge)).hasMessageContaining("reinstall Stationmaster");
+    }
+
+    @Test
+    void anUpdatedCheckoutHasTheLibrariesOfItsManifest() throws IOException {
+        Path repository = Files.createDirectory(directory.resolve("local repository #1"));
+        Path older = Files.createFile(repository.resolve("library-1.jar"));
+        Path newer = Files.createFile(repository.resolve("library-2.jar"));
+        Path added = Files.createFile(repository.resolve("added.jar"));
+        Path main = writeManifest(directory.resolve("main.jar"), "ours.jar " + older.toUri());
+        Path ours = install(directory.resolve("ours.jar"), "1.0.0");
+        Installation installation = new Installation(main + File.pathSeparator + ours + File.pathSeparator + older);
+
+        writeManifest(main, "ours.jar " + newer.toUri() + " " + added.toUri());
+
+        assertThat(installation.classPath()).containsExactly(main, ours, newer, added);
+        Files.delete(added);
+        assertThatThrownBy(() -> installation.hold(directory.resolve("kept"))).hasMessageContaining("added.jar");
+    }
+
+    static Path writeManifest(Path jar, String classPath) throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
+        Files.deleteIfExists(jar);
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        return jar;
     }
 
     /// As a package does it: a new file under the old name.
