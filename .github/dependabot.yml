@@ -1,0 +1,23 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directories: [/, /.ci/linters]
+    schedule: { interval: weekly }
+    groups:
+      patches:
+        update-types: [patch]
+        # A Ratis update needs the review in docs/ratis.md.
+        exclude-patterns: ['org.apache.ratis:*']
+    ignore:
+      # A new major version of PostgreSQL changes the format of the data directory.
+      - dependency-name: 'io.zonky.test.postgres:*'
+        update-types: ['version-update:semver-major']
+  - package-ecosystem: npm
+    directories: [/app-desktop/src/test/npm, /.ci/linters]
+    schedule: { interval: monthly }
+  - package-ecosystem: pip
+    directories: [/app-desktop/src/test/promises, /.ci/linters]
+    schedule: { interval: monthly }
+  - package-ecosystem: github-actions
+    directory: /
+    schedule: { interval: monthly }
