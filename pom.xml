@@ -39,7 +39,6 @@
     <controlsfx.version>11.2.4</controlsfx.version>
     <credential-secure-storage.version>1.0.3</credential-secure-storage.version>
     <embedded-postgres-binaries.version>18.6.0</embedded-postgres-binaries.version>
-    <errorprone.version>2.52.0</errorprone.version>
     <flyway.version>13.12.0</flyway.version>
     <graphql-java.version>26.0</graphql-java.version>
     <grpc.version>1.85.1</grpc.version>
@@ -65,7 +64,6 @@
     <micrometer.version>1.17.2</micrometer.version>
     <msgpack.version>0.9.12</msgpack.version>
     <netty.version>4.2.21.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.14</postgresql.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -112,7 +110,7 @@
       </dependency>
       <!-- protobuf-java-util's, in a newer release than it asks for. -->
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version></dependency>
-      <!-- grpc-java's, not in the Android variant that it asks for. .ci/lint runs Error Prone on this version too. -->
+      <!-- grpc-java's, not in the Android variant that it asks for. -->
       <dependency>
         <groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>${guava.version}</version>
         <exclusions>
@@ -276,6 +274,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
+          <proc>none</proc>
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-this-escape,-classfile,-path,-options</arg>
@@ -291,12 +290,9 @@
                 <root>${project.basedir}/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/.ci/tests/java</root>
               </compileSourceRoots>
-              <!-- Test code is read by people, not by NullAway. -->
               <compilerArgs combine.self="override">
                 <arg>-Xlint:deprecation</arg>
               </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
-              <proc>none</proc>
             </configuration>
           </execution>
         </executions>
@@ -324,38 +320,6 @@
   </build>
 
   <profiles>
-    <!-- Error Prone and NullAway take most of the time of a compilation, so ./stationmaster passes -DskipStaticAnalysis. -->
-    <profile>
-      <id>static-analysis</id>
-      <activation><property><name>!skipStaticAnalysis</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.stationmaster -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:EffectivelyPrivate:OFF -Xep:ArrayRecordComponent:OFF -Xep:InlineMeSuggester:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:LabelledBreakTarget:OFF -Xep:AssignmentExpression:OFF -Xep:NotJavadoc:OFF -Xep:NarrowCalculation:OFF -Xep:VoidUsed:OFF -Xep:UnusedVariable:WARN -Xep:NonApiType:OFF</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Resolves Error Prone for .ci/lint, which runs it on new tests. -->
-    <profile>
-      <id>error-prone-classpath</id>
-      <dependencies>
-        <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
-      </dependencies>
-    </profile>
-
     <!-- Each system gets its own PostgreSQL, as it gets its own JavaFX. By hand: -Dpostgres.system=… -Djavafx.platform=… -->
     <profile>
       <id>linux-amd64</id>

@@ -4,7 +4,7 @@ setlocal EnableDelayedExpansion
 set "HOME_DIR=%~dp0"
 call "%HOME_DIR%.mvn\find-jdk.cmd" || exit /b 1
 pushd "%HOME_DIR%"
-call %MAVEN% -q -B -DskipStaticAnalysis compile dependency:build-classpath@runtime 1>&2 || (popd & exit /b 1)
+call %MAVEN% -q -B --projects :app-desktop --also-make -Dmaven.test.skip test-compile dependency:build-classpath@runtime 1>&2 || (popd & exit /b 1)
 popd
 if not exist "%HOME_DIR%target" mkdir "%HOME_DIR%target"
 powershell -NoProfile -Command "$h='%HOME_DIR%'; $c=$h+'app-desktop\target\classes;'+[IO.File]::ReadAllText($h+'app-desktop\target\classpath'); [IO.File]::WriteAllText($h+'target\run.args', '-cp \"'+$c.Replace('\','\\')+'\"')" || exit /b 1

@@ -1,70 +1,100 @@
-// The test stage of ./verify and verify.cmd, after compilation: plans the jobs, runs them and prints the summary.
-import { spawnSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { dirname, join, sep } from "node:path";
-import { fileURLToPath } from "node:url";
-import { parseArgs } from "node:util";
-import { MODULES, planJobs } from "./jobs.mjs";
-import { runInLanes } from "./lanes.mjs";
-import { printSummary } from "./summary.mjs";
+// The stages of ./verify and verify.cmd: select tests, install tools, compile, run the jobs and print the summary.
+import { mkdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { affectedClasses, changedFiles } from "./runner/changes.mjs";
+import { HOME, readDependencies, readModules, readTestClasses, seedOfCommit } from "./runner/checkout.mjs";
+import { planJobs } from "./runner/jobs.mjs";
+import { runInLanes } from "./runner/lanes.mjs";
+import { parseOptions, selectNamed, USAGE, UsageError } from "./runner/options.mjs";
+import { partsOf, PARTS } from "./runner/parts.mjs";
+import { compile, installTools } from "./runner/prepare.mjs";
+import { printSummary } from "./runner/summary.mjs";
 
 /** Tests wait for about a third of their time, so three lanes keep two processors busy. */
 const LANE_COUNT = 3;
 
-const home = dirname(dirname(fileURLToPath(import.meta.url)));
-const { values: options, positionals: only } = parseArgs({
-  allowPositionals: true,
-  options: {
-    quick: { type: "boolean" },
-    long: { type: "boolean" },
-    seed: { type: "string" },
-    // Earlier stages as NAME=SECONDS, for the summary.
-    stage: { type: "string", multiple: true },
-  },
-});
+/** Without one of these, its tests are skipped, and the summary says so. */
+const USUAL_TOOLS = ["c-client", "chromium"];
 
-/** The classes that declare tests, found in the sources so that a class without a result is noticed. */
-function testClasses(module) {
-  const sources = join(home, module, "src", "test", "java");
-  return readdirSync(sources, { recursive: true })
-    .filter((file) => file.endsWith("Test.java"))
-    .filter((file) => /^\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory)\b/m.test(readFileSync(join(sources, file), "utf8")))
-    .map((file) => ({ module, name: file.slice(0, -".java".length).split(sep).join(".") }));
+/**
+ * @typedef {import("./runner/options.mjs").Options} Options
+ * @typedef {import("./runner/parts.mjs").Part} Part
+ * @typedef {object} Run
+ * @property {import("./runner/checkout.mjs").TestClass[]} classes
+ * @property {boolean} quick
+ * @property {boolean} long
+ * @property {boolean} named whether the classes were named on the command line
+ * @property {string} seed
+ * @property {Part} [part]
+ * @property {string[]} [changed] with --changed, the files that the static checks read
+ * @property {string} reports the directory of logs and results
+ * @property {{ name: string, seconds: number }[]} stages
+ */
+
+/** @param {Options} options @param {Part} [part] @returns {Promise<boolean>} whether the run passed */
+async function verify(options, part) {
+  const modules = readModules();
+  const all = modules.flatMap(readTestClasses);
+  const named = options.classes.length > 0;
+  /** @type {Run} */
+  const run = {
+    classes: named ? selectNamed(all, options.classes) : all.filter((test) => !part || partsOf(test).includes(part)),
+    quick: options.quick,
+    long: options.long,
+    named,
+    seed: options.seed ?? seedOfCommit(),
+    part,
+    changed: options.changed ? changedFiles(options.since) : undefined,
+    reports: join(HOME, "target", ...(part ? ["verify-long", part.name] : ["verify"])),
+    stages: [],
+  };
+  if (run.changed?.length === 0) {
+    console.log("No file has changed; --since REF compares with another commit");
+    return true;
+  }
+
+  const optionalTools = run.quick || named ? [] : USUAL_TOOLS;
+  const prepared = await timed(run, "install and compile", Promise.all([installTools(part, optionalTools), compile(run)]));
+  if (prepared.includes(false)) return false;
+  if (run.changed) run.classes = affectedClasses(all, run.changed, readDependencies(modules));
+
+  rmSync(run.reports, { recursive: true, force: true });
+  mkdirSync(run.reports, { recursive: true });
+  console.log(`${run.classes.length} of ${all.length} test classes, seed ${run.seed}; logs are in ${run.reports}`);
+  const jobs = await timed(run, `jobs in ${LANE_COUNT} lanes`, runInLanes(planJobs(run), LANE_COUNT, run.reports));
+  return printSummary(run, jobs);
 }
 
-function selectClasses(all) {
-  return only.flatMap((wanted) => {
-    const found = all.filter(({ name }) => `.${name}`.endsWith(`.${wanted}`));
-    if (!found.length) {
-      console.error(`No test class is named ${wanted}`);
-      process.exit(2);
-    }
-    return found;
-  });
+/** @template T @param {Run} run @param {string} name @param {Promise<T>} stage */
+async function timed(run, name, stage) {
+  const started = Date.now();
+  const result = await stage;
+  run.stages.push({ name, seconds: (Date.now() - started) / 1000 });
+  return result;
 }
 
-/** The same commit always gets the same generated input; a source archive without history gets a fixed seed. */
-function seedOfCommit() {
-  const git = spawnSync("git", ["rev-parse", "HEAD"], { cwd: home, encoding: "utf8" });
-  return git.status === 0 ? String(parseInt(git.stdout.slice(0, 8), 16)) : "1";
+/** Every part runs, even after one has failed. @param {Options} options */
+async function verifyParts(options) {
+  const lines = [];
+  let allPassed = true;
+  for (const part of options.parts) {
+    console.log(`\n== ${part.name}`);
+    const started = Date.now();
+    const passed = await verify(options, part);
+    allPassed &&= passed;
+    lines.push(`${passed ? "passed" : "FAILED"} ${((Date.now() - started) / 60_000).toFixed(1).padStart(5)} min  ${part.name}`);
+  }
+  if (lines.length > 1) console.log(`\nParts:\n${lines.join("\n")}`);
+  return allPassed;
 }
 
-const all = MODULES.flatMap(testClasses);
-const run = {
-  home,
-  reports: join(home, "target", "verify"),
-  quick: options.quick ?? false,
-  long: options.long ?? false,
-  seed: options.seed ?? seedOfCommit(),
-  only: only.length > 0,
-  classes: only.length ? selectClasses(all) : all,
-  stages: (options.stage ?? []).map((stage) => stage.split("=")).map(([name, seconds]) => ({ name, seconds: Number(seconds) })),
-};
-rmSync(run.reports, { recursive: true, force: true });
-mkdirSync(run.reports, { recursive: true });
-console.log(`Seed ${run.seed}; logs are in target/verify`);
-
-const started = Date.now();
-const jobs = await runInLanes(planJobs(run), LANE_COUNT, run.reports);
-run.stages.push({ name: `jobs in ${LANE_COUNT} lanes`, seconds: (Date.now() - started) / 1000 });
-process.exitCode = printSummary(run, jobs) ? 0 : 1;
+try {
+  const options = parseOptions(process.argv.slice(2));
+  if (options.help) console.log(USAGE);
+  else if (options.listParts) console.log(JSON.stringify(PARTS.map(({ name }) => name)));
+  else process.exitCode = (await (options.parts.length ? verifyParts(options) : verify(options))) ? 0 : 1;
+} catch (error) {
+  if (!(error instanceof UsageError)) throw error;
+  console.error(`${error.message}\n${USAGE}`);
+  process.exitCode = 2;
+}

@@ -1,11 +1,10 @@
 # shellcheck shell=sh disable=SC2154 # `home` and `maven` come from toolchain.sh
 # Builds a checkout. Sourced by toolchain.sh; all output goes to stderr.
 #
-#   target/run.args               the product's class path as a java argument file; its time is that of the build
-#   target/run/                   the product's JARs and AOT caches
-#   target/analyzed               exists while the product's classes are those that passed Error Prone and NullAway
-#   target/tests.built            its time is that of the last compilation of the tests
-#   MODULE/target/test.classpath  the class path of a module's tests
+#   target/run.args        the product's class path as a java argument file; its time is that of the build
+#   target/run/            the product's JARs and AOT caches
+#   target/tests.built     its time is that of the last compilation of all tests
+#   target/test.classpath  the classes, test classes and libraries of all modules
 
 # The directories of the Maven modules, relative to the checkout.
 all_modules() {
@@ -19,20 +18,16 @@ product_modules() {
   done
 }
 
-# Compiles the product if a source changed, without static analysis.
+# Compiles the product if a source changed.
 build_if_stale() {
   build_is_stale || return 0
   with_build_lock build_product_if_stale
 }
 
-# Compiles the product and the tests if a source changed, without static analysis.
+# Compiles the product and the tests if a source changed. $1, if given, limits that to a comma-separated list of modules
+# and their dependencies.
 build_tests_if_stale() {
-  with_build_lock build_all_if_stale -DskipStaticAnalysis
-}
-
-# Compiles the product with static analysis, and the tests.
-build_analyzed() {
-  with_build_lock analyze_if_stale
+  with_build_lock build_all_if_stale "${1:-}"
 }
 
 # Creates the AOT caches of the current build with a training run, unless they exist.
@@ -48,14 +43,19 @@ changed_since() {
   [ ! -e "$stamp" ] || [ -n "$(find "$@" -newer "$stamp" -print 2>/dev/null | head -n 1)" ]
 }
 
-build_is_stale() {
-  changed_since "$home/target/run.args" "$home/pom.xml" "$home"/*/pom.xml "$home"/*/src/main
-}
+build_is_stale() (
+  set -- "$home/pom.xml"
+  for module in $(product_modules); do set -- "$@" "$home/$module/pom.xml" "$home/$module/src/main"; done
+  changed_since "$home/target/run.args" "$@"
+)
 
-tests_are_stale() {
-  changed_since "$home/target/tests.built" "$home/target/run.args" "$home/.ci/tests" \
-    "$home"/*/src/test/java "$home"/*/src/test/resources
-}
+tests_are_stale() (
+  set -- "$home/target/run.args" "$home/.ci/tests/src"
+  for module in $(all_modules); do
+    set -- "$@" "$home/$module/pom.xml" "$home/$module/src/test/java" "$home/$module/src/test/resources"
+  done
+  changed_since "$home/target/tests.built" "$@"
+)
 
 # Runs a command while no other build runs in this checkout.
 with_build_lock() {
@@ -78,39 +78,25 @@ with_build_lock() {
 build_product_if_stale() {
   build_is_stale || return 0
   echo "Building Stationmaster; the first build downloads its libraries" >&2
-  rm -f "$home/target/analyzed"
-  run_maven -DskipStaticAnalysis compile dependency:build-classpath@runtime && package_product || return 1
+  # Maven resolves the test JARs of other modules only from the phase test-compile on.
+  run_maven --projects :app-desktop --also-make -Dmaven.test.skip test-compile dependency:build-classpath@runtime &&
+    package_product || return 1
   echo "Built. Optional: ./stationmaster --train creates an AOT cache, with which it starts faster" >&2
 }
 
-# The arguments are options for Maven.
-# shellcheck disable=SC2120 # it gets them through with_build_lock
 build_all_if_stale() {
   build_is_stale || tests_are_stale || return 0
-  product_is_stale=false
-  if build_is_stale; then
-    product_is_stale=true
-    rm -f "$home/target/analyzed"
+  if [ -n "$1" ]; then
+    run_maven --projects "$1" --also-make test-compile dependency:build-classpath@test
+    return
   fi
-  run_maven "$@" test-compile dependency:build-classpath@runtime dependency:build-classpath@test || return 1
-  if $product_is_stale; then package_product || return 1; fi
-  for module in "$home"/*/src/test/java; do
-    built=${module%/src/test/java}/target
-    echo "$built/test-classes:$built/classes:$(cat "$built/test-dependencies.classpath")" >"$built/test.classpath"
-  done
+  run_maven test-compile dependency:build-classpath@runtime dependency:build-classpath@test || return 1
+  if build_is_stale; then package_product || return 1; fi
+  for module in $(all_modules); do
+    built=$home/$module/target
+    printf '%s\n' "$built/test-classes" "$built/classes" "$(tr : '\n' <"$built/test-dependencies.classpath")"
+  done | awk '!seen[$0]++' | paste -s -d : - >"$home/target/test.classpath"
   touch -r "$home/target/started" "$home/target/tests.built"
-}
-
-analyze_if_stale() {
-  # Maven does not compile a module again only because the analysis is now enabled.
-  [ -e "$home/target/analyzed" ] || rm -rf "$home"/*/target/classes "$home"/*/target/*-markers "$home/target/run.args"
-  # The analysis runs for minutes on one core, so C2 pays off.
-  (MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:+UseParallelGC ${MAVEN_OPTS:-}" && build_all_if_stale) || return 1
-  touch "$home/target/analyzed"
-  if changed_since "$home/target/errorprone.classpath" "$home/pom.xml"; then
-    run_maven --non-recursive -Perror-prone-classpath dependency:build-classpath@runtime || return 1
-    mv "$home/target/classpath" "$home/target/errorprone.classpath"
-  fi
 }
 
 # Runs Maven and prints its progress, warnings and errors. The whole output is in target/build.log.

@@ -1,4 +1,4 @@
-# Every night: the tests with many repetitions and a new seed, the clients' own test suites, benchmarks and packages.
+# Every night: each part of ./verify --long on a runner of its own, with a new seed.
 name: long
 
 on:
@@ -10,23 +10,45 @@ permissions:
   contents: read
 
 jobs:
-  long:
+  parts:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    outputs:
+      names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v5
+      - id: list
+        run: echo "names=$(node .ci/test-run.mjs --list-parts)" >>"$GITHUB_OUTPUT"
+
+  long:
+    needs: parts
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    runs-on: ubuntu-24.04
+    # The parts install Debian 12 packages and Go programs, and need root with loop devices and namespaces.
+    container:
+      image: golang:1.26-bookworm
+      options: --privileged --init --volume /dev:/dev
+    timeout-minutes: 90
+    env:
+      LANG: C.UTF-8
+    steps:
+      - uses: actions/checkout@v5
+        # The upgrade tests build earlier releases.
+        with: { fetch-depth: 0 }
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-node@v5
         with: { node-version: '22' }
-      - name: Install tools
+      - name: Prepare the container
         run: |
-          sudo apt-get update -qq
-          sudo apt-get install -y -qq --no-install-recommends rpm zstd zip binutils icu-devtools nats-server libnats-dev \
-            pgbouncer libpangoft2-1.0-0 libfreetype6 fontconfig fonts-dejavu-core
+          git config --global --add safe.directory "$PWD"
+          apt-get update -qq
+          apt-get install -y -qq --no-install-recommends maven python3-pip python3-venv unzip
       - name: Test
-        run: ./verify --long --seed "$GITHUB_RUN_ID"
+        run: ./verify --part ${{ matrix.part }} --seed "$GITHUB_RUN_ID"
       - name: Upload logs on failure
         if: failure()
         uses: actions/upload-artifact@v7
-        with: { name: logs, path: target/verify/ }
+        with: { name: 'logs-${{ matrix.part }}', path: target/verify-long/ }

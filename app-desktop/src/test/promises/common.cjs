@@ -362,7 +362,7 @@ async function perform({ numbers, test }, tries = 3) {
   await tools.close();
   open.delete(tools);
   if (error && tries > 1 && !tools.sawEvent && (TOO_SLOW.test(error) || stalledSince(start))) {
-    console.error(`${numbers} runs again because the machine was too slow: ${error}`);
+    console.error(`RETRIED: ${numbers}, after a timeout or stall: ${error}`);
     retries.push(() => perform({ numbers, test }, tries - 1));
   } else {
     for (const number of numbers) say({ number, error, ms: Date.now() - start });

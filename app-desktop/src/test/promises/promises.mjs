@@ -87,6 +87,9 @@ class Driver {
     this.heard = 0;
     this.process = spawn(file, words, { env: { ...process.env, ...environment }, stdio: ["pipe", "pipe", "pipe"] });
     this.process.stderr.on("data", (data) => (this.said = ((this.said ?? "") + data).slice(-2000)));
+    createInterface({ input: this.process.stderr }).on("line", (line) => {
+      if (line.startsWith("RETRIED: ")) console.error(line.replace(" ", ` ${by} promise `));
+    });
     this.process.stdin.on("error", () => {}); // it has ended
     this.ended = new Promise((done) => {
       this.process.on("error", (error) => done(error.message));

@@ -1012,7 +1012,7 @@ async def perform(numbers, test, tries=3):
     await tools.close()
     Cluster.open.remove(tools)
     if error and tries > 1 and not tools.saw_event and (TOO_SLOW.search(error) or Stalls.since(start)):
-        print(f"{numbers} runs again because the machine was too slow: {error}", file=sys.stderr)
+        print(f"RETRIED: {numbers}, after a timeout or stall: {error}", file=sys.stderr)
         Cluster.retries.append((numbers, test, tries - 1))
         return
     for number in numbers:

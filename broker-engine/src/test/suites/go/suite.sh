@@ -7,8 +7,8 @@ go_packages="golang-go golang-github-nats-io-go-nats-dev golang-github-nats-io-n
 
 prepare_go() {
   command -v go >/dev/null && [ -d "$gocode/$client/test" ] || {
-    echo "the tests of the Go client are skipped: they need Debian's packages; as root: apt-get install --no-install-recommends $go_packages" >&2
-    exit 0
+    echo "the tests of the Go client need Debian's packages; as root: apt-get install --no-install-recommends $go_packages" >&2
+    exit 1
   }
   [ -x "$work/tests" ] && [ -z "$(find "$here/go" -newer "$work/tests")" ] && return
   rm -rf "$work/src"

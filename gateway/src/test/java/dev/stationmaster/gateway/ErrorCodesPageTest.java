@@ -91,7 +91,7 @@ class ErrorCodesPageTest {
     private static Map<String, Set<String>> declaredStatuses() throws IOException {
         List<Path> sources = new ArrayList<>();
         sources.add(Checkout.path("metadata/src/main/java/dev/stationmaster/metadata/MetadataException.java"));
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+        try (Stream<Path> files = Files.walk(Checkout.path("gateway/src/main/java"))) {
             files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
         }
         Map<String, Set<String>> statuses = new TreeMap<>();

@@ -1,5 +1,6 @@
 package dev.stationmaster.metadata;
 
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.TestDirectories;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
@@ -22,7 +23,7 @@ public final class TestDatabase {
     public static synchronized MetadataConfig connection() {
         if (database == null) {
             try {
-                Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "database-");
+                Path directory = Files.createTempDirectory(Checkout.path("metadata/target"), "database-");
                 database = EmbeddedDatabase.of(config(directory));
                 TestDirectories.runLocked(binaries(), database::start);
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> database.stop(Duration.ofSeconds(10))));
@@ -45,7 +46,7 @@ public final class TestDatabase {
 
     /// Shared by all test JVMs, so that it is unpacked once. The first start in a JVM holds its lock.
     public static Path binaries() {
-        return Path.of("target", "postgres-bin").toAbsolutePath();
+        return Checkout.path("metadata/target/postgres-bin");
     }
 
     /// A new, empty database on the shared server.

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.LongRunOnly;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.PublishOptions;
@@ -24,7 +25,6 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three nodes with a replicated stream and a single-replica stream on each node, of which disks are lost.
@@ -82,7 +82,7 @@ class DiskReplacementTest {
     }
 
     @Test
-    @EnabledIf(value = "dev.stationmaster.testing.TestRun#isLong", disabledReason = "a third cluster")
+    @LongRunOnly
     void aNodeThatLostTheRaftStateOfOneGroupRejoinsAndKeepsItsSingleReplicaStreams() throws Exception {
         cluster.stop(2);
         Files.move(cluster.storage().node(2).raft(new GroupId("r3-1")).directory(), base.resolve("lost"));

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.ratis.RaftFiles;
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.LongRunOnly;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,11 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 @IntegrationTest
-@EnabledIf(value = "dev.stationmaster.testing.TestRun#isLong", disabledReason = "five nodes")
+@LongRunOnly
 class InterruptedReplacementTest {
     private static final GroupId GROUP = GroupId.META;
 

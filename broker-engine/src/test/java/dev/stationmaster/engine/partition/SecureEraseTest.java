@@ -2,7 +2,6 @@ package dev.stationmaster.engine.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.stationmaster.engine.group.TestCluster;
 import dev.stationmaster.engine.replication.GroupId;
@@ -10,7 +9,7 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.testing.IntegrationTest;
-import dev.stationmaster.testing.TestRun;
+import dev.stationmaster.testing.LongRunOnly;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,8 +33,8 @@ class SecureEraseTest {
 
     @Test
     @Timeout(600)
+    @LongRunOnly
     void withThreeRaftLogs() throws Exception {
-        assumeTrue(TestRun.isLong(), "waits for the retention of the Raft log");
         assertErased(3, new GroupId("r3-1"));
     }
 

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.TestRun;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -21,7 +22,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -135,7 +135,7 @@ class HistoryTest {
     }
 
     @Test
-    @EnabledIf(value = "dev.stationmaster.testing.TestRun#isLong", disabledReason = "writes 23 million values")
+    @LongRunOnly
     void moreStationsThanFitHaveAShorterPast() throws IOException {
         long end = START + 2 * DAY;
         Map<Series, Double> figures = new HashMap<>();

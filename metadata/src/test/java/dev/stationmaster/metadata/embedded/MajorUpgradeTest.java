@@ -9,6 +9,7 @@ import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.TestDatabase;
 import dev.stationmaster.metadata.User;
 import dev.stationmaster.metadata.postgres.migration.Migrations;
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestDirectories;
@@ -92,7 +93,7 @@ class MajorUpgradeTest {
     void loadsAStoredDumpOfFormatVersion1() throws IOException {
         Files.createDirectories(config.dataDirectory());
         Files.writeString(versionFile, "17\n");
-        Files.copy(Path.of("src/test/resources/postgres-dump-1.zip"), dump);
+        Files.copy(Checkout.path("metadata/src/test/resources/postgres-dump-1.zip"), dump);
 
         database.start();
 

@@ -6,13 +6,17 @@ const SLOWEST_COUNT = 20;
 const LOG_LINES_MAX = 200;
 const REASON_CHARACTERS_MAX = 600;
 
-/** Prints failures, skips, times and one closing line. Returns whether the run passed. */
+/** A job reports each repeated test with a line of output that starts with this. */
+const RETRY_PREFIX = "RETRIED: ";
+
+/** Prints failures, skips, retries, times and one closing line. Returns whether the run passed. */
 export function printSummary(run, jobs) {
   const results = jobs.flatMap((job) => readResults(run, job));
   const classes = results.filter(({ kind }) => kind === "class");
   const skipped = results.filter(({ status }) => status === "skipped");
   const failed = results.filter(({ status }) => status === "failed");
   const passed = results.filter(({ kind, status }) => kind === "test" && status === "passed");
+  const passedCommands = jobs.filter(({ name, exit }) => run.part?.commands?.[name] && exit === 0);
   const failedJobs = jobs.filter(({ exit }) => exit !== 0);
   const problems = [
     ...failed.map(describe),
@@ -23,9 +27,13 @@ export function printSummary(run, jobs) {
     ...(run.quick ? [] : run.classes)
       .filter(({ name }) => !classes.some(({ className }) => className === name))
       .map(({ name }) => `${name} has no result`),
+    ...(run.part ? skipped : [])
+      .map(describe)
+      .filter((line) => !run.part.expectedSkips?.some((expected) => expected.test(line)))
+      .map((line) => `unexpected skip: ${line}`),
   ];
 
-  for (const job of failedJobs) printSection(`End of target/verify/${job.name}.log`, logTail(job));
+  for (const job of failedJobs) printSection(`End of ${job.log}`, logTail(job));
   printSection("Stages", run.stages.map(timed));
   printSection("Jobs", jobs.map(timed));
   printSection(
@@ -36,17 +44,23 @@ export function printSummary(run, jobs) {
       .map(({ className, seconds }) => timed({ name: className.replace("dev.stationmaster.", ""), seconds })),
   );
   const longOnly = skipped.filter(({ reason }) => reason === "only in the long run");
-  printSection("Skipped", [
-    ...skipped.filter((result) => !longOnly.includes(result)).map(describe),
-    ...(longOnly.length ? [`${longOnly.length} tests and classes run only with --long`] : []),
-  ]);
+  printSection("Only with --long", longOnly.map(testName).sort());
+  printSection("Skipped", skipped.filter((result) => !longOnly.includes(result)).map(describe));
+  printSection("Retried", jobs.flatMap(readRetries));
   printSection("Failed", problems);
   const failedClasses = [...new Set(failed.map(({ className }) => simpleName(className)))];
-  const replay = ["./verify", ...(run.long ? ["--long"] : []), "--seed", run.seed, ...failedClasses];
+  const selection = run.part && !failedClasses.length ? ["--part", run.part.name] : failedClasses;
+  const replay = ["./verify", ...(run.long ? ["--long"] : []), "--seed", run.seed, ...selection];
   console.log(`\nTo replay: ${replay.join(" ")}`);
   console.log(`Whole run: ${(run.stages.reduce((sum, { seconds }) => sum + seconds, 0) / 60).toFixed(1)} minutes`);
-  console.log(`${passed.length} passed, ${problems.length} failed, ${skipped.length} skipped`);
+  console.log(`${passed.length + passedCommands.length} passed, ${problems.length} failed, ${skipped.length} skipped`);
   return problems.length === 0;
+}
+
+/** @param {{ log: string }} job @returns {string[]} */
+function readRetries({ log }) {
+  const lines = readFileSync(log, "utf8").split("\n");
+  return lines.filter((line) => line.startsWith(RETRY_PREFIX)).map((line) => line.slice(RETRY_PREFIX.length, REASON_CHARACTERS_MAX));
 }
 
 function readResults(run, job) {
@@ -69,10 +83,11 @@ function printSection(title, lines) {
 }
 
 const simpleName = (className) => className.split(".").pop();
+const testName = ({ kind, className, name }) => `${simpleName(className)}${kind === "class" ? "" : `.${name}`}`;
 const timed = ({ name, seconds }) => `${seconds.toFixed(0).padStart(5)} s  ${name}`;
 
-function describe({ kind, className, name, reason }) {
+function describe(result) {
   // The first line of a failed assertion is often only its description.
-  const text = reason.trim().replace("Assumption failed: ", "").replace(/\s+/g, " ").slice(0, REASON_CHARACTERS_MAX);
-  return `${simpleName(className)}${kind === "class" ? "" : `.${name}`}: ${text || "no reason given"}`;
+  const text = result.reason.trim().replace("Assumption failed: ", "").replace(/\s+/g, " ").slice(0, REASON_CHARACTERS_MAX);
+  return `${testName(result)}: ${text || "no reason given"}`;
 }

@@ -1,0 +1,68 @@
+// The command line of ./verify.
+import { parseArgs } from "node:util";
+import { hasName } from "./checkout.mjs";
+import { PARTS } from "./parts.mjs";
+
+export const USAGE = `usage: ./verify [--quick | --long] [--changed] [--seed N] [CLASS...]
+  (no option)   static checks and one run of every test except the slow variants
+  --quick       unit and architecture tests only, without static checks
+  --changed     only what the changes since the upstream branch can affect
+  --since REF   the same, since the commit REF
+  --long        all parts of the long run, or the slow variants and repetitions of CLASS
+  --part NAME   one part of the long run; can be repeated
+  --list-parts  prints the names of the parts as JSON
+  --seed N      the seed for generated input; by default it is derived from the commit
+  CLASS         only these test classes, for example SegmentLogTest, without static checks`;
+
+export class UsageError extends Error {}
+
+/** @typedef {ReturnType<typeof parseOptions>} Options */
+
+/** @param {string[]} args */
+export function parseOptions(args) {
+  const { values, positionals: classes } = parse(args);
+  const { seed, since, quick = false, part: partNames = [] } = values;
+  const changed = values.changed || since !== undefined;
+  const long = values.long || partNames.length > 0;
+  if (seed !== undefined && !/^\d{1,18}$/.test(seed)) throw new UsageError(`--seed needs a number of 1 to 18 digits, not '${seed}'`);
+  if (long && (quick || changed)) throw new UsageError("--long and --part cannot be combined with --quick or --changed");
+  if (classes.length && (quick || changed || partNames.length)) throw new UsageError("--quick, --changed and --part take no test classes");
+  const parts = long && !classes.length && !partNames.length ? PARTS : partNames.map(findPart);
+  return { help: values.help, listParts: values["list-parts"], quick, long, changed, since, seed, parts, classes };
+}
+
+/** @param {string[]} args */
+function parse(args) {
+  try {
+    return parseArgs({
+      args,
+      allowPositionals: true,
+      options: {
+        help: { type: "boolean", short: "h" },
+        quick: { type: "boolean" },
+        changed: { type: "boolean" },
+        since: { type: "string" },
+        long: { type: "boolean" },
+        part: { type: "string", multiple: true },
+        "list-parts": { type: "boolean" },
+        seed: { type: "string" },
+      },
+    });
+  } catch (error) {
+    throw new UsageError(error.message.split(". ")[0]);
+  }
+}
+
+/** @param {string} wanted */
+function findPart(wanted) {
+  const part = PARTS.find(({ name }) => name === wanted);
+  if (!part) throw new UsageError(`Unknown part '${wanted}'. Expected one of: ${PARTS.map(({ name }) => name).join(", ")}`);
+  return part;
+}
+
+/** @param {import("./checkout.mjs").TestClass[]} all @param {string[]} names */
+export function selectNamed(all, names) {
+  const unknown = names.find((name) => !all.some((test) => hasName(test, name)));
+  if (unknown !== undefined) throw new UsageError(`No test class is named '${unknown}'`);
+  return all.filter((test) => names.some((name) => hasName(test, name)));
+}

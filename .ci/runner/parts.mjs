@@ -1,0 +1,101 @@
+// The parts of ./verify --long; docs/testing.md describes them.
+import { hasName } from "./checkout.mjs";
+
+/**
+ * @typedef {object} Part
+ * @property {string} name
+ * @property {string[]} [classes] test classes by name
+ * @property {RegExp} [modules] matches the modules whose remaining test classes it runs
+ * @property {Record<string, string>} [commands] shell commands by job name, which run one after the other
+ * @property {string[]} [tools] arguments of .ci/install-tools
+ * @property {boolean} [needsRoot]
+ * @property {(seed: bigint) => Record<string, bigint>} [properties] system properties of the tests
+ * @property {RegExp[]} [expectedSkips] match lines of the summary; any other skip fails the part
+ */
+
+const FAULT_RUNS_PER_PART = 50n;
+const SUITES = "broker-engine/src/test/suites/run";
+
+/** @param {bigint} index @returns {Part} */
+const faultRuns = (index) => ({
+  name: `faults-${index + 1n}`,
+  classes: ["FaultRunsTest"],
+  tools: ["cc"],
+  needsRoot: true,
+  properties: (seed) => ({ "stationmaster.fault.runs": FAULT_RUNS_PER_PART, "stationmaster.fault.seed": seed + index * FAULT_RUNS_PER_PART }),
+});
+
+/** @param {string} workloads */
+const compare = (workloads) => `./bench broker compare --long --work ${workloads}`;
+
+/** @type {Part[]} */
+export const PARTS = [
+  {
+    name: "engine",
+    modules: /^(broker-engine|gateway|metadata|\.ci)/,
+    tools: ["disks", "pgbouncer", "postgresql-15"],
+    needsRoot: true,
+  },
+  { name: "desktop", modules: /^app-desktop(?!\/system-tests)/, tools: ["keyring"] },
+  {
+    name: "system",
+    modules: /^app-desktop\/system-tests/,
+    tools: ["c-client", "go-client", "chromium", "disks", "nats", "nats-top", "nats-exporter"],
+    needsRoot: true,
+    // The Connect screen marks this snippet as untested.
+    expectedSkips: [/^InstallLinesTest\..*: \.NET is not available/],
+  },
+  {
+    name: "operations",
+    classes: ["BackupRestoreTest", "DeploymentTest", "DoctorTest", "DrillTest", "PrometheusTest", "RemoteClusterTest"],
+    tools: ["chromium", "faketime", "iproute", "prometheus"],
+    needsRoot: true,
+  },
+  { name: "scaling", classes: ["ScalingUnderLoadTest", "FiveNodeTest", "CrashRoundsTest", "ConsumerRoundsTest"] },
+  { name: "upgrades", classes: ["UpgradeTest", "StoredDataTest", "StoredBackupTest"], tools: ["release-1bffbb1f", "release-e08d671d"] },
+  { name: "simulation", classes: ["SimulationTest", "RatisFaultsTest"] },
+  {
+    name: "power-cuts",
+    classes: ["ClusterPowerCutTest", "PowerCutTest", "ProtocolFaultsTest"],
+    tools: ["cc", "disks", "nats-server"],
+    needsRoot: true,
+  },
+  faultRuns(0n),
+  faultRuns(1n),
+  { name: "java-client", commands: { jnats: `${SUITES} jnats || ${SUITES} jnats --again` }, tools: ["nats-server"] },
+  {
+    name: "go-client",
+    commands: { go: `${SUITES} go || ${SUITES} go --again`, wire: `${SUITES} wire` },
+    tools: ["nats-server", "go-client"],
+  },
+  {
+    name: "packages",
+    commands: {
+      systems: "installers/check-systems",
+      build: "installers/build",
+      image: 'jpackage/check "$PWD/target/image/stationmaster/bin/stationmaster" --flow',
+      tar: "installers/try tar",
+      bookworm: "installers/linux/try-debian bookworm",
+      trixie: "installers/linux/try-debian trixie",
+    },
+    tools: ["packaging"],
+    needsRoot: true,
+  },
+  {
+    name: "bench-throughput",
+    commands: { compare: compare("publish-128,publish-1k,publish-16k,publish-one,pull-ack,publish-consume,latency,fan-out-10,core") },
+    tools: ["nats-server"],
+  },
+  { name: "bench-cluster", commands: { compare: compare("publish-one-r3,publish-128-r3,publish-1k-r3,schedules") }, tools: ["nats-server"] },
+  {
+    name: "bench-resources",
+    commands: { compare: compare("streams-1000,start,idle,recover"), idle: "./bench broker idle" },
+    tools: ["nats-server"],
+  },
+];
+
+/** The parts that name a class, or else that of its module. @param {import("./checkout.mjs").TestClass} test */
+export function partsOf(test) {
+  const naming = PARTS.filter(({ classes }) => classes?.some((name) => hasName(test, name)));
+  return naming.length ? naming : PARTS.filter(({ modules }) => modules?.test(test.module));
+}

@@ -1,0 +1,39 @@
+// The first stage of a test run. On Windows, verify.cmd has done it with Maven.
+import { spawn } from "node:child_process";
+import { HOME } from "./checkout.mjs";
+import { shellArguments, usesLauncher } from "./jobs.mjs";
+
+/**
+ * @param {import("./parts.mjs").Part | undefined} part its tools are required
+ * @param {string[]} optional
+ * @returns {Promise<boolean>} whether everything that is required is installed
+ */
+export async function installTools(part, optional) {
+  if (process.platform === "win32") return true;
+  if (part?.needsRoot && (process.platform !== "linux" || process.getuid() !== 0)) {
+    console.error(`The part ${part.name} needs root on Linux, for mounts, loop devices or namespaces`);
+    return false;
+  }
+  if (!(await succeeds(".ci/install-tools", ["rendering", ...(part?.tools ?? [])]))) return false;
+  if (!part) await succeeds(".ci/install-tools", optional);
+  return succeeds(process.execPath, ["app-desktop/src/test/npm/install-clients.mjs"]);
+}
+
+/**
+ * Named classes need only their modules and what those depend on.
+ * @param {import("../test-run.mjs").Run} run
+ */
+export async function compile(run) {
+  if (process.platform === "win32") return true;
+  const modules = run.named && !run.classes.some(usesLauncher) ? new Set(run.classes.map(({ module }) => module)) : [];
+  return succeeds("sh", shellArguments(`build_tests_if_stale ${[...modules].join(",")}`));
+}
+
+/** @param {string} command @param {string[]} args @returns {Promise<boolean>} */
+function succeeds(command, args) {
+  return new Promise((resolve, reject) => {
+    spawn(command, args, { cwd: HOME, stdio: ["ignore", "inherit", "inherit"] })
+      .on("error", reject)
+      .on("exit", (code) => resolve(code === 0));
+  });
+}
