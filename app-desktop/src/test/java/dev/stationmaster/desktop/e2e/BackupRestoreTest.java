@@ -34,16 +34,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /// A backup that is taken under load is restored on another number of nodes.
 @NeedsPosix
 @StartsProcesses
-@LongRunOnly
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
 class BackupRestoreTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -59,10 +58,18 @@ class BackupRestoreTest {
     /// What the backup must contain.
     private record Before(long produced, long ackFloor, ZonedDateTime firstStored, JsonNode definitions) {}
 
-    @ParameterizedTest
-    @CsvSource({"1, 3", "3, 1"})
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void everythingAcknowledgedIsRestoredAndGroupsContinue(int nodesBefore, int nodesAfter) throws Exception {
+    @Test
+    void aBackupOfThreeNodesIsRestoredOnOne() throws Exception {
+        backUpAndRestore(3, 1);
+    }
+
+    @Test
+    @LongRunOnly
+    void aBackupOfOneNodeIsRestoredOnThree() throws Exception {
+        backUpAndRestore(1, 3);
+    }
+
+    private void backUpAndRestore(int nodesBefore, int nodesAfter) throws Exception {
         Path file = folder.resolve("cluster.smbackup");
         Path data = Product.newData("backup-source");
         Before before;

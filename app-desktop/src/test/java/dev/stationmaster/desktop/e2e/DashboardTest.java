@@ -25,7 +25,6 @@ import tools.jackson.databind.JsonNode;
 /// The dashboard on port 9000 in a real browser; skipped with its reason where there is no Chromium. It has a
 /// cluster of its own, because the pages summarize all stations and dead letters.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@LongRunOnly
 @NeedsPosix
 @StartsProcesses
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -66,6 +65,7 @@ class DashboardTest {
 
     @Test
     @Order(2)
+    @LongRunOnly
     void soDoesAPhone() {
         passesFlow("-phone", 2);
     }
@@ -90,12 +90,14 @@ class DashboardTest {
 
     @Test
     @Order(3)
+    @LongRunOnly
     void everyPageIsForEverybody() {
         passes("dashboard-look.mjs", cluster.ready().get("api").asString());
     }
 
     @Test
     @Order(5)
+    @LongRunOnly
     void messagesAndGroupsHavePagesAndUnknownFiguresAreMarked() {
         passes("dashboard-details.mjs", cluster.ready().get("api").asString());
     }

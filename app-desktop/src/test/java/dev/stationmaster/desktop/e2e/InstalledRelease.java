@@ -8,19 +8,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The JARs of a built checkout in one directory, as a package installs them.
+/// The JARs of a built checkout, installed at a fixed path.
 final class InstalledRelease {
+    enum Layout {
+        /// All JARs are in one directory.
+        PACKAGE,
+        /// The libraries stay in Maven's local repository.
+        CHECKOUT
+    }
+
     private final Path directory;
+    private final Layout layout;
     private final List<Path> classPath = new ArrayList<>();
 
-    InstalledRelease(Path directory) {
+    InstalledRelease(Path directory, Layout layout) {
+        this.layout = layout;
         this.directory = directory;
     }
 
     /// Replaces the installed files, as a package manager does under running processes.
     void install(Path checkout) throws IOException {
         for (Path jar : classPath) {
-            Files.delete(jar);
+            if (jar.startsWith(directory)) {
+                Files.delete(jar);
+            }
         }
         classPath.clear();
         Files.createDirectories(directory);
@@ -30,7 +41,9 @@ final class InstalledRelease {
             Path name = Path.of(entry).getFileName();
             // The list has absolute paths, and the checkout may have been copied since its build.
             Path own = checkout.resolve("target/run").resolve(name);
-            classPath.add(Files.copy(Files.exists(own) ? own : Path.of(entry), directory.resolve(name)));
+            Path jar = Files.exists(own) ? own : Path.of(entry);
+            boolean isCopied = layout == Layout.PACKAGE || jar.equals(own);
+            classPath.add(isCopied ? Files.copy(jar, directory.resolve(name)) : jar);
         }
     }
 

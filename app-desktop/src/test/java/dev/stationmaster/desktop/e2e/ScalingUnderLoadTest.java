@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,7 +31,6 @@ import tools.jackson.databind.JsonNode;
 /// `stationmaster.scale.kill` selects one variant: `none`, `node` or `supervisor`.
 @NeedsPosix
 @StartsProcesses
-@LongRunOnly
 class ScalingUnderLoadTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
@@ -55,20 +55,21 @@ class ScalingUnderLoadTest {
         }
     }
 
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void oneNodeGrowsToThreeAndShrinksBack() throws IOException {
+        startOneNodeUnderLoad();
+        scale(1, 3, "none", "--raise-replicas");
+        assertThat(replicas()).isEqualTo(3);
+        shrinkToOneAndVerify("none");
+    }
+
+    @LongRunOnly
     @ParameterizedTest(name = "kill {0}")
     @MethodSource("variants")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void nothingIsLostDuplicatedOrReordered(String kill) throws IOException {
-        cluster = RunningCluster.start(data, "--nodes", "1");
-        clients = new ProcessBuilder(
-                        "node",
-                        Product.root()
-                                .resolve("app-desktop/src/test/npm/scale-load.mjs")
-                                .toString(),
-                        String.valueOf(cluster.clientPort(1)))
-                .redirectError(data.resolveSibling("clients.log").toFile())
-                .start();
-        ask("pause");
+        startOneNodeUnderLoad();
 
         scale(1, 3, kill, "--raise-replicas");
         assertThat(replicas()).isEqualTo(3);
@@ -84,6 +85,23 @@ class ScalingUnderLoadTest {
         assertThat(refused.out()).contains("SM-SHRINK-REQUIRED", "orders (5 to 3)");
         scale(5, 3, kill, "--shrink");
         assertThat(replicas()).isEqualTo(3);
+        shrinkToOneAndVerify(kill);
+    }
+
+    private void startOneNodeUnderLoad() throws IOException {
+        cluster = RunningCluster.start(data, "--nodes", "1");
+        clients = new ProcessBuilder(
+                        "node",
+                        Product.root()
+                                .resolve("app-desktop/src/test/npm/scale-load.mjs")
+                                .toString(),
+                        String.valueOf(cluster.clientPort(1)))
+                .redirectError(data.resolveSibling("clients.log").toFile())
+                .start();
+        ask("pause");
+    }
+
+    private void shrinkToOneAndVerify(String kill) throws IOException {
         scale(3, 1, kill, "--shrink");
         assertThat(replicas()).isOne();
 

@@ -81,7 +81,6 @@ class ThreeNodeTest {
 
     @Test
     @Order(4)
-    @LongRunOnly
     void aRestartNodeByNodeLosesNothing() throws InterruptedException {
         NpmClient.run("station", Map.of("port", cluster.clientPort(1), "station", "restarts", "replicas", 3));
         List<Integer> ports =
@@ -89,11 +88,14 @@ class ThreeNodeTest {
         List<JsonNode> pids = cluster.status().get("nodes").findValues("pid");
         try (AckedPublisher publisher = new AckedPublisher(ports, "restarts", 0, true)) {
             publisher.awaitAcks(500, "before the restart");
-            publisher.stop();
+            publisher.pace(Duration.ofMillis(50));
             Product.Result restart = Product.run(
                     Duration.ofMinutes(6),
                     Product.command("restart", "--data", cluster.data().toString()));
             assertThat(restart.exit()).as(restart.err()).isZero();
+            publisher.pace(Duration.ZERO);
+            publisher.awaitAcks(500, "after the restart");
+            publisher.stop();
             assertThat(cluster.status().get("nodes").findValues("pid")).doesNotContainAnyElementsOf(pids);
             Stored.holdsAll(publisher.acked(), RawClient.readAll(cluster.clientPort(1), "restarts$1"));
         }

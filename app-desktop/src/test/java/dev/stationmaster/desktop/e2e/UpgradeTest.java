@@ -6,22 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.testing.Checkout;
+import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/// Upgrades a three-node cluster of release `1bffbb1f` to this build; see `docs/testing.md`.
+/// Upgrades a three-node cluster of an earlier release to this build; see `docs/testing.md`.
+@LongRunOnly
 @NeedsPosix
 @StartsProcesses
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
@@ -33,14 +36,12 @@ class UpgradeTest {
     private CheckedWorkload workload;
     private boolean passed;
 
-    @BeforeEach
-    void startReleasedCluster() throws IOException {
-        Optional<Path> released =
-                Product.setting("stationmaster.released.checkout").map(Path::of);
-        assumeTrue(released.isPresent(), "STATIONMASTER_RELEASED_CHECKOUT does not name a built checkout of 1bffbb1f");
+    private void startReleasedCluster(String release, InstalledRelease.Layout layout) throws IOException {
+        Path released = Checkout.path("target/tools/releases").resolve(release);
+        assumeTrue(Files.exists(released.resolve("target/run.args")), "run .ci/install-tools release-" + release);
         data = Product.newData("upgrade");
-        installed = new InstalledRelease(data.resolveSibling("lib"));
-        installed.install(released.orElseThrow());
+        installed = new InstalledRelease(data.resolveSibling("lib"), layout);
+        installed.install(released);
         up();
         stream = new ReplicatedStream(cluster, "upgraded");
         workload = new CheckedWorkload(stream);
@@ -63,8 +64,10 @@ class UpgradeTest {
         }
     }
 
-    @Test
-    void aClusterUpgradesNodeByNodeUnderLoad() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"1bffbb1f, CHECKOUT", "e08d671d, CHECKOUT", "e08d671d, PACKAGE"})
+    void aClusterUpgradesNodeByNodeUnderLoad(String release, InstalledRelease.Layout layout) throws IOException {
+        startReleasedCluster(release, layout);
         workload.startConsumer(2);
         workload.startPublishers();
         workload.awaitAcknowledged(300);
@@ -83,6 +86,7 @@ class UpgradeTest {
 
     @Test
     void aStuckReplicaHealsInARollingRestart() throws IOException, InterruptedException {
+        startReleasedCluster("1bffbb1f", InstalledRelease.Layout.PACKAGE);
         makeAReplicaStuck();
 
         installed.install(Product.root());
@@ -94,6 +98,7 @@ class UpgradeTest {
     /// The released supervisor refuses a rolling restart while a replica is more than 64 entries behind.
     @Test
     void aStuckReplicaThatIsFarBehindHealsAfterDownAndUp() throws IOException, InterruptedException {
+        startReleasedCluster("1bffbb1f", InstalledRelease.Layout.PACKAGE);
         int stuck = makeAReplicaStuck();
         int other = stuck % 3 + 1;
         long farAhead = stream.group(other).get("commitIndex").asLong() + 100;
