@@ -4,7 +4,6 @@ import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.StationClient;
-import dev.stationmaster.desktop.task.BackgroundTask.Progress;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.Guarantee;
@@ -105,7 +104,7 @@ public final class OrderCheck implements AutoCloseable {
         this.shape = shape;
     }
 
-    public Report run(Progress progress) throws InterruptedException {
+    public Report run(ProgressListener progress) throws InterruptedException {
         int nodes = link.cluster().nodes().size();
         if (shape.killsLeader && nodes < 3) {
             throw ClusterException.wrongUsage(
@@ -149,7 +148,7 @@ public final class OrderCheck implements AutoCloseable {
     }
 
     /// Reads the leaders' record until all has come, or nothing comes any more.
-    private Report watch(Progress progress) throws InterruptedException {
+    private Report watch(ProgressListener progress) throws InterruptedException {
         Integer killed = null;
         long begun = System.nanoTime();
         while (tally.seen() < shape.messages && failure.get() == null) {

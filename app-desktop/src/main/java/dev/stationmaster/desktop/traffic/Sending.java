@@ -2,7 +2,6 @@ package dev.stationmaster.desktop.traffic;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.LinkException;
-import dev.stationmaster.desktop.task.BackgroundTask.Progress;
 import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +34,7 @@ public record Sending(MessageDraft draft, boolean isTemplate, int times, int per
     }
 
     /// Sends them one after the other and returns where the last one is stored. Stops at the first duplicate.
-    public ProduceRequest.Produced to(ConsoleLink cluster, String station, Clock clock, Progress progress)
+    public ProduceRequest.Produced to(ConsoleLink cluster, String station, Clock clock, ProgressListener progress)
             throws InterruptedException {
         long begun = System.nanoTime();
         for (int number = 1; ; number++) {

@@ -1,7 +1,7 @@
 package dev.stationmaster.engine.jsapi;
 
 import dev.stationmaster.engine.message.HeaderBlock;
-import dev.stationmaster.engine.protocol.ServerInfo;
+import dev.stationmaster.engine.message.NatsCompatibility;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the header in which a client states the JetStream API level that its request needs (ADR-44).
@@ -17,7 +17,7 @@ public final class ApiLevel {
             return false;
         }
         try {
-            return Integer.parseInt(required) > ServerInfo.API_LEVEL;
+            return Integer.parseInt(required) > NatsCompatibility.API_LEVEL;
         } catch (NumberFormatException e) {
             return true;
         }

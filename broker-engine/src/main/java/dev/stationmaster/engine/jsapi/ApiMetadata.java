@@ -1,6 +1,6 @@
 package dev.stationmaster.engine.jsapi;
 
-import dev.stationmaster.engine.protocol.ServerInfo;
+import dev.stationmaster.engine.message.NatsCompatibility;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,9 +38,9 @@ public final class ApiMetadata {
 
     private static ObjectNode add(ObjectNode config, int requiredLevel) {
         config.withObjectProperty("metadata")
-                .put(LEVEL, Integer.toString(ServerInfo.API_LEVEL))
+                .put(LEVEL, Integer.toString(NatsCompatibility.API_LEVEL))
                 .put(REQUIRED_LEVEL, Integer.toString(requiredLevel))
-                .put(VERSION, ServerInfo.NATS_VERSION);
+                .put(VERSION, NatsCompatibility.NATS_VERSION);
         return config;
     }
 }

@@ -2,9 +2,9 @@ package dev.stationmaster.engine.jsapi;
 
 import dev.stationmaster.engine.auth.AccountLimits;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.NatsCompatibility;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.StreamRef;
-import dev.stationmaster.engine.protocol.ServerInfo;
 import dev.stationmaster.engine.replication.GroupId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -94,7 +94,7 @@ final class GatherCalls {
                 .put("max_bytes_required", limits.bytesRequired());
         ConsumerConfigJson.text(answer, "domain", domain);
         answer.putObject("api")
-                .put("level", ServerInfo.API_LEVEL)
+                .put("level", NatsCompatibility.API_LEVEL)
                 .put("total", calls)
                 .put("errors", errors + sums.getOrDefault("errors", 0L));
         return answer;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.protocol;
 
+import dev.stationmaster.engine.message.NatsCompatibility;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,11 +32,9 @@ public record ServerInfo(
         List<String> webSocketUrls,
         boolean lameDuck) {
 
-    /// The nats-server release whose API is served. From 2.15 on, clients would expect the calls of level 5.
-    public static final String NATS_VERSION = "2.14.0";
+    public static final String NATS_VERSION = NatsCompatibility.NATS_VERSION;
 
-    /// The JetStream API level of that release (ADR-44).
-    public static final int API_LEVEL = 4;
+    public static final int API_LEVEL = NatsCompatibility.API_LEVEL;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 

@@ -153,7 +153,7 @@ final class CheckDialog {
         desk.runner()
                 .run(BackgroundTask.shown(t("check.task"), progress -> {
                             try (OrderCheck check = new OrderCheck(link, shape)) {
-                                return check.run(progress);
+                                return check.run(progress::report);
                             }
                         })
                         .onSuccess(report -> new CheckReportDialog(desk, command, report).showOrOffer())

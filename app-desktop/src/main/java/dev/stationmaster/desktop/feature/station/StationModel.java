@@ -54,7 +54,7 @@ public final class StationModel extends LiveModel<StationView> {
 
     private BackgroundTask.Work<ProduceRequest.Produced> work(Sending messages) {
         ConsoleLink cluster = link.get();
-        return progress -> messages.to(cluster, name, clock(), progress);
+        return progress -> messages.to(cluster, name, clock(), progress::report);
     }
 
     private void run(
