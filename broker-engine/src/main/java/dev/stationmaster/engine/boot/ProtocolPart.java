@@ -1,16 +1,16 @@
 package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.NodeConfig;
-import dev.stationmaster.engine.amqp.AmqpServer;
+import dev.stationmaster.engine.amqp.AmqpProvider;
 import dev.stationmaster.engine.contract.StationsReply;
-import dev.stationmaster.engine.grpc.GrpcServer;
+import dev.stationmaster.engine.grpc.GrpcProvider;
 import dev.stationmaster.engine.meta.LeaderDuty;
-import dev.stationmaster.engine.mqtt.MqttServer;
+import dev.stationmaster.engine.mqtt.MqttProvider;
 import dev.stationmaster.engine.net.EventLoops;
-import dev.stationmaster.engine.net.ProtocolPort;
 import dev.stationmaster.engine.net.ReassemblyBudget;
-import dev.stationmaster.engine.protocolserver.ChannelServer;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
+import dev.stationmaster.engine.protocolserver.ProtocolHost;
+import dev.stationmaster.engine.protocolserver.ProtocolProvider;
 import dev.stationmaster.engine.session.ProtocolMeters;
 import dev.stationmaster.engine.session.SessionServices;
 import dev.stationmaster.engine.stationclient.StationBackend;
@@ -18,7 +18,6 @@ import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.time.Ticker;
 import io.netty.channel.Channel;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,32 +25,31 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A node's MQTT, AMQP and gRPC servers. The first two load their classes at the first connection. Thread-safe.
-final class ProtocolPart implements AutoCloseable {
-    private static final String MQTT = "mqtt";
-    private static final String AMQP = "amqp";
-    private static final String GRPC = "grpc";
+/// A node's protocol providers and the services that they share. Thread-safe.
+final class ProtocolPart implements ProtocolHost, AutoCloseable {
     private static final long REASSEMBLY_BYTES = 64L << 20;
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
 
     private final NodeConfig config;
     private final NodeParts parts;
     private final ReassemblyBudget reassembly;
+    private final MqttProvider mqtt;
+    private final List<ProtocolProvider> providers;
 
     // Guarded by `this`.
-    private final Map<String, ProtocolPort> ports = new LinkedHashMap<>();
-    private final Map<String, ChannelServer> servers = new HashMap<>();
     private @Nullable StationBackend backend;
     private @Nullable SessionServices sessions;
-    private @Nullable EventLoops loops;
     private @Nullable StationServices stations;
-    private @Nullable GrpcServer grpc;
     private boolean isServing;
 
     ProtocolPart(NodeConfig config, NodeParts parts) {
         this.config = config;
         this.parts = parts;
         this.reassembly = new ReassemblyBudget(Math.max(REASSEMBLY_BYTES, 2L * config.maxPayload()), Ticker.system());
+        NodeConfig.Protocols protocols = config.protocols();
+        this.mqtt = new MqttProvider(this, protocols.mqtt(), protocols.mqttAnonymous());
+        this.providers =
+                List.of(mqtt, new AmqpProvider(this, protocols.amqp()), new GrpcProvider(this, protocols.grpc()));
     }
 
     /// Not called on a bare broker, which has no stations.
@@ -59,76 +57,51 @@ final class ProtocolPart implements AutoCloseable {
         backend = stationBackend;
     }
 
-    /// Claims the ports of MQTT and AMQP; connections wait until [#serve].
+    /// Prepares the listeners; connections wait until [#serve].
     synchronized void bind(SessionServices sessionServices, EventLoops eventLoops) {
         sessions = sessionServices;
-        loops = eventLoops;
-        bind(MQTT, "MQTT", config.protocols().mqtt(), eventLoops);
-        bind(AMQP, "AMQP", config.protocols().amqp(), eventLoops);
-    }
-
-    private void bind(String protocol, String title, int number, EventLoops eventLoops) {
-        if (number >= 0 && backend != null) {
-            ProtocolPort port = new ProtocolPort(
-                    title,
-                    eventLoops,
-                    parts.terms().tls(),
-                    channel -> server(protocol).accept(channel));
-            port.bind(config.clientHost(), number);
-            ports.put(protocol, port);
+        if (backend != null) {
+            providers.forEach(provider ->
+                    provider.bind(config.clientHost(), eventLoops, parts.terms().tls()));
         }
     }
 
     /// Takes the connections on the WebSocket port's path `/mqtt`; empty if MQTT is not served.
     Optional<Consumer<Channel>> mqttOverWebSocket() {
-        return config.protocols().mqtt() < 0 || config.isBare()
-                ? Optional.empty()
-                : Optional.of(channel -> server(MQTT).accept(channel));
+        return config.protocols().mqtt() < 0 || config.isBare() ? Optional.empty() : Optional.of(mqtt::accept);
     }
 
     void serve() {
-        GrpcServer server = null;
         synchronized (this) {
             isServing = true;
-            ports.values().forEach(ProtocolPort::start);
-            if (config.protocols().grpc() >= 0 && backend != null && loops != null && grpc == null) {
-                server = new GrpcServer(context(GRPC), loops, parts.terms().tls());
-                grpc = server;
-            }
         }
-        // Binding waits for the event loops, which take the lock for each MQTT or AMQP connection.
-        if (server != null) {
-            server.start(config.clientHost(), config.protocols().grpc());
-        }
+        providers.forEach(ProtocolProvider::start);
     }
 
     /// The meta leader cleans up for a protocol that the cluster has used, even if this node does not serve it.
     LeaderDuty duty() {
-        return new LeaderDuty("protocol sweep", SWEEP_INTERVAL, SWEEP_INTERVAL, () -> () -> {
-            usedServer(MQTT).ifPresent(ChannelServer::sweep);
-            usedServer(AMQP).ifPresent(ChannelServer::sweep);
-        });
+        return new LeaderDuty(
+                "protocol sweep",
+                SWEEP_INTERVAL,
+                SWEEP_INTERVAL,
+                () -> () -> providers.forEach(ProtocolProvider::sweep));
     }
 
-    private synchronized Optional<ChannelServer> usedServer(String protocol) {
+    @Override
+    public synchronized boolean isServing() {
+        return isServing && backend != null;
+    }
+
+    @Override
+    public synchronized boolean hasTables(String protocol) {
         String prefix = StationsReply.INTERNAL_STREAM + protocol;
-        boolean isUsed = isServing
-                && backend != null
-                && (servers.containsKey(protocol)
-                        || backend.directory().streams().stream()
-                                .anyMatch(stream -> stream.name().startsWith(prefix)));
-        return isUsed ? Optional.of(server(protocol)) : Optional.empty();
+        return backend != null
+                && backend.directory().streams().stream()
+                        .anyMatch(stream -> stream.name().startsWith(prefix));
     }
 
-    private synchronized ChannelServer server(String protocol) {
-        return servers.computeIfAbsent(
-                protocol,
-                _ -> protocol.equals(MQTT)
-                        ? new MqttServer(context(MQTT), config.protocols().mqttAnonymous())
-                        : new AmqpServer(context(AMQP)));
-    }
-
-    private ProtocolContext context(String protocol) {
+    @Override
+    public synchronized ProtocolContext newContext(String protocol) {
         if (sessions == null) {
             throw new IllegalStateException("The client ports are not bound yet");
         }
@@ -141,7 +114,9 @@ final class ProtocolPart implements AutoCloseable {
         }
         if (stations == null) {
             stations = new StationServices(backend);
-            stations.routeTopics(AMQP, AmqpServer.TABLE, () -> ((AmqpServer) server(AMQP)).topicRouter());
+            for (ProtocolProvider provider : providers) {
+                provider.routeTopics(stations);
+            }
             stations.start();
         }
         return stations;
@@ -154,26 +129,13 @@ final class ProtocolPart implements AutoCloseable {
     /// The bound ports by protocol.
     synchronized Map<String, Integer> ports() {
         Map<String, Integer> bound = new LinkedHashMap<>();
-        ports.forEach((protocol, port) -> bound.put(protocol, port.port()));
-        if (grpc != null) {
-            bound.put(GRPC, grpc.port());
-        }
+        providers.forEach(provider -> provider.port().ifPresent(port -> bound.put(provider.name(), port)));
         return bound;
     }
 
     /// Open connections stay; the registry ends them.
     void stopAccepting() {
-        Iterable<ProtocolPort> open;
-        GrpcServer grpcServer;
-        // Closing waits for the event loops, which may be waiting for this lock.
-        synchronized (this) {
-            open = List.copyOf(ports.values());
-            grpcServer = grpc;
-        }
-        open.forEach(ProtocolPort::close);
-        if (grpcServer != null) {
-            grpcServer.close();
-        }
+        providers.forEach(ProtocolProvider::close);
     }
 
     @Override
