@@ -3,34 +3,20 @@ package dev.stationmaster.desktop.cluster;
 import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.boot.ClusterStorage;
 import dev.stationmaster.engine.contract.StopTimeouts;
-import dev.stationmaster.gateway.Json;
-import dev.stationmaster.gateway.contract.ScaleChange;
-import dev.stationmaster.gateway.contract.ScalePlan;
-import dev.stationmaster.gateway.contract.ScaleProgress;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.OlderDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,9 +32,6 @@ import tools.jackson.databind.JsonNode;
 /// threads.
 public final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
-    /// How long a start goes on while none of its processes gets ready: a busy machine needs minutes for five nodes.
-    private static final Duration START_PATIENCE = Duration.ofMinutes(2);
-    private static final Duration LOGIN_PATIENCE = Duration.ofMinutes(1);
     private static final Duration LOG_CHECK_PERIOD = Duration.ofMinutes(1);
     private static final Duration TLS_CHECK_PERIOD = Duration.ofSeconds(2);
     private static final Duration REJOIN_CHECK_PERIOD = Duration.ofSeconds(2);
@@ -57,39 +40,19 @@ public final class Supervisor {
     private final ClusterOptions options;
     private final Programs programs;
     private final Installation installation;
-    private final AtomicBoolean restarting = new AtomicBoolean();
-    private final DrillRequests drills = new DrillRequests(restarting);
     private final SupervisorLoop loop = new SupervisorLoop();
-    private final long startedNanos = System.nanoTime();
+    private final SupervisorState state = new SupervisorState(loop);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final ReentrantLock stopLock = new ReentrantLock();
     private final Processes processes;
+    private final ProcessControl processControl;
+    private final ControlRequests requests;
 
     /// Set once by `start`, read by other threads after it.
-    private volatile @Nullable Cluster cluster;
+    private volatile @Nullable ManagedCluster cluster;
 
     private volatile @Nullable DataLock lock;
     private volatile @Nullable ControlSocket socket;
-    private volatile boolean stopping;
-    /// Written on the loop; read there.
-    private boolean running;
-
-    /// What was made for this start.
-    private record Cluster(
-            SupervisedNodes members,
-            Database database,
-            Supervised gateway,
-            Releases releases,
-            NodeReplacement replacement,
-            Scaler scaler) {
-        ClusterPlan plan() {
-            return members.plan();
-        }
-
-        Map<Integer, Supervised> nodes() {
-            return members.processes();
-        }
-    }
 
     public Supervisor(ClusterOptions options, Programs programs) {
         this(options, programs, Installation.ofThisProcess());
@@ -100,21 +63,24 @@ public final class Supervisor {
         this.options = options;
         this.programs = programs;
         this.processes = new Processes(options.data());
+        this.processControl =
+                new ProcessControl(loop, state::isStopping, options.data().logs());
+        this.requests = new ControlRequests(options, loop, state, processControl, this::stop);
     }
 
     /// Starts everything; blocks until it is ready.
     ///
     /// @param notice told what the user should know, such as processes of a dead supervisor that were ended
     /// @throws ClusterException saying why not; what was started is stopped before it is thrown
-    public StartedCluster start(java.util.function.Consumer<String> notice) {
+    public StartedCluster start(Consumer<String> notice) {
         try {
-            Cluster made = prepare(notice);
+            ManagedCluster made = prepare(notice);
             cluster = made;
             Instant begun = Instant.now();
-            List<String> problems = startProcesses(made, notice);
-            HealthProbe.awaitInSync(status(made).nodes(), () -> stopping);
+            List<String> problems = new ClusterStartup(options, loop, state, processControl).run(made, notice);
+            HealthProbe.awaitInSync(state.status(made).nodes(), state::isStopping);
             List<String> warnings = OlderDatabase.reports(made.plan().database(), begun);
-            loop.execute(() -> running = true);
+            state.markRunning();
             loop.repeat(
                     LOG_CHECK_PERIOD, () -> BoundedLog.cutIfFull(options.data().log(Database.NAME)));
             made.plan().tls().ifPresent(tls -> loop.repeat(TLS_CHECK_PERIOD, () -> tls.refresh(Instant.now())));
@@ -134,18 +100,18 @@ public final class Supervisor {
     /// Stops everything in reverse order, gracefully first; returns when all have ended. Repeating it waits for
     /// the first.
     public void stop() {
-        stopping = true;
+        state.markStopping();
         stopLock.lock();
         try {
             if (stopped.getCount() == 0) {
                 return;
             }
-            Cluster made = cluster;
+            ManagedCluster made = cluster;
             if (made != null) {
-                drills.onClusterStopping();
+                requests.onClusterStopping();
                 made.scaler().close();
-                stopAll(List.of(made.gateway()), StopTimeouts.GATEWAY_KILL);
-                stopAll(made.nodes().values(), StopTimeouts.NODE_KILL);
+                processControl.stopAll(List.of(made.gateway()), StopTimeouts.GATEWAY_KILL);
+                processControl.stopAll(made.nodes().values(), StopTimeouts.NODE_KILL);
                 made.database().stop(StopTimeouts.DATABASE);
                 made.releases().close();
             }
@@ -170,7 +136,7 @@ public final class Supervisor {
         }
     }
 
-    private Cluster prepare(java.util.function.Consumer<String> notice) {
+    private ManagedCluster prepare(Consumer<String> notice) {
         DataDirectory data = options.data();
         PortCheck check = new PortCheck(options.host());
         if (!options.isLocal()
@@ -216,14 +182,14 @@ public final class Supervisor {
         writeSupervisorFile(control.path());
         Releases releases = new Releases(installation, data.keptReleases(), plan.nodes());
         SupervisedNodes nodes = new SupervisedNodes(options, programs, plan, disks, releases, this::supervised);
-        NodeProcesses nodeProcesses = new NodeProcesses(nodes);
-        return new Cluster(
+        NodeProcesses nodeProcesses = new NodeProcesses(nodes, loop, processControl);
+        return new ManagedCluster(
                 nodes,
                 database,
                 supervisedGateway(nodes, releases, control.path()),
                 releases,
                 new NodeReplacement(nodes::plan, disks, nodeProcesses),
-                new Scaler(nodes, nodeProcesses, ScaleClient.of(plan), restarting));
+                requests.newScaler(nodes, nodeProcesses, ScaleClient.of(plan)));
     }
 
     /// One unwritable node directory must not keep the others from starting.
@@ -285,103 +251,7 @@ public final class Supervisor {
     }
 
     private Supervised supervised(Supervised.Program program) {
-        return new Supervised(program, loop, processes, () -> !stopping);
-    }
-
-    /// @return why nodes did not start, while a quorum did
-    private List<String> startProcesses(Cluster made, java.util.function.Consumer<String> notice) {
-        CompletableFuture<Boolean> database = loop.call(
-                        () -> made.database().start(made.plan().secrets().rootPassword()))
-                .thenCompose(started -> started);
-        Map<Integer, CompletableFuture<JsonNode>> starts = new LinkedHashMap<>();
-        for (int number = 1; number <= made.plan().identity().stableNodes(); number++) {
-            starts.put(number, startOnLoop(Objects.requireNonNull(made.nodes().get(number))));
-        }
-        made.scaler().maybeResume();
-        NodeStarts nodes = new NodeStarts(starts);
-        // Without the database or a quorum the start has failed; waiting for the rest would only delay it.
-        CompletableFuture<Void> failure = new CompletableFuture<>();
-        nodes.settled().whenComplete((none, cause) -> fail(failure, cause));
-        database.whenComplete((none, cause) -> fail(failure, cause));
-        List<CompletableFuture<?>> parts = new ArrayList<>(starts.values());
-        parts.add(database);
-        try {
-            await(CompletableFuture.anyOf(failure, CompletableFuture.allOf(nodes.settled(), database)), parts);
-        } catch (ClusterException late) {
-            if (!late.code().equals("SM-START-TIMEOUT") || !database.isDone() || !nodes.hasQuorum()) {
-                throw late;
-            }
-            nodes.giveUp("is still starting after " + START_PATIENCE.toSeconds() + " s");
-        }
-        boolean known = knowsRootPassword(
-                made.plan(), RootPassword.storeWaiting(made.plan()).orElse(database.join()));
-        CompletableFuture<JsonNode> gateway = startOnLoop(made.gateway());
-        await(gateway, List.of());
-        gateway.join().path("warnings").forEach(warning -> notice.accept(warning.asString()));
-        awaitLogin(made.plan(), known, nodes);
-        return nodes.problems();
-    }
-
-    /// Not after a stop has begun: what it has looked at stays down.
-    private CompletableFuture<JsonNode> startOnLoop(Supervised process) {
-        return loop.call(() -> {
-                    if (stopping) {
-                        throw ClusterException.failed("SM-STOPPED", "stopped during startup");
-                    }
-                    return process.start();
-                })
-                .thenCompose(ready -> ready);
-    }
-
-    private static void fail(CompletableFuture<Void> failure, @Nullable Throwable cause) {
-        if (cause != null) {
-            failure.completeExceptionally(cause);
-        }
-    }
-
-    /// Root may have changed the password elsewhere; then nobody here knows it. One that was given must be
-    /// right.
-    private boolean knowsRootPassword(ClusterPlan plan, boolean matches) {
-        if (!matches && options.password().isPresent()) {
-            throw ClusterException.failed(
-                    "SM-PASSWORD",
-                    "--password does not match the root password in " + plan.data()
-                            + "; omit it, or change the password with `stationmaster user passwd root`");
-        }
-        plan.secrets().save(plan.data());
-        JsonFile.write(plan.data().credentialsFile(), plan.credentials(matches));
-        return matches;
-    }
-
-    /// Nodes learn of root from the metadata a moment after both are ready.
-    private void awaitLogin(ClusterPlan plan, boolean asRoot, NodeStarts nodes) {
-        Secrets secrets = plan.secrets();
-        String user = asRoot ? "root" : secrets.internalUser();
-        String password = asRoot ? secrets.rootPassword() : secrets.internalPassword();
-        Optional<SSLContext> tls = plan.tls().map(files -> files.ofOwnClients().clientContext());
-        long deadline = System.nanoTime() + LOGIN_PATIENCE.toNanos();
-        for (int node : nodes.ready()) {
-            BrokerProbe probe =
-                    new BrokerProbe(plan.reachableHost(), plan.ports().of(PortKey.CLIENT, node), tls);
-            for (String why = probe.login(user, password); !why.isEmpty(); why = probe.login(user, password)) {
-                if (stopping) {
-                    throw ClusterException.failed("SM-STOPPED", "stopped during startup");
-                }
-                if (System.nanoTime() > deadline) {
-                    nodes.onFailed(
-                            node,
-                            ClusterException.failed(
-                                    "SM-LOGIN",
-                                    "failed to log in to node " + node + " as " + user + " within "
-                                            + LOGIN_PATIENCE.toSeconds() + " s: " + why));
-                    break;
-                }
-                pause();
-            }
-        }
-        if (!nodes.hasQuorum()) {
-            throw nodes.noQuorum();
-        }
+        return new Supervised(program, loop, processes, () -> !state.isStopping());
     }
 
     static void pause() {
@@ -390,36 +260,6 @@ public final class Supervisor {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw ClusterException.failed("SM-STOPPED", "interrupted during startup");
-        }
-    }
-
-    /// @param parts of the future: while one after the other is done, it is worth waiting
-    private void await(CompletableFuture<?> future, List<CompletableFuture<?>> parts) {
-        try {
-            for (long before = 0; !isDoneSoon(future); ) {
-                long done = parts.stream().filter(CompletableFuture::isDone).count();
-                if (done == before) {
-                    throw ClusterException.failed(
-                            "SM-START-TIMEOUT",
-                            "cluster startup timed out: no progress for " + START_PATIENCE.toSeconds() + " s (logs: "
-                                    + options.data().logs() + ")");
-                }
-                before = done;
-            }
-        } catch (ExecutionException failed) {
-            throw unwrapped(failed);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw ClusterException.failed("SM-STOPPED", "interrupted during startup");
-        }
-    }
-
-    private static boolean isDoneSoon(CompletableFuture<?> future) throws ExecutionException, InterruptedException {
-        try {
-            future.get(START_PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
-            return true;
-        } catch (TimeoutException late) {
-            return false;
         }
     }
 
@@ -432,257 +272,21 @@ public final class Supervisor {
         return cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
     }
 
-    private void stopAll(java.util.Collection<Supervised> all, Duration patience) {
-        List<Child> children = all.stream()
-                .flatMap(process -> onLoop(() -> {
-                            List<Child> child = process.child().stream().toList();
-                            process.stop();
-                            return child;
-                        })
-                        .stream())
-                .toList();
-        long deadline = System.nanoTime() + patience.toNanos();
-        for (Child child : children) {
-            if (!child.awaitExit(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
-                LOG.warn("{} did not stop within {} s; killing it", child.name(), patience.toSeconds());
-                child.kill();
-                child.awaitExit(Duration.ofSeconds(5));
-            }
-        }
-    }
-
-    private <T> T onLoop(java.util.concurrent.Callable<T> work) {
-        try {
-            return loop.call(work).get(10, TimeUnit.SECONDS);
-        } catch (ExecutionException failed) {
-            throw unwrapped(failed);
-        } catch (TimeoutException | InterruptedException late) {
-            throw new IllegalStateException("the supervisor's event loop is not responding", late);
-        }
-    }
-
-    /// One request of the control socket; on that connection's thread.
     private Object handle(JsonNode request) {
-        String op = request.path("op").asString("");
-        Cluster made = cluster;
+        ManagedCluster made = cluster;
         if (made == null) {
             throw ClusterException.failed("SM-STARTING", "the cluster is still starting; retry in a moment");
         }
-        return switch (op) {
-            case "status" -> status(made);
-            case "restart" -> restart(made);
-            case "scale" -> Map.of("ok", true, "plan", scale(made, request));
-            case "node-kill" -> endNode(node(made, request), true);
-            case "node-stop" -> endNode(node(made, request), false);
-            case "node-start" -> {
-                Map<String, Object> reply = startOrRejoin(made, number(made, request));
-                HealthProbe.awaitInSync(status(made).nodes(), () -> stopping);
-                yield reply;
-            }
-            case "node-replace" -> replace(made, request);
-            case "node-replace-plan" ->
-                Map.of("ok", true, "message", made.replacement().describe(number(made, request)));
-            case "drill" -> drills.handle(request, () -> drillTarget(made));
-            case "root-password" -> {
-                String password = request.path("password").asString("");
-                Secrets.requirePassword(options, password);
-                RootPassword.set(made.plan(), password);
-                yield Map.of("ok", true);
-            }
-            case "stop" -> {
-                Thread.ofPlatform().name("stop").start(this::stop);
-                yield Map.of("ok", true);
-            }
-            default ->
-                throw ClusterException.failed(
-                        "SM-USAGE",
-                        "unknown operation '" + op
-                                + "' (expected: status, restart, scale, node-kill, node-stop, node-start, node-replace, node-replace-plan, drill, root-password or stop)");
-        };
-    }
-
-    private SupervisorStatus status(Cluster made) {
-        return onLoop(() -> {
-            // The progress first: once it is absent, the nodes are final.
-            ScaleProgress scaling = made.scaler().progress().orElse(null);
-            SupervisedNodes.Current now = made.members().current();
-            return StatusReport.of(
-                    now.plan(),
-                    made.database(),
-                    now.processes(),
-                    made.gateway(),
-                    made.releases(),
-                    scaling,
-                    state(),
-                    uptimeMillis());
-        });
-    }
-
-    private ScalePlan scale(Cluster made, JsonNode request) {
-        String state = onLoop(this::state);
-        if (!state.equals("running")) {
-            throw ClusterException.failed(Scaler.CODE, "cannot scale while the cluster is " + state);
-        }
-        drills.requireIdle();
-        return made.scaler().scale(Json.mapper().convertValue(request.withObject("change"), ScaleChange.class));
-    }
-
-    private SupervisorStatus restart(Cluster made) {
-        made.scaler().requireIdle();
-        if (!restarting.compareAndSet(false, true)) {
-            throw ClusterException.failed("SM-RESTART", "a restart or a drill is already in progress");
-        }
-        try {
-            RollingRestart.requireWhole(status(made));
-            new RollingRestart(made.plan(), made.releases(), process -> endNode(process, false), this::startNode)
-                    .run(made.nodes(), made.gateway());
-            return status(made);
-        } finally {
-            restarting.set(false);
-        }
-    }
-
-    private NodeFault.Cluster drillTarget(Cluster made) {
-        Map<Integer, Child> children = onLoop(() -> {
-            Map<Integer, Child> ready = new LinkedHashMap<>();
-            made.nodes()
-                    .forEach((number, node) -> node.child()
-                            .filter(_ -> running && node.state() == Supervised.State.HEALTHY)
-                            .ifPresent(child -> ready.put(number, child)));
-            return ready;
-        });
-        NodeProcesses nodes = new NodeProcesses(made.members());
-        return new NodeFault.Cluster(
-                made.plan(), nodes, made.replacement(), children, node -> endNode(nodes.process(node), true));
-    }
-
-    private static Supervised node(Cluster made, JsonNode request) {
-        return Objects.requireNonNull(made.nodes().get(number(made, request)));
-    }
-
-    private static int number(Cluster made, JsonNode request) {
-        int number = request.path("node").asInt(0);
-        if (!made.nodes().containsKey(number)) {
-            throw ClusterException.failed(
-                    "SM-NODE-UNKNOWN",
-                    "node " + number + " not found (expected: 1.."
-                            + made.nodes().size() + ")");
-        }
-        return number;
-    }
-
-    private Map<String, Object> endNode(Supervised node, boolean hard) {
-        List<Child> child = onLoop(() -> {
-            List<Child> current = node.child().stream().toList();
-            if (hard) {
-                node.kill();
-            } else {
-                node.stop();
-            }
-            return current;
-        });
-        for (Child ending : child) {
-            if (!ending.awaitExit(StopTimeouts.NODE_KILL)) {
-                ending.kill();
-                ending.awaitExit(StopTimeouts.NODE_KILL);
-            }
-            // Who is answered asks for the state next, maybe before the end is noticed.
-            if (!ending.isAlive()) {
-                int code = ending.exit().join();
-                onLoop(() -> {
-                    node.onExit(ending, code);
-                    return code;
-                });
-            }
-        }
-        return Map.of("ok", true);
-    }
-
-    private Map<String, Object> startNode(Supervised node) {
-        await(startOnLoop(node), List.of());
-        return Map.of("ok", true);
-    }
-
-    private Map<String, Object> startOrRejoin(Cluster made, int number) {
-        Supervised node = Objects.requireNonNull(made.nodes().get(number));
-        try {
-            return startNode(node);
-        } catch (ClusterException failure) {
-            if (!failure.code().equals(NodeReplacement.DAMAGED_LOG)) {
-                throw failure;
-            }
-            made.replacement().maybeRejoin(number);
-            return startNode(node);
-        }
-    }
-
-    private Map<String, Object> replace(Cluster made, JsonNode request) {
-        // Scaling waits for all nodes, so a lost disk must be replaceable during it.
-        if (restarting.get() && made.scaler().progress().isEmpty()) {
-            throw ClusterException.failed(
-                    "SM-RESTART", "a rolling restart or a drill is in progress; replace the node when it has finished");
-        }
-        made.replacement().replace(number(made, request));
-        HealthProbe.awaitInSync(status(made).nodes(), () -> stopping);
-        return Map.of("ok", true);
+        return requests.handle(made, request);
     }
 
     /// On the loop.
-    private void rejoinDamagedNodes(Cluster made) {
-        if (!stopping
+    private void rejoinDamagedNodes(ManagedCluster made) {
+        if (!state.isStopping()
                 && made.nodes().values().stream()
                         .anyMatch(node -> node.failureCode().equals(NodeReplacement.DAMAGED_LOG))) {
             Thread.ofVirtual().name("rejoin").start(made.replacement()::rejoinDamagedNodes);
         }
-    }
-
-    /// The nodes for threads other than the loop.
-    private final class NodeProcesses implements NodeReplacement.Nodes, Scaler.NodeControl {
-        private final SupervisedNodes nodes;
-
-        NodeProcesses(SupervisedNodes nodes) {
-            this.nodes = nodes;
-        }
-
-        @Override
-        public Set<Integer> ready() {
-            return onLoop(() -> nodes.processes().entrySet().stream()
-                    .filter(node -> node.getValue().state() == Supervised.State.HEALTHY)
-                    .map(Map.Entry::getKey)
-                    .collect(Collectors.toSet()));
-        }
-
-        @Override
-        public String failureCode(int node) {
-            return onLoop(process(node)::failureCode);
-        }
-
-        @Override
-        public void stop(int node) {
-            endNode(process(node), false);
-        }
-
-        @Override
-        public void start(int node) {
-            startNode(process(node));
-        }
-
-        @Override
-        public void launch(int node) {
-            var _ = startOnLoop(process(node));
-        }
-
-        private Supervised process(int node) {
-            return Objects.requireNonNull(nodes.processes().get(node));
-        }
-    }
-
-    private String state() {
-        return stopping ? "stopping" : running ? "running" : "starting";
-    }
-
-    private long uptimeMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos);
     }
 
     private void writeSupervisorFile(Path control) {
@@ -694,9 +298,9 @@ public final class Supervisor {
                         options.data().toString()));
     }
 
-    private StartedCluster started(Cluster made, List<String> problems, List<String> warnings) {
+    private StartedCluster started(ManagedCluster made, List<String> problems, List<String> warnings) {
         ClusterPlan plan = made.plan();
-        SupervisorStatus status = status(made);
+        SupervisorStatus status = state.status(made);
         List<StartedCluster.Node> nodes = status.nodes().stream()
                 .map(node -> new StartedCluster.Node(
                         node.id(),

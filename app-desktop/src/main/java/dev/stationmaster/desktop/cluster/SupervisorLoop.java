@@ -3,9 +3,11 @@ package dev.stationmaster.desktop.cluster;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +60,17 @@ final class SupervisorLoop implements AutoCloseable {
             result.completeExceptionally(ClusterException.failed("SM-STOPPED", "the cluster has stopped"));
         }
         return result;
+    }
+
+    /// Must not be called on the loop.
+    <T> T callAndWait(Callable<T> work) {
+        try {
+            return call(work).get(10, TimeUnit.SECONDS);
+        } catch (ExecutionException failed) {
+            throw Supervisor.unwrapped(failed);
+        } catch (TimeoutException | InterruptedException late) {
+            throw new IllegalStateException("the supervisor's event loop is not responding", late);
+        }
     }
 
     @Override

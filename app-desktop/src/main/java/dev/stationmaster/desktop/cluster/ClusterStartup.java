@@ -1,0 +1,119 @@
+package dev.stationmaster.desktop.cluster;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/// The startup sequence: database and nodes in parallel, then the gateway, then a login at each node.
+final class ClusterStartup {
+    private static final Duration LOGIN_PATIENCE = Duration.ofMinutes(1);
+
+    private final ClusterOptions options;
+    private final SupervisorLoop loop;
+    private final SupervisorState state;
+    private final ProcessControl processControl;
+
+    ClusterStartup(ClusterOptions options, SupervisorLoop loop, SupervisorState state, ProcessControl processControl) {
+        this.options = options;
+        this.loop = loop;
+        this.state = state;
+        this.processControl = processControl;
+    }
+
+    /// @return why nodes did not start, while a quorum did
+    List<String> run(ManagedCluster made, Consumer<String> notice) {
+        CompletableFuture<Boolean> database = loop.call(
+                        () -> made.database().start(made.plan().secrets().rootPassword()))
+                .thenCompose(started -> started);
+        Map<Integer, CompletableFuture<JsonNode>> starts = new LinkedHashMap<>();
+        for (int number = 1; number <= made.plan().identity().stableNodes(); number++) {
+            starts.put(
+                    number,
+                    processControl.launch(Objects.requireNonNull(made.nodes().get(number))));
+        }
+        made.scaler().maybeResume();
+        NodeStarts nodes = new NodeStarts(starts);
+        // Without the database or a quorum the start has failed; waiting for the rest would only delay it.
+        CompletableFuture<Void> failure = new CompletableFuture<>();
+        nodes.settled().whenComplete((none, cause) -> fail(failure, cause));
+        database.whenComplete((none, cause) -> fail(failure, cause));
+        List<CompletableFuture<?>> parts = new ArrayList<>(starts.values());
+        parts.add(database);
+        try {
+            processControl.await(
+                    CompletableFuture.anyOf(failure, CompletableFuture.allOf(nodes.settled(), database)), parts);
+        } catch (ClusterException late) {
+            if (!late.code().equals("SM-START-TIMEOUT") || !database.isDone() || !nodes.hasQuorum()) {
+                throw late;
+            }
+            nodes.giveUp("is still starting after " + ProcessControl.START_PATIENCE.toSeconds() + " s");
+        }
+        boolean known = knowsRootPassword(
+                made.plan(), RootPassword.storeWaiting(made.plan()).orElse(database.join()));
+        CompletableFuture<JsonNode> gateway = processControl.launch(made.gateway());
+        processControl.await(gateway, List.of());
+        gateway.join().path("warnings").forEach(warning -> notice.accept(warning.asString()));
+        awaitLogin(made.plan(), known, nodes);
+        return nodes.problems();
+    }
+
+    private static void fail(CompletableFuture<Void> failure, @Nullable Throwable cause) {
+        if (cause != null) {
+            failure.completeExceptionally(cause);
+        }
+    }
+
+    /// Root may have changed the password elsewhere; then nobody here knows it. One that was given must be
+    /// right.
+    private boolean knowsRootPassword(ClusterPlan plan, boolean matches) {
+        if (!matches && options.password().isPresent()) {
+            throw ClusterException.failed(
+                    "SM-PASSWORD",
+                    "--password does not match the root password in " + plan.data()
+                            + "; omit it, or change the password with `stationmaster user passwd root`");
+        }
+        plan.secrets().save(plan.data());
+        JsonFile.write(plan.data().credentialsFile(), plan.credentials(matches));
+        return matches;
+    }
+
+    /// Nodes learn of root from the metadata a moment after both are ready.
+    private void awaitLogin(ClusterPlan plan, boolean asRoot, NodeStarts nodes) {
+        Secrets secrets = plan.secrets();
+        String user = asRoot ? "root" : secrets.internalUser();
+        String password = asRoot ? secrets.rootPassword() : secrets.internalPassword();
+        Optional<SSLContext> tls = plan.tls().map(files -> files.ofOwnClients().clientContext());
+        long deadline = System.nanoTime() + LOGIN_PATIENCE.toNanos();
+        for (int node : nodes.ready()) {
+            BrokerProbe probe =
+                    new BrokerProbe(plan.reachableHost(), plan.ports().of(PortKey.CLIENT, node), tls);
+            for (String why = probe.login(user, password); !why.isEmpty(); why = probe.login(user, password)) {
+                if (state.isStopping()) {
+                    throw ClusterException.failed("SM-STOPPED", "stopped during startup");
+                }
+                if (System.nanoTime() > deadline) {
+                    nodes.onFailed(
+                            node,
+                            ClusterException.failed(
+                                    "SM-LOGIN",
+                                    "failed to log in to node " + node + " as " + user + " within "
+                                            + LOGIN_PATIENCE.toSeconds() + " s: " + why));
+                    break;
+                }
+                Supervisor.pause();
+            }
+        }
+        if (!nodes.hasQuorum()) {
+            throw nodes.noQuorum();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package dev.stationmaster.desktop.cluster;
+
+import dev.stationmaster.engine.contract.StopTimeouts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/// Starts and stops supervised processes and waits for them. For threads other than the loop.
+final class ProcessControl {
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+    /// How long a start goes on while none of its processes gets ready: a busy machine needs minutes for five nodes.
+    static final Duration START_PATIENCE = Duration.ofMinutes(2);
+
+    private final SupervisorLoop loop;
+    private final BooleanSupplier isStopping;
+    private final Path logs;
+
+    ProcessControl(SupervisorLoop loop, BooleanSupplier isStopping, Path logs) {
+        this.loop = loop;
+        this.isStopping = isStopping;
+        this.logs = logs;
+    }
+
+    void start(Supervised process) {
+        await(launch(process), List.of());
+    }
+
+    /// Completes when the process is ready. Fails once shutdown has begun, so that stopped processes stay down.
+    CompletableFuture<JsonNode> launch(Supervised process) {
+        return loop.call(() -> {
+                    if (isStopping.getAsBoolean()) {
+                        throw ClusterException.failed("SM-STOPPED", "stopped during startup");
+                    }
+                    return process.start();
+                })
+                .thenCompose(ready -> ready);
+    }
+
+    void stop(Supervised process) {
+        end(process, false);
+    }
+
+    void kill(Supervised process) {
+        end(process, true);
+    }
+
+    private void end(Supervised process, boolean hard) {
+        List<Child> child = loop.callAndWait(() -> {
+            List<Child> current = process.child().stream().toList();
+            if (hard) {
+                process.kill();
+            } else {
+                process.stop();
+            }
+            return current;
+        });
+        for (Child ending : child) {
+            if (!ending.awaitExit(StopTimeouts.NODE_KILL)) {
+                ending.kill();
+                ending.awaitExit(StopTimeouts.NODE_KILL);
+            }
+            // The caller may ask for the status before the loop has noticed the exit.
+            if (!ending.isAlive()) {
+                int code = ending.exit().join();
+                loop.callAndWait(() -> {
+                    process.onExit(ending, code);
+                    return code;
+                });
+            }
+        }
+    }
+
+    void stopAll(Collection<Supervised> all, Duration patience) {
+        List<Child> children = all.stream()
+                .flatMap(process -> loop
+                        .callAndWait(() -> {
+                            List<Child> child = process.child().stream().toList();
+                            process.stop();
+                            return child;
+                        })
+                        .stream())
+                .toList();
+        long deadline = System.nanoTime() + patience.toNanos();
+        for (Child child : children) {
+            if (!child.awaitExit(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
+                LOG.warn("{} did not stop within {} s; killing it", child.name(), patience.toSeconds());
+                child.kill();
+                child.awaitExit(Duration.ofSeconds(5));
+            }
+        }
+    }
+
+    /// @param parts steps of the future; the timeout is extended while they keep completing
+    void await(CompletableFuture<?> future, List<CompletableFuture<?>> parts) {
+        try {
+            for (long before = 0; !isDoneSoon(future); ) {
+                long done = parts.stream().filter(CompletableFuture::isDone).count();
+                if (done == before) {
+                    throw ClusterException.failed(
+                            "SM-START-TIMEOUT",
+                            "cluster startup timed out: no progress for " + START_PATIENCE.toSeconds() + " s (logs: "
+                                    + logs + ")");
+                }
+                before = done;
+            }
+        } catch (ExecutionException failed) {
+            throw Supervisor.unwrapped(failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw ClusterException.failed("SM-STOPPED", "interrupted during startup");
+        }
+    }
+
+    private static boolean isDoneSoon(CompletableFuture<?> future) throws ExecutionException, InterruptedException {
+        try {
+            future.get(START_PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException late) {
+            return false;
+        }
+    }
+}
