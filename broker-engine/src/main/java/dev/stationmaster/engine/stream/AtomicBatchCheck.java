@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// ADR-50). One instance for each batch.
 final class AtomicBatchCheck {
     private final StreamState stream;
+    private final StreamValidator validator;
     private final StreamConfig config;
     private final long timeNanos;
     private final Set<String> messageIds = new HashSet<>();
@@ -23,8 +24,9 @@ final class AtomicBatchCheck {
     private int messages;
     private long bytes;
 
-    AtomicBatchCheck(StreamState stream, long timeNanos) {
+    AtomicBatchCheck(StreamState stream, StreamValidator validator, long timeNanos) {
         this.stream = stream;
+        this.validator = validator;
         this.config = stream.config();
         this.timeNanos = timeNanos;
     }
@@ -50,7 +52,7 @@ final class AtomicBatchCheck {
             return JetStreamErrors.ATOMIC_UNSUPPORTED_HEADER.with("header", "Nats-Expected-Last-Msg-Id");
         }
         AppendResult result =
-                stream.refusal(message.subject(), message.headers(), message.payload(), asked, timeNanos, true);
+                validator.refusal(message.subject(), message.headers(), message.payload(), asked, timeNanos, true);
         if (result instanceof AppendResult.Refused(JetStreamError error)) {
             return error;
         }

@@ -3,7 +3,7 @@ package dev.stationmaster.engine.stream;
 import dev.stationmaster.engine.storage.OldestMessages;
 
 /// Port to the messages of a stream that lie in files. Sequences passed in are those of messages that were stored and
-/// not removed, unless it says otherwise. Called by [StreamState] alone.
+/// not removed, unless it says otherwise. Called only by [StreamState] and its parts.
 public interface StoredMessages {
     /// @param accounted bytes that the stream counts for it
     void append(long sequence, long timeNanos, String subject, byte[] headers, byte[] payload, long accounted);

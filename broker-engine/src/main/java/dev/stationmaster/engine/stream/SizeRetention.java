@@ -1,0 +1,71 @@
+package dev.stationmaster.engine.stream;
+
+import java.util.function.Supplier;
+
+/// Removes the messages that exceed a stream's count and byte limits, or that a rollup replaces. Confined to the
+/// group loop.
+final class SizeRetention {
+    private final Supplier<StreamConfig> config;
+    private final MessageIndex index;
+
+    SizeRetention(Supplier<StreamConfig> config, MessageIndex index) {
+        this.config = config;
+        this.index = index;
+    }
+
+    void onStored(PublishHeaders asked, String subject, long sequence) {
+        rollUp(asked, subject, sequence);
+        enforceSubjectLimit(subject);
+        enforceLimits();
+    }
+
+    void onConfigChanged() {
+        if (config().maxMessagesPerSubject() > 0) {
+            index.trimSubjects(config().maxMessagesPerSubject());
+        }
+        enforceLimits();
+    }
+
+    /// A copy may ask for what this stream does not allow: it is stored as any other.
+    private void rollUp(PublishHeaders asked, String subject, long sequence) {
+        if (asked.rollup() == null || !config().allowRollup() || config().denyPurge()) {
+            return;
+        }
+        if (asked.rollup().equals("all")) {
+            index.removeBelow(sequence);
+        } else if (asked.rollup().equals("sub")) {
+            index.trimSubject(index.findSubject(subject), 1);
+        }
+    }
+
+    private void enforceSubjectLimit(String subject) {
+        if (config().maxMessagesPerSubject() > 0) {
+            index.trimSubject(index.findSubject(subject), config().maxMessagesPerSubject());
+        }
+    }
+
+    private void enforceLimits() {
+        if (!index.timers().retained().sequences().isEmpty()) {
+            enforceLimitsAroundRetained();
+            return;
+        }
+        if (config().maxMessages() > 0) {
+            index.trimTo(config().maxMessages());
+        }
+        if (config().maxBytes() > 0) {
+            index.trimToBytes(config().maxBytes());
+        }
+    }
+
+    private void enforceLimitsAroundRetained() {
+        long retained = index.timers().retained().sequences().count();
+        while ((config().maxMessages() > 0 && index.messages() - retained > config().maxMessages())
+                || (config().maxBytes() > 0 && index.bytes() - index.timers().retainedBytes() > config().maxBytes())) {
+            index.remove(index.timers().retained().oldestOther(index::nextMessage));
+        }
+    }
+
+    private StreamConfig config() {
+        return config.get();
+    }
+}

@@ -1,0 +1,208 @@
+package dev.stationmaster.engine.stream;
+
+import dev.stationmaster.engine.error.JetStreamError;
+import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.stream.StreamConfig.Discard;
+import dev.stationmaster.engine.stream.SubjectTable.Entry;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a stream accepts an append, a purge or a delete. The order of checks is that of JetStream
+/// (`processJetStreamMsg` in nats-server). Confined to the group loop.
+final class StreamValidator {
+    private static final int HEADERS_MAX = 65_535;
+
+    /// Bytes of a subject that a record has room for.
+    private static final int SUBJECT_MAX = 65_535;
+
+    private final Supplier<StreamConfig> config;
+    private final MessageIndex index;
+    private final Deduplicator dedupe;
+
+    StreamValidator(Supplier<StreamConfig> config, MessageIndex index, Deduplicator dedupe) {
+        this.config = config;
+        this.index = index;
+        this.dedupe = dedupe;
+    }
+
+    /// Why a message is not stored, apart from the stream's limits; null if it is.
+    @Nullable
+    AppendResult refusal(
+            String subject,
+            byte[] headers,
+            byte[] payload,
+            PublishHeaders asked,
+            long timeNanos,
+            boolean checksRollup) {
+        if (config().sealed()) {
+            return new AppendResult.Refused(JetStreamErrors.INVALID_OPERATION_ON_SEALED_STREAM);
+        }
+        if (index.lastSequence() >= StreamState.SEQUENCE_MAX) {
+            return sequencesUsedUp();
+        }
+        if (headers.length > 0 && !asked.equals(PublishHeaders.NONE)) {
+            AppendResult decided = checkHeaders(asked, index.findSubject(subject), timeNanos, checksRollup);
+            if (decided != null) {
+                return decided;
+            }
+        }
+        if (StoredSize.utf8Length(subject) > SUBJECT_MAX) {
+            return new AppendResult.Refused(JetStreamErrors.BAD_REQUEST);
+        }
+        JetStreamError tooLarge = checkSize(headers, payload);
+        if (tooLarge != null) {
+            return new AppendResult.Refused(tooLarge);
+        }
+        if (dedupe.isFullFor(asked)) {
+            return new AppendResult.Refused(JetStreamErrors.INSUFFICIENT_RESOURCES);
+        }
+        long canceled = config().features().schedules() ? index.scheduleCanceledBy(headers) : 0;
+        return canceled != 0 && index.timers().scheduleNanos(canceled) < 0
+                ? new AppendResult.Refused(JetStreamErrors.SCHEDULER_INVALID.about("that subject holds no schedule"))
+                : null;
+    }
+
+    /// Why a mirrored or restored message is not stored; null if it is.
+    @Nullable
+    AppendResult mirrorRefusal(OriginCopy copy, String subject, byte[] headers, byte[] payload) {
+        if (config().sealed() && !copy.isRestored()) {
+            return new AppendResult.Refused(JetStreamErrors.INVALID_OPERATION_ON_SEALED_STREAM);
+        }
+        if (copy.sequence() <= index.lastSequence()) {
+            return new AppendResult.Duplicate(index.lastSequence());
+        }
+        if (copy.sequence() > StreamState.SEQUENCE_MAX) {
+            return sequencesUsedUp();
+        }
+        // What an archive holds was allowed when it was stored.
+        JetStreamError tooLarge = copy.isRestored() ? null : checkSize(headers, payload);
+        int subjectBytes = StoredSize.utf8Length(subject);
+        if (tooLarge != null || subjectBytes > SUBJECT_MAX) {
+            return new AppendResult.Refused(tooLarge == null ? JetStreamErrors.BAD_REQUEST : tooLarge);
+        }
+        long size = StoredSize.of(config().storage(), subjectBytes, headers.length, payload.length);
+        JetStreamError full = config().discard() == Discard.NEW ? checkRoom(index.findSubject(subject), size) : null;
+        return full == null ? null : new AppendResult.Refused(full);
+    }
+
+    private @Nullable AppendResult checkHeaders(
+            PublishHeaders asked, @Nullable Entry entry, long timeNanos, boolean checksRollup) {
+        if (asked.expectedStream() != null && !asked.expectedStream().equals(config().name())) {
+            return new AppendResult.Refused(JetStreamErrors.EXPECTED_STREAM_DOES_NOT_MATCH);
+        }
+        long original = dedupe.findOriginal(asked, timeNanos);
+        if (original != 0) {
+            return new AppendResult.Duplicate(original);
+        }
+        if (asked.expectedLastSubjectSequence() != null) {
+            long lastOfSubject = asked.expectedSubject() != null
+                    ? index.lastMatching(SubjectFilter.of(List.of(asked.expectedSubject())))
+                    : entry == null ? 0 : index.lastOf(entry);
+            if (!isNumber(asked.expectedLastSubjectSequence(), lastOfSubject)) {
+                return wrongLast(lastOfSubject);
+            }
+        }
+        if (asked.expectedLastSequence() != null && !isNumber(asked.expectedLastSequence(), index.lastSequence())) {
+            return wrongLast(index.lastSequence());
+        }
+        if (asked.expectedLastMessageId() != null
+                && !asked.expectedLastMessageId().equals(dedupe.lastMessageId())) {
+            return new AppendResult.Refused(JetStreamErrors.WRONG_LAST_MSG_ID.with("id", dedupe.lastMessageId()));
+        }
+        if (asked.rollup() != null && checksRollup) {
+            return checkRollup(asked.rollup());
+        }
+        return null;
+    }
+
+    private @Nullable AppendResult checkRollup(String rollup) {
+        if (!config().allowRollup() || config().denyPurge()) {
+            return new AppendResult.Refused(JetStreamErrors.GENERIC_10111.with("err", "rollup not permitted"));
+        }
+        if (!rollup.equals("sub") && !rollup.equals("all")) {
+            return new AppendResult.Refused(
+                    JetStreamErrors.GENERIC_10111.with("err", "rollup value invalid: \"" + rollup + "\""));
+        }
+        return null;
+    }
+
+    private @Nullable JetStreamError checkSize(byte[] headers, byte[] payload) {
+        if (config().maxMessageSize() >= 0 && (long) headers.length + payload.length > config().maxMessageSize()) {
+            return JetStreamErrors.MESSAGE_SIZE_EXCEEDS_MAXIMUM_ALLOWED;
+        }
+        return headers.length > HEADERS_MAX
+                ? JetStreamErrors.HEADER_SIZE_EXCEEDS_MAXIMUM_ALLOWED_OF_64K.about("got " + headers.length + " bytes")
+                : null;
+    }
+
+    /// Discard new: refuses what does not fit, unless it replaces the oldest message of its subject.
+    @Nullable
+    JetStreamError checkRoom(@Nullable Entry entry, long size) {
+        boolean replaces = entry != null
+                && config().maxMessagesPerSubject() > 0
+                && entry.count() >= config().maxMessagesPerSubject();
+        if (replaces && config().discardNewPerSubject()) {
+            return JetStreamErrors.GENERIC_10077.with("err", "maximum messages per subject exceeded");
+        }
+        if (config().maxMessages() > 0 && index.messages() >= config().maxMessages() && !replaces) {
+            return JetStreamErrors.GENERIC_10077.with("err", "maximum messages exceeded");
+        }
+        if (config().maxBytes() > 0 && index.bytes() + size > config().maxBytes()) {
+            boolean roomAfter = entry != null
+                    && replaces
+                    && index.bytes() + size - index.sizeOf(index.firstOf(entry)) <= config().maxBytes();
+            if (!roomAfter) {
+                return JetStreamErrors.GENERIC_10077.with("err", "maximum bytes exceeded");
+            }
+        }
+        return null;
+    }
+
+    Optional<JetStreamError> purgeProblem(long beforeSequence, long keep) {
+        if (config().sealed()) {
+            return Optional.of(JetStreamErrors.INVALID_OPERATION_ON_SEALED_STREAM);
+        }
+        if (config().denyPurge()) {
+            return Optional.of(JetStreamErrors.GENERIC_10110.with("err", "stream purge not permitted"));
+        }
+        return beforeSequence > 0 && keep > 0 ? Optional.of(JetStreamErrors.BAD_REQUEST) : Optional.empty();
+    }
+
+    Optional<JetStreamError> deleteProblem(long sequence) {
+        if (config().sealed()) {
+            return Optional.of(JetStreamErrors.INVALID_OPERATION_ON_SEALED_STREAM);
+        }
+        if (config().denyDelete()) {
+            return Optional.of(JetStreamErrors.GENERIC_10057.with("err", "message delete not permitted"));
+        }
+        if (sequence <= 0 || sequence > index.lastSequence()) {
+            return Optional.of(JetStreamErrors.GENERIC_10057.with("err", "stream store EOF"));
+        }
+        return index.has(sequence)
+                ? Optional.empty()
+                : Optional.of(JetStreamErrors.SEQUENCE_NOT_FOUND.with("seq", sequence));
+    }
+
+    private static boolean isNumber(String text, long expected) {
+        try {
+            return Long.parseUnsignedLong(text) == expected;
+        } catch (NumberFormatException e) {
+            return false; // as the real server: what is no number equals no sequence
+        }
+    }
+
+    static AppendResult sequencesUsedUp() {
+        return new AppendResult.Refused(JetStreamErrors.GENERIC_10077.with(
+                "err", "the sequence would exceed the limit of " + StreamState.SEQUENCE_MAX));
+    }
+
+    private static AppendResult wrongLast(long actual) {
+        return new AppendResult.Refused(JetStreamErrors.WRONG_LAST_SEQUENCE.with("seq", actual));
+    }
+
+    private StreamConfig config() {
+        return config.get();
+    }
+}
