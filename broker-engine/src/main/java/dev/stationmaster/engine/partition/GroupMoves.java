@@ -1,6 +1,6 @@
 package dev.stationmaster.engine.partition;
 
-import static dev.stationmaster.engine.partition.DataMachine.refused;
+import static dev.stationmaster.engine.partition.CommandApplier.refused;
 
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.partition.MoveRecord.Stage;
