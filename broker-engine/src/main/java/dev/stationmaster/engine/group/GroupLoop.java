@@ -18,13 +18,9 @@ import dev.stationmaster.engine.worker.Worker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,20 +28,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The one thread of a Raft group on this node (docs/architecture.md#threads): applies entries, runs the leader's side,
-/// captures
-/// checkpoints. Ratis's threads only hand over; what they hand over is bounded by [LoopQueue].
+/// A Raft group's replica on this node (docs/architecture.md#threads): applies entries, runs the leader's side and
+/// captures checkpoints, all on one [EventLoop]. Ratis's threads only enqueue work, bounded by [LoopQueue].
 ///
 /// States: opening (restored, nothing handed over yet) → running ⇄ leading → stopped. A broken machine, an unknown
 /// command or a storage error stops it before it would go past the entry; [ReplicaRecovery] then opens a new loop.
 final class GroupLoop implements LogReplica, GroupScope {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLoop.class);
-    private static final int TURN_ITEMS_MAX = 256;
     private static final long TICK_NANOS = 250_000_000L;
     private static final long HAND_OVER_MILLIS = 3000;
-
-    /// One failed task in so many is written to the log.
-    private static final int REPORTED_EACH = 1000;
 
     private final GroupId group;
     private final int node;
@@ -55,96 +46,24 @@ final class GroupLoop implements LogReplica, GroupScope {
     private final EntryApplier applier;
     private final HashSampler hashes;
     private final GroupClock clock;
-    private final LoopQueue queue = new LoopQueue();
-    private final LoopTimers timers = new LoopTimers();
-    private final HeldEntries held;
-    private final LeaderCommands leaderCommands;
+    private final EventLoop events;
+    private final Leadership leadership;
+    private final ReplicaRequests replicaRequests;
     private final LogRetention retention;
     private final GroupCheckpoints checkpoints;
-    private final Listener listener;
+    private final LoopListener listener;
     private final GroupRuntime runtime;
     private final Ticker ticker;
-    private final List<Item> items = new ArrayList<>(TURN_ITEMS_MAX);
-    private final CountDownLatch stopped = new CountDownLatch(1);
-
-    /// Those that are not complete. A call from this node has no timeout, and a loop that stops drops its tasks.
-    private final Queue<CompletableFuture<byte[]>> replicaResponses = new ConcurrentLinkedQueue<>();
-
-    /// The thread that runs the turns. Any other reads null or this one, so it needs no fence.
-    private @Nullable Thread thread;
 
     /// Set once by [#attach].
     private volatile @Nullable ReplicatedLog log;
 
-    private volatile @Nullable Proposer proposer;
-    private @Nullable LeaderRight right;
-
     /// Written by the loop, read by anyone.
     private volatile Position applied = Position.NONE;
 
-    private volatile boolean leading;
     private volatile boolean broken;
     private long lastEntryTicks;
-
-    /// What came of the leader's own commands; told after the effects, on which whoever proposed them may rely.
-    private List<EntryApplier.Result> ownResults = new ArrayList<>();
-
-    private long failedTasks;
     private long reportedHeapBytes;
-
-    /// What the group's host hears of the loop; called on any thread, must not block.
-    interface Listener {
-        void onLeaderChanged(GroupId group, int node, long term);
-
-        /// A request came when this node led, and waits for the next leader.
-        void onPassedOn(GroupRequest request);
-
-        /// Whether the group may store messages: the disks of its nodes have room.
-        boolean hasRoom();
-
-        /// See [GroupScope#spareDiskBytes].
-        default long spareDiskBytes() {
-            return Long.MAX_VALUE;
-        }
-
-        default NodeMetrics metrics() {
-            return NodeMetrics.NONE;
-        }
-
-        /// The highest among the group's nodes.
-        default MemoryPressure memoryPressure() {
-            return MemoryPressure.NONE;
-        }
-
-        /// The machine holds so many bytes of heap more, or fewer if negative.
-        default void onHeapChanged(long bytes) {}
-
-        /// The replica stopped by itself.
-        void onBroken(GroupId group, String reason);
-
-        /// The other members of the group.
-        List<Integer> peers();
-
-        /// Calls [GroupLoop#answerReplica] on another node.
-        CompletableFuture<byte[]> askReplica(int node, byte[] request);
-
-        ReplicaHealth health();
-
-        FeatureLevel features();
-
-        /// Called once for each loop.
-        default ClusterClock clock(GroupRuntime runtime) {
-            return ClusterClock.standalone(runtime.ticker(), runtime.wallClock());
-        }
-
-        /// See [GroupScope#requestSnapshot].
-        void onSnapshotNeeded(String reason);
-
-        /// Called once for each loop.
-        default LogRetention newLogRetention() {
-            return new LogRetention(LogLimits.DEFAULT, () -> Long.MAX_VALUE);
-        }
-    }
 
     GroupLoop(
             GroupId group,
@@ -153,7 +72,7 @@ final class GroupLoop implements LogReplica, GroupScope {
             Path directory,
             GroupMachine.Factory factory,
             Checkpointer checkpointer,
-            Listener listener,
+            LoopListener listener,
             GroupRuntime runtime) {
         this.runtime = runtime;
         this.ticker = runtime.ticker();
@@ -161,15 +80,17 @@ final class GroupLoop implements LogReplica, GroupScope {
         this.node = node;
         this.groupOfOne = groupOfOne;
         this.listener = listener;
+        // The factory may already use this scope.
+        this.events = new EventLoop(group, ticker, new EventHandler());
+        this.leadership = new Leadership(group, node, events);
+        this.replicaRequests = new ReplicaRequests(group, task -> !broken && execute(task));
         this.clock = new GroupClock(group, ticker, listener.clock(runtime), listener::features);
         this.machine = factory.create(this, directory);
         this.applier = new EntryApplier(machine, sessions);
         this.hashes = new HashSampler(this, machine, applier.hash());
-        this.held = new HeldEntries(() -> !broken && machine.isApplyBlocked(), ticker);
-        this.leaderCommands = new LeaderCommands(group, this);
         this.retention = listener.newLogRetention();
         this.checkpoints = new GroupCheckpoints(this, directory, machine, sessions, applier, checkpointer, retention);
-        queue.putTask(() -> {
+        events.execute(() -> {
             scheduleTick();
             checkpoints.scheduleCheck();
         });
@@ -188,7 +109,7 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     /// Before the log is opened: entries may come from now on.
     void startThread() {
-        Thread.ofPlatform().daemon().name("group " + group).start(this::run);
+        events.startThread();
     }
 
     /// The log is open.
@@ -196,11 +117,10 @@ final class GroupLoop implements LogReplica, GroupScope {
         Proposer fresh =
                 new Proposer(openLog, clock, this::admitted, ticker, metrics().recorder(NodeMeter.COMMIT));
         runtime.workers().accept(fresh.worker());
-        runInLoop(() -> {
+        events.runInLoop(() -> {
             log = openLog;
-            proposer = fresh;
             Ticker leaseClock = new SuspendAwareTicker(ticker, runtime.wallClock());
-            right = new LeaderRight(this, openLog::confirmLeadership, leaseClock::nanos, groupOfOne);
+            leadership.attach(fresh, new LeaderRight(this, openLog::confirmLeadership, leaseClock::nanos, groupOfOne));
             checkpoints.attach(openLog);
             if (openLog.isLeaderReady()) {
                 onLeaderReady(openLog.term());
@@ -222,33 +142,26 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     @Override
     public void onEntry(Position position, ByteBuffer header, Payloads payload, Runnable done) {
-        if (!queue.putEntry(new Item.Entry(position, header, payload, done))) {
-            done.run();
-        }
+        events.submit(new Item.Entry(position, header, payload, done));
     }
 
     @Override
     public void onIndex(Position position) {
-        Runnable advance = () -> {
+        events.executeAfterEntries(() -> {
             if (!broken && position.index() > applied.index()) {
                 applied = position;
-            }
-        };
-        queue.putTask(() -> {
-            if (!held.tryHold(new Item.Task(advance))) {
-                advance.run();
             }
         });
     }
 
     @Override
     public void onLeaderReady(long term) {
-        queue.putTask(() -> leaderReady(term));
+        events.execute(() -> leaderReady(term));
     }
 
     @Override
     public void onLeaderLost() {
-        queue.putTask(this::leaderLost);
+        events.execute(this::leaderLost);
     }
 
     @Override
@@ -258,7 +171,7 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     @Override
     public void onLogFailed(String reason) {
-        queue.putTask(() -> stopBroken(reason));
+        events.execute(() -> stopBroken(reason));
     }
 
     @Override
@@ -302,7 +215,7 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     @Override
     public long leaderTimeNanos() {
-        return leading ? clock.now() : applier.groupTimeNanos();
+        return leadership.isLeader() ? clock.now() : applier.groupTimeNanos();
     }
 
     @Override
@@ -313,24 +226,24 @@ final class GroupLoop implements LogReplica, GroupScope {
     /// From any thread.
     @Override
     public boolean isLeader() {
-        return leading;
+        return leadership.isLeader();
     }
 
     @Override
     public void propose(byte[] command, byte[] payload, boolean lasting, OutcomeHandler handler) {
-        assert inLoop();
-        leaderCommands.propose(command, payload, lasting, handler);
+        assert events.inLoop();
+        leadership.propose(command, payload, lasting, handler);
     }
 
     @Override
     public boolean execute(Runnable task) {
-        return queue.putTask(task);
+        return events.execute(task);
     }
 
     @Override
     public GroupScope.Timer schedule(long delayNanos, Runnable task) {
-        assert inLoop();
-        return timers.add(ticker.nanos() + Math.max(0, delayNanos), task);
+        assert events.inLoop();
+        return events.schedule(delayNanos, task);
     }
 
     @Override
@@ -370,8 +283,8 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     @Override
     public boolean mayServe(Runnable retry) {
-        assert inLoop();
-        return right != null && right.mayServe(retry);
+        assert events.inLoop();
+        return leadership.mayServe(retry);
     }
 
     @Override
@@ -406,7 +319,7 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     @Override
     public void requestCheckpoint() {
-        assert inLoop();
+        assert events.inLoop();
         checkpoints.request();
     }
 
@@ -443,37 +356,21 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     /// Appends an entry without commands if this node leads. From any thread.
     void proposeEmptyEntry() {
-        execute(() -> {
-            if (leading) {
-                proposer().tick();
-            }
-        });
+        execute(leadership::proposeEmptyEntry);
     }
 
     /// Has the machine answer another replica's request. From any thread.
     CompletableFuture<byte[]> answerReplica(byte[] request) {
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        replicaResponses.add(answer);
-        var _ = answer.whenComplete((_, _) -> replicaResponses.removeIf(CompletableFuture::isDone));
-        Executor onLoop = task -> {
-            if (broken || !execute(task)) {
-                failAsStopped(answer);
-            }
-        };
-        return answer.completeAsync(() -> machine.onReplicaRequest(request), onLoop);
-    }
-
-    private void failAsStopped(CompletableFuture<byte[]> response) {
-        response.completeExceptionally(new IOException("the replica of group " + group + " has stopped"));
+        return replicaRequests.submit(() -> machine.onReplicaRequest(request));
     }
 
     /// Hands a request to the machine while this node leads.
     ///
     /// @return false when it was not taken
     boolean offerRequest(GroupRequest request) {
-        return leading
-                && queue.offerRequest(() -> {
-                    if (leading) {
+        return leadership.isLeader()
+                && events.offerRequest(() -> {
+                    if (leadership.isLeader()) {
                         machine.onRequest(request);
                     } else {
                         passOn(request);
@@ -482,16 +379,8 @@ final class GroupLoop implements LogReplica, GroupScope {
     }
 
     /// Takes a batch of an origin; the reply comes once, on any thread.
-    void offerBatch(Batch batch, java.util.function.Consumer<BatchReply> reply) {
-        Proposer current = proposer;
-        if (!leading || current == null) {
-            ReplicatedLog open = log;
-            int leader = open == null ? 0 : open.leader();
-            BatchReply.Kind kind = leader == node ? BatchReply.Kind.BUSY : BatchReply.Kind.NOT_LEADER;
-            reply.accept(BatchReply.of(batch, kind, leader));
-            return;
-        }
-        current.offer(batch, reply);
+    void offerBatch(Batch batch, Consumer<BatchReply> reply) {
+        leadership.offerBatch(batch, reply, log);
     }
 
     private Batch admitted(Batch batch) {
@@ -514,28 +403,12 @@ final class GroupLoop implements LogReplica, GroupScope {
     }
 
     Proposer proposer() {
-        Proposer current = proposer;
-        if (current == null) {
-            throw new IllegalStateException("group " + group + " made a proposal before its log was open");
-        }
-        return current;
+        return leadership.proposer();
     }
 
     /// What must not end while the log is open.
     Stream<Worker> workers() {
-        return Stream.ofNullable(proposer).map(Proposer::worker);
-    }
-
-    boolean inLoop() {
-        return Thread.currentThread() == thread;
-    }
-
-    void runInLoop(Runnable task) {
-        if (inLoop()) {
-            task.run();
-        } else {
-            queue.putTask(task);
-        }
+        return leadership.workers();
     }
 
     boolean isBroken() {
@@ -545,7 +418,7 @@ final class GroupLoop implements LogReplica, GroupScope {
     /// Before the log is closed, which waits for every entry: a blocked replica stops without applying those it holds.
     void abandonHeldEntries() {
         execute(() -> {
-            if (held.isHolding()) {
+            if (events.isHolding()) {
                 broken = true;
                 machine.onStopped();
                 leaderLost();
@@ -556,7 +429,7 @@ final class GroupLoop implements LogReplica, GroupScope {
     /// Writes a last checkpoint and stops. The log must be closed already, so that nothing comes any more.
     void close(long timeoutMillis) {
         CountDownLatch written = new CountDownLatch(1);
-        boolean asked = queue.putTask(() -> {
+        boolean asked = events.execute(() -> {
             leaderLost();
             if (broken) {
                 written.countDown();
@@ -571,8 +444,8 @@ final class GroupLoop implements LogReplica, GroupScope {
                         group,
                         timeoutMillis);
             }
-            queue.putTask(() -> stop(null));
-            stopped.await(timeoutMillis, TimeUnit.MILLISECONDS);
+            events.execute(() -> stop(null));
+            events.awaitStopped(timeoutMillis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -580,7 +453,7 @@ final class GroupLoop implements LogReplica, GroupScope {
 
     /// Stops without a checkpoint, and waits for that. The log must be closed already.
     void abort() throws InterruptedException {
-        queue.putTask(() -> {
+        events.execute(() -> {
             broken = true;
             try {
                 leaderLost();
@@ -588,123 +461,17 @@ final class GroupLoop implements LogReplica, GroupScope {
                 stop("the replica is being reopened");
             }
         });
-        stopped.await();
-    }
-
-    // The loop.
-
-    private void run() {
-        thread = Thread.currentThread();
-        boolean running = true;
-        while (running && stopped.getCount() > 0) {
-            running = turn(timers.nanosToNext(ticker.nanos()));
-        }
-        if (stopped.getCount() > 0) {
-            stop("the event loop failed");
-        }
+        events.awaitStopped();
     }
 
     /// Runs one turn on the calling thread, without waiting. For a loop whose thread was not started.
     void step() {
-        thread = Thread.currentThread();
-        turn(0);
-        thread = null;
+        events.step();
     }
 
     /// Nanoseconds until [#step] has work, 0 when it has some now.
     long nanosToNextStep() {
-        return queue.isEmpty() ? timers.nanosToNext(ticker.nanos()) : 0;
-    }
-
-    /// @return false when the loop cannot continue
-    private boolean turn(long waitNanos) {
-        int handled = 0;
-        try {
-            queue.take(items, TURN_ITEMS_MAX, waitNanos);
-            while (handled < items.size() && stopped.getCount() > 0) {
-                handle(items.get(handled++));
-            }
-            if (stopped.getCount() == 0) {
-                return false;
-            }
-            finishEntries();
-            timers.run(ticker.nanos(), this::runTask);
-            releaseHeld();
-            leaderCommands.flush();
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            stopBroken("the group's thread was interrupted");
-        } catch (Throwable e) {
-            LOG.error("[group {}] The event loop failed", group, e);
-            stopBroken("the event loop failed: " + e);
-        } finally {
-            if (handled < items.size()) {
-                skip(items.subList(handled, items.size()));
-            }
-            items.clear();
-        }
-        return false;
-    }
-
-    private void releaseHeld() {
-        if (held.isTimedOut()) {
-            stopBroken("a damaged record was not repaired within " + HeldEntries.TIMEOUT.toSeconds() + " s");
-        }
-        for (Item item = held.poll(); item != null; item = held.poll()) {
-            process(item);
-            finishEntries();
-        }
-    }
-
-    private void handle(Item item) {
-        if (!(item instanceof Item.Entry) || !held.tryHold(item)) {
-            process(item);
-        }
-    }
-
-    private void process(Item item) {
-        switch (item) {
-            case Item.Entry entry -> {
-                try {
-                    if (!broken) {
-                        applyEntry(entry);
-                    }
-                } finally {
-                    queue.release(entry);
-                    entry.applied().run();
-                }
-            }
-            case Item.Task(Runnable run) -> {
-                finishEntries();
-                runTask(run);
-            }
-        }
-    }
-
-    /// Does what the entries since the last call left to the leader. Their publishers are answered already.
-    private void finishEntries() {
-        if (!leading) {
-            return;
-        }
-        runTask(machine::carryOutEffects);
-        if (!ownResults.isEmpty()) {
-            List<EntryApplier.Result> results = ownResults;
-            ownResults = new ArrayList<>();
-            results.forEach(result -> runTask(() -> proposer().onApplied(result)));
-        }
-    }
-
-    /// Only apply changes what is replicated, so a task that fails leaves that whole: it is reported, and the loop
-    /// goes on with the others.
-    private void runTask(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException | Error e) {
-            if (failedTasks++ % REPORTED_EACH == 0) {
-                LOG.error("[group {}] A task failed ({} failures so far); continuing", group, failedTasks, e);
-            }
-        }
+        return events.nanosToNextStep();
     }
 
     private void applyEntry(Item.Entry entry) {
@@ -735,69 +502,49 @@ final class GroupLoop implements LogReplica, GroupScope {
         hashes.onApplied();
         checkpoints.onApplied(entry.bytes());
         reportHeap(machine.heapBytes());
-        if (leading) {
-            Proposer current = proposer();
-            for (EntryApplier.Result result : results) {
-                if (result.origin() == LeaderCommands.ORIGIN) {
-                    ownResults.add(result);
-                } else {
-                    current.onApplied(result);
-                }
-            }
-        }
+        leadership.onApplied(results);
     }
 
     private void leaderReady(long term) {
         ReplicatedLog open = log;
-        if (open == null || broken || leading || held.isHolding() || !open.isLeaderReady()) {
+        if (open == null || broken || leadership.isLeader() || events.isHolding() || !open.isLeaderReady()) {
             return;
         }
         LOG.info("[group {}] Node {} is the leader in term {}", group, node, term);
         clock.start(applier.time());
-        leaderCommands.onLeaderReady(term);
-        if (right != null) {
-            right.onLeaderReady();
-        }
-        proposer().onLeaderReady();
-        leading = true;
+        leadership.begin(term);
         listener.onLeaderChanged(group, node, term);
         machine.onLeaderReady();
     }
 
     private void leaderLost() {
-        if (!leading) {
+        if (!leadership.isLeader()) {
             return;
         }
         LOG.info("[group {}] Node {} is no longer the leader", group, node);
-        leading = false;
-        ownResults.clear();
-        proposer().onLeaderLost();
-        leaderCommands.onLeaderLost();
-        if (right != null) {
-            right.onLeaderLost();
-        }
+        leadership.end();
         machine.onLeaderLost();
     }
 
     /// Where something is due by age and no entry moves group time, an empty one does. Also notices a leadership that
     /// ended without a word.
     private void scheduleTick() {
-        timers.add(ticker.nanos() + TICK_NANOS, () -> {
+        events.schedule(TICK_NANOS, () -> {
             scheduleTick();
             ReplicatedLog open = log;
             if (open == null || broken) {
                 return;
             }
-            if (leading && !open.isLeaderReady()) {
+            if (leadership.isLeader() && !open.isLeaderReady()) {
                 leaderLost();
-            } else if (!leading && open.isLeaderReady()) {
+            } else if (!leadership.isLeader() && open.isLeaderReady()) {
                 // What was committed before may still wait in the queue.
                 onLeaderReady(open.term());
             }
             hashes.maybeProposeStart();
             boolean quiet = ticker.nanos() - lastEntryTicks >= TICK_NANOS;
-            if (leading && quiet && clock.needsTick(applier.time(), machine.nextDueNanos())) {
-                proposer().tick();
+            if (leadership.isLeader() && quiet && clock.needsTick(applier.time(), machine.nextDueNanos())) {
+                leadership.proposeEmptyEntry();
             }
         });
     }
@@ -819,27 +566,53 @@ final class GroupLoop implements LogReplica, GroupScope {
     }
 
     private void stop(@Nullable String reason) {
-        held.discard();
-        if (proposer != null) {
-            proposer.stop();
-        }
-        skip(queue.close());
-        replicaResponses.forEach(this::failAsStopped);
+        events.discardHeld();
+        leadership.stop();
+        events.closeQueue();
+        replicaRequests.failPending();
         reportHeap(0);
         try {
             machine.close();
         } finally {
-            stopped.countDown();
+            events.markStopped();
         }
         LOG.debug("[group {}] stopped at entry {}{}", group, applied.index(), reason == null ? "" : ": " + reason);
     }
 
-    /// The log waits for each entry that it has handed over, also when it closes.
-    private static void skip(Iterable<Item> unhandled) {
-        for (Item item : unhandled) {
-            if (item instanceof Item.Entry entry) {
-                entry.applied().run();
+    private final class EventHandler implements EventLoop.Handler {
+        @Override
+        public boolean isApplyBlocked() {
+            return !broken && machine.isApplyBlocked();
+        }
+
+        @Override
+        public void apply(Item.Entry entry) {
+            if (!broken) {
+                applyEntry(entry);
             }
+        }
+
+        @Override
+        public void finishEntries() {
+            if (leadership.isLeader()) {
+                events.runTask(machine::carryOutEffects);
+                leadership.reportOwnResults();
+            }
+        }
+
+        @Override
+        public void endOfTurn() {
+            leadership.flush();
+        }
+
+        @Override
+        public void onFailure(String reason) {
+            stopBroken(reason);
+        }
+
+        @Override
+        public void onUnexpectedExit() {
+            stop("the event loop failed");
         }
     }
 }

@@ -11,6 +11,8 @@ import dev.stationmaster.engine.replication.OutcomeHandler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /// Commands of the leader itself: gathered during a turn of the loop, proposed at its end, never repeated. Confined
 /// to the group loop.
@@ -23,15 +25,17 @@ final class LeaderCommands {
     private static final Outcome NOT_NOW = new Outcome.Unknown(false, "too many requests are in flight");
 
     private final GroupId group;
-    private final GroupLoop loop;
+    private final Supplier<Proposer> proposer;
+    private final Executor loop;
     private final BatchBuilder builder = new BatchBuilder();
     private final Map<Long, List<OutcomeHandler>> underWay = new HashMap<>();
     private long term;
     private long number;
     private boolean leading;
 
-    LeaderCommands(GroupId group, GroupLoop loop) {
+    LeaderCommands(GroupId group, Supplier<Proposer> proposer, Executor loop) {
         this.group = group;
+        this.proposer = proposer;
         this.loop = loop;
     }
 
@@ -88,7 +92,7 @@ final class LeaderCommands {
         List<OutcomeHandler> handlers = builder.takeHandlers();
         Batch batch = builder.build(group, ORIGIN, term, mine, 0, handlers.size());
         underWay.put(mine, handlers);
-        loop.proposer().offer(batch, reply -> loop.runInLoop(() -> onReply(mine, reply)));
+        proposer.get().offer(batch, reply -> loop.execute(() -> onReply(mine, reply)));
     }
 
     private void onReply(long batchNumber, BatchReply reply) {

@@ -50,7 +50,7 @@ final class LocalReplica implements ReplicaRecovery.Replica {
     private volatile String broken = "";
 
     /// The group as the node knows it.
-    interface Host extends GroupLoop.Listener {
+    interface Host extends LoopListener {
         int leader();
 
         boolean isDiskFull();

@@ -183,7 +183,7 @@ final class ClockedGroup {
         public void closeBroken(String reason) {}
     }
 
-    private final class Host implements GroupLoop.Listener {
+    private final class Host implements LoopListener {
         private final ReplicaHealth health = new ReplicaHealth();
 
         @Override

@@ -286,7 +286,7 @@ class GroupLoopTest {
         public void closeBroken(String reason) {}
     }
 
-    private static final class Deaf implements GroupLoop.Listener {
+    private static final class Deaf implements LoopListener {
         @Override
         public void onLeaderChanged(GroupId group, int node, long term) {}
 

@@ -125,7 +125,7 @@ public final class SteppedReplica {
         checkpointer.step();
     }
 
-    private record ToHost(Host host) implements GroupLoop.Listener {
+    private record ToHost(Host host) implements LoopListener {
         @Override
         public void onLeaderChanged(GroupId group, int node, long term) {
             host.onLeaderChanged();
