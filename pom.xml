@@ -12,6 +12,7 @@
   </licenses>
 
   <modules>
+    <module>.ci/tests</module>
     <module>metadata</module>
     <module>broker-engine</module>
     <module>gateway</module>
@@ -78,10 +79,13 @@
     <!-- Set by the profiles below. A system without a profile still builds, and runs with a database of its own. -->
     <postgres.system>linux-amd64</postgres.system>
     <argLine/>
+    <!-- C2 costs more time than it saves in a short-lived JVM. -->
+    <test.jit.level>1</test.jit.level>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>metadata</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
@@ -130,7 +134,10 @@
           <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <dependency><groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>${amqp-client.version}</version></dependency>
+      <dependency>
+        <groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>${amqp-client.version}</version>
+        <exclusions><exclusion><groupId>io.netty</groupId><artifactId>netty-codec</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>com.microsoft</groupId><artifactId>credential-secure-storage</artifactId><version>${credential-secure-storage.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
@@ -213,19 +220,9 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
-    <testResources>
-      <testResource><directory>src/test/resources</directory></testResource>
-      <testResource><directory>${maven.multiModuleProjectDirectory}/.ci/tests/resources</directory></testResource>
-    </testResources>
     <pluginManagement>
       <plugins>
         <!-- Later major versions need Maven 3.9.6. -->
@@ -285,11 +282,6 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- What guards the tests of all modules is compiled into each. -->
-              <compileSourceRoots>
-                <root>${project.basedir}/src/test/java</root>
-                <root>${maven.multiModuleProjectDirectory}/.ci/tests/java</root>
-              </compileSourceRoots>
               <compilerArgs combine.self="override">
                 <arg>-Xlint:deprecation</arg>
               </compilerArgs>
@@ -313,7 +305,9 @@
         <configuration>
           <useModulePath>false</useModulePath>
           <trimStackTrace>true</trimStackTrace>
-          <argLine>@{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea</argLine>
+          <!-- JavaFX renders without a display, on a screen of 1000 by 1000. -->
+          <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea -Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot=glass -Djava.awt.headless=true</argLine>
+          <runOrder>alphabetical</runOrder>
         </configuration>
       </plugin>
     </plugins>

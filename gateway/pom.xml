@@ -22,6 +22,7 @@
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <!-- Tokens are made and read by another library than the gateway's. -->
     <dependency><groupId>com.auth0</groupId><artifactId>java-jwt</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

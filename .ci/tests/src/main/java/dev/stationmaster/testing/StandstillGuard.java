@@ -27,7 +27,7 @@ import org.junit.platform.launcher.TestPlan;
 /// A test of many rounds tells of each ([#moved]); one that must take longer says so with JUnit's `@Timeout`, on itself
 /// or its class.
 ///
-/// Every module compiles this class into its tests; JUnit finds it as a service.
+/// JUnit finds this class as a service.
 public final class StandstillGuard implements TestExecutionListener {
     /// For tests of this class: how long nothing may move, in seconds.
     static final String PATIENCE_SECONDS = "stationmaster.standstill.seconds";
@@ -127,7 +127,9 @@ public final class StandstillGuard implements TestExecutionListener {
             Files.copy(threads, out);
             for (ProcessHandle child : ProcessHandle.current().descendants().toList()) {
                 if (child.info().command().orElse("").endsWith("java")) {
-                    out.printf("%nProcess %d, %s%n%n", child.pid(), child.info().commandLine().orElse(""));
+                    out.printf(
+                            "%nProcess %d, %s%n%n",
+                            child.pid(), child.info().commandLine().orElse(""));
                     Files.copy(threadsOf(child, threads.resolveSibling(child.pid() + ".txt")), out);
                 }
             }
