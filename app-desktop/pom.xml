@@ -5,40 +5,30 @@
   <parent><groupId>dev.stationmaster</groupId><artifactId>stationmaster</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>app-desktop</artifactId>
   <name>Stationmaster console</name>
+  <properties>
+    <!-- Headless JavaFX allocates an object for each pixel unless C2 compiles it. -->
+    <test.jit.level>4</test.jit.level>
+  </properties>
   <dependencies>
-    <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId></dependency>
-    <dependency><groupId>dev.stationmaster</groupId><artifactId>metadata</artifactId></dependency>
-    <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
-    <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId></dependency>
     <dependency><groupId>com.microsoft</groupId><artifactId>credential-secure-storage</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
+    <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId></dependency>
+    <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
+    <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId></dependency>
+    <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-swing</artifactId></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>jfx-incubator-richtext</artifactId></dependency>
-    <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId></dependency>
-    <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- JavaFX draws without a display; its windows are on a screen of 1000 by 1000. -->
-          <argLine>@{argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea -Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot=glass -Djava.awt.headless=true</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

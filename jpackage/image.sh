@@ -15,16 +15,17 @@ fi
 # called jackson-core.
 build_jars() {
   find_maven
-  rm -rf ./*/target/libraries
-  "$maven" -q -B -ntp -Dmaven.test.skip=true package org.apache.maven.plugins:maven-dependency-plugin:copy-dependencies \
+  rm -rf app-desktop/target/libraries
+  "$maven" -q -B -ntp --projects :app-desktop --also-make -Dmaven.test.skip -DskipTests package dependency:copy-dependencies \
     -DincludeScope=runtime -DexcludeGroupIds=dev.stationmaster -DoutputDirectory=target/libraries \
     -Dmdep.stripVersion=true -Dmdep.prependGroupId=true \
     "-Drelease.commit=$(git rev-parse --short=8 HEAD 2>/dev/null)" "-Drelease.built=$(date -u +%Y-%m-%dT%H:%M:%SZ)"
   fresh "$work/app"
   fresh "$work/javafx"
-  for module in app-desktop broker-engine gateway metadata; do
+  for module in $(product_modules); do
+    artifact=$(sed -n 's/^artifactId=//p' "$module/target/maven-archiver/pom.properties" | tr -d '\r')
     built=$(sed -n 's/^version=//p' "$module/target/maven-archiver/pom.properties" | tr -d '\r')
-    cp "$module/target/$module-$built.jar" "$work/app/$module.jar"
+    cp "$module/target/$artifact-$built.jar" "$work/app/$artifact.jar"
   done
   for jar in "$home"/app-desktop/target/libraries/*.jar; do
     case ${jar##*/} in

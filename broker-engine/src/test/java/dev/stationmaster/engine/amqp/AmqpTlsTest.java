@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @IntegrationTest
 class AmqpTlsTest {
-    private static final Path FILES = Checkout.path("broker-engine/src/test/resources/tls");
+    private static final Path FILES = Checkout.path("broker-engine/api/src/test/resources/tls");
 
     @Test
     void withTlsOnlyEncryptedClientsAreServed(@TempDir Path folder) throws Exception {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @IntegrationTest
 class MqttTlsTest {
-    private static final Path FILES = Checkout.path("broker-engine/src/test/resources/tls");
+    private static final Path FILES = Checkout.path("broker-engine/api/src/test/resources/tls");
 
     @Test
     void theTlsPortServesClientsWithCredentialsAndNoClearText(@TempDir Path folder) throws Exception {

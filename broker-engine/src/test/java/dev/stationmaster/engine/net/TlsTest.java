@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @IntegrationTest
 class TlsTest {
-    private static final Path FILES = Checkout.path("broker-engine/src/test/resources/tls");
+    private static final Path FILES = Checkout.path("broker-engine/api/src/test/resources/tls");
     private static final char[] PASSWORD = "changeit".toCharArray();
 
     @Test

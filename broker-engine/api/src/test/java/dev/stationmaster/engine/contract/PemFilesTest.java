@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PemFilesTest {
-    private static final Path FILES = Checkout.path("broker-engine/src/test/resources/tls");
+    private static final Path FILES = Checkout.path("broker-engine/api/src/test/resources/tls");
 
     @TempDir
     Path folder;
