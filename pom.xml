@@ -15,6 +15,7 @@
     <module>.ci/tests</module>
     <module>metadata</module>
     <module>broker-engine/api</module>
+    <module>broker-engine/schema</module>
     <module>broker-engine</module>
     <module>gateway</module>
     <module>app-desktop</module>
@@ -89,6 +90,7 @@
       <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>metadata</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><version>${project.version}</version></dependency>

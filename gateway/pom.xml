@@ -6,7 +6,8 @@
   <artifactId>gateway</artifactId>
   <name>Stationmaster gateway</name>
   <dependencies>
-    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-api</artifactId></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-schema</artifactId></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>metadata</artifactId></dependency>
     <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
@@ -23,6 +24,7 @@
     <!-- Tokens are made and read by another library than the gateway's. -->
     <dependency><groupId>com.auth0</groupId><artifactId>java-jwt</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Of each known pair of versions it says the right thing.
 class VersionVerdictsTest {
     private static final Path CORPUS =
-            Checkout.path("broker-engine/src/test/resources/dev/stationmaster/engine/schema/corpus");
+            Checkout.path("broker-engine/schema/src/test/resources/dev/stationmaster/engine/schema/corpus");
 
     /// By whether the new one reads old messages, and the old one new messages.
     private static final Map<String, String> WORDS = Map.of(
