@@ -18,6 +18,7 @@
     <module>broker-engine/schema</module>
     <module>broker-engine/storage</module>
     <module>broker-engine/raft</module>
+    <module>broker-engine/core</module>
     <module>broker-engine</module>
     <module>gateway</module>
     <module>app-desktop</module>
@@ -95,12 +96,14 @@
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-raft</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-storage</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-raft</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

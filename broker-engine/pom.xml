@@ -6,8 +6,7 @@
   <artifactId>broker-engine</artifactId>
   <name>Stationmaster broker node</name>
   <dependencies>
-    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-schema</artifactId></dependency>
-    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-raft</artifactId></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-core</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
@@ -18,12 +17,12 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-mqtt</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-raft</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><scope>test</scope></dependency>

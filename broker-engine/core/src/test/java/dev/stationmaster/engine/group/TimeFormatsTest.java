@@ -46,7 +46,7 @@ class TimeFormatsTest {
     /// Messages were stored at 100 s and 900 s, and after a rewind to 200 s, at 210 s.
     @Test
     void aStoredStreamKeepsItsCorrectedTimes(@TempDir Path directory) throws IOException {
-        Path fixture = Checkout.path("broker-engine/src/test/resources/stream-level-6");
+        Path fixture = Checkout.path("broker-engine/core/src/test/resources/stream-level-6");
         try (Stream<Path> files = Files.list(fixture.resolve("stream"))) {
             for (Path file : files.toList()) {
                 Files.copy(file, directory.resolve(file.getFileName()));

@@ -89,7 +89,7 @@ class TimedPartitionTest {
     /// The fixture has a repeating schedule, a single one, a message with a TTL of 5 s, and one that never expires.
     @Test
     void aStoredStreamOfLevel4KeepsItsTimers() throws IOException {
-        Path fixture = Checkout.path("broker-engine/src/test/resources/stream-level-4");
+        Path fixture = Checkout.path("broker-engine/core/src/test/resources/stream-level-4");
         try (Stream<Path> files = Files.list(fixture.resolve("stream"))) {
             for (Path file : files.toList()) {
                 Files.copy(file, directory.resolve(file.getFileName()));
