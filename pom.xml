@@ -19,6 +19,7 @@
     <module>broker-engine/storage</module>
     <module>broker-engine/raft</module>
     <module>broker-engine/core</module>
+    <module>broker-engine/network</module>
     <module>broker-engine</module>
     <module>gateway</module>
     <module>app-desktop</module>
@@ -97,6 +98,7 @@
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-network</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><version>${project.version}</version></dependency>
