@@ -20,6 +20,7 @@
     <module>broker-engine/raft</module>
     <module>broker-engine/core</module>
     <module>broker-engine/network</module>
+    <module>broker-engine/protocols/mqtt</module>
     <module>broker-engine</module>
     <module>gateway</module>
     <module>app-desktop</module>
@@ -99,6 +100,7 @@
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-network</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-mqtt</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><version>${project.version}</version></dependency>
