@@ -7,8 +7,8 @@
   <name>Stationmaster broker node</name>
   <dependencies>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-mqtt</artifactId></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-amqp</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
-    <dependency><groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-services</artifactId></dependency>
