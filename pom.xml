@@ -22,6 +22,7 @@
     <module>broker-engine/network</module>
     <module>broker-engine/protocols/mqtt</module>
     <module>broker-engine/protocols/amqp</module>
+    <module>broker-engine/protocols/grpc</module>
     <module>broker-engine</module>
     <module>gateway</module>
     <module>app-desktop</module>
@@ -103,6 +104,7 @@
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-network</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-mqtt</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-amqp</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-grpc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><version>${project.version}</version></dependency>

@@ -8,12 +8,8 @@
   <dependencies>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-mqtt</artifactId></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-amqp</artifactId></dependency>
-    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-services</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-grpc</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -24,18 +20,4 @@
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <!-- Generates only the messages of src/main/protobuf: the server declares its three methods itself. -->
-        <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-          <!-- Otherwise every build searches all libraries for .proto files. -->
-          <ignoreProjectDependencies>true</ignoreProjectDependencies>
-        </configuration>
-        <executions><execution><goals><goal>generate</goal></goals></execution></executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>
