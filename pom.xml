@@ -25,6 +25,7 @@
     <module>broker-engine/protocols/grpc</module>
     <module>broker-engine</module>
     <module>gateway</module>
+    <module>app-desktop/supervisor</module>
     <module>app-desktop</module>
   </modules>
 
@@ -107,6 +108,7 @@
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-grpc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>app-supervisor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-storage</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -10,15 +10,13 @@
     <test.jit.level>4</test.jit.level>
   </properties>
   <dependencies>
-    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId></dependency>
-    <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>app-supervisor</artifactId></dependency>
     <dependency><groupId>com.microsoft</groupId><artifactId>credential-secure-storage</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId></dependency>
     <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId></dependency>
     <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId></dependency>
