@@ -26,6 +26,7 @@
     <module>broker-engine</module>
     <module>gateway</module>
     <module>app-desktop/supervisor</module>
+    <module>app-desktop/cli</module>
     <module>app-desktop</module>
   </modules>
 
@@ -109,6 +110,7 @@
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>app-supervisor</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>app-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-storage</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -10,9 +10,7 @@
     <test.jit.level>4</test.jit.level>
   </properties>
   <dependencies>
-    <dependency><groupId>dev.stationmaster</groupId><artifactId>app-supervisor</artifactId></dependency>
-    <dependency><groupId>com.microsoft</groupId><artifactId>credential-secure-storage</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>app-cli</artifactId></dependency>
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId></dependency>

@@ -22,7 +22,7 @@ class CommandLineBaselineTest {
     @Test
     void commandLineKeepsItsBaseline() throws IOException {
         addCommand("stationmaster", new CommandLine(new CommandLineMain()).getCommandSpec());
-        ApiBaseline.in("app-desktop/src/test/baselines/cli.txt").assertKeptBy(lines);
+        ApiBaseline.in("app-desktop/cli/src/test/baselines/cli.txt").assertKeptBy(lines);
     }
 
     /// Required arguments are part of the command's line, because a new one breaks existing scripts.
