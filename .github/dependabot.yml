@@ -13,10 +13,10 @@ updates:
       - dependency-name: 'io.zonky.test.postgres:*'
         update-types: ['version-update:semver-major']
   - package-ecosystem: npm
-    directories: [/app-desktop/src/test/npm, /.ci/linters]
+    directories: [/app-desktop/system-tests/src/test/npm, /.ci/linters]
     schedule: { interval: monthly }
   - package-ecosystem: pip
-    directories: [/app-desktop/src/test/promises, /.ci/linters]
+    directories: [/app-desktop/system-tests/src/test/promises, /.ci/linters]
     schedule: { interval: monthly }
   - package-ecosystem: github-actions
     directory: /

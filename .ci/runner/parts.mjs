@@ -14,7 +14,7 @@ import { hasName } from "./checkout.mjs";
  */
 
 const FAULT_RUNS_PER_PART = 50n;
-const SUITES = "broker-engine/src/test/suites/run";
+const SUITES = "app-desktop/system-tests/src/test/suites/run";
 
 /** @param {bigint} index @returns {Part} */
 const faultRuns = (index) => ({

@@ -16,7 +16,7 @@ export async function installTools(part, optional) {
   }
   if (!(await succeeds(".ci/install-tools", ["rendering", ...(part?.tools ?? [])]))) return false;
   if (!part) await succeeds(".ci/install-tools", optional);
-  return succeeds(process.execPath, ["app-desktop/src/test/npm/install-clients.mjs"]);
+  return succeeds(process.execPath, ["app-desktop/system-tests/src/test/npm/install-clients.mjs"]);
 }
 
 /**

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// text that it can not read ends its whole process.
 @StartsProcesses
 class NpmClientSchemaTest {
-    private static final Path MODULES = Checkout.path("app-desktop/src/test/npm/node_modules");
+    private static final Path MODULES = Checkout.path("app-desktop/system-tests/src/test/npm/node_modules");
     private static final JsonMapper JSON = new JsonMapper();
 
     private final List<Map<String, Object>> schemas = new ArrayList<>();
@@ -138,7 +138,7 @@ class NpmClientSchemaTest {
     private List<String> refused() throws Exception {
         assumeTrue(
                 Files.exists(MODULES.resolve("memphis-dev")),
-                "the npm client is not installed: ./verify does it (npm ci in app-desktop/src/test/npm)");
+                "the npm client is not installed: ./verify does it (npm ci in app-desktop/system-tests/src/test/npm)");
         Path script = Path.of(getClass().getResource("npm-client.cjs").toURI());
         Process node = node(script);
         try (OutputStream out = node.getOutputStream()) {

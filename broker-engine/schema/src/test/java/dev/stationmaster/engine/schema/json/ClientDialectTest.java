@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ArrayNode;
 class ClientDialectTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Path MODULES =
-            Checkout.path(System.getProperty("npm.modules", "app-desktop/src/test/npm/node_modules"));
+            Checkout.path(System.getProperty("npm.modules", "app-desktop/system-tests/src/test/npm/node_modules"));
 
     /// Words that the client is particular about, each with messages that pass.
     private static final List<List<String>> PARTICULAR = List.of(

@@ -114,7 +114,7 @@ class RemoteClusterTest {
     @Test
     void aReadOnlyUserBrowsesInTheDashboard() throws Exception {
         assumeTrue(DashboardTest.hasChromium(), "the dashboard: no Chromium on the PATH, nor in CHROMIUM");
-        Path script = Product.root().resolve("app-desktop/src/test/npm/dashboard-read-only.mjs");
+        Path script = Product.root().resolve("app-desktop/system-tests/src/test/npm/dashboard-read-only.mjs");
         Product.Result result = Product.run(
                 Duration.ofMinutes(5),
                 List.of(

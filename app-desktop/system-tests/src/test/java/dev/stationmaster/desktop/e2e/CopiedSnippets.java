@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /// Runs what the console offers to copy for clients, as a user would: into a file, and off.
 final class CopiedSnippets {
     private static final int PATIENCE_SECONDS = 180;
-    private static final Path CLIENTS = Product.root().resolve("app-desktop/src/test/npm/node_modules");
+    private static final Path CLIENTS = Product.root().resolve("app-desktop/system-tests/src/test/npm/node_modules");
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 

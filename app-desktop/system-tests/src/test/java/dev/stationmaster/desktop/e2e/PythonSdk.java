@@ -14,7 +14,7 @@ final class PythonSdk {
     /// Returns the path of the interpreter. Skips the calling test, with the reason, if the SDK cannot be installed.
     static String interpreter() {
         String script = Product.root()
-                .resolve("app-desktop/src/test/promises/python.mjs")
+                .resolve("app-desktop/system-tests/src/test/promises/python.mjs")
                 .toString();
         Product.Result result = Product.run(Duration.ofMinutes(9), List.of("node", script));
         assertThat(result.exit()).as(result.err()).isZero();

@@ -147,7 +147,7 @@ class BackupRestoreTest {
 
     private Process startLoad(RunningCluster cluster) throws IOException {
         String script = Product.root()
-                .resolve("app-desktop/src/test/npm/continuous.cjs")
+                .resolve("app-desktop/system-tests/src/test/npm/continuous.cjs")
                 .toString();
         Process load = new ProcessBuilder("node", script, String.valueOf(cluster.clientPort(1)), "live", "readers")
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -64,7 +64,7 @@ class SecuredClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {"ports", "javascript", "python", "nats"})
     void clientsGetInByPasswordOrTokenAndGetTheirStationsAlone(String part) {
-        Path script = Product.root().resolve("app-desktop/src/test/promises/secured.mjs");
+        Path script = Product.root().resolve("app-desktop/system-tests/src/test/promises/secured.mjs");
         Product.Result result = Product.run(
                 Duration.ofMinutes(9),
                 List.of("node", script.toString(), part, cluster.ready().toString()));

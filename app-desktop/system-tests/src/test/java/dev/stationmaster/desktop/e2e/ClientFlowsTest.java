@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
 @NeedsPosix
 @StartsProcesses
 class ClientFlowsTest {
-    private static final Path CLIENTS = Product.root().resolve("app-desktop/src/test/clients");
+    private static final Path CLIENTS = Product.root().resolve("app-desktop/system-tests/src/test/clients");
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static Path data;
     private static Process broker;
@@ -61,7 +61,7 @@ class ClientFlowsTest {
     void npm() {
         runs(List.of(
                 "node",
-                Product.root().resolve("app-desktop/src/test/npm/nats.cjs").toString(),
+                Product.root().resolve("app-desktop/system-tests/src/test/npm/nats.cjs").toString(),
                 Integer.toString(port)));
     }
 

@@ -81,7 +81,7 @@ final class Product {
     /// A new empty data folder on the file system of the checkout, which is a real disk where /tmp may not be.
     static Path newData(String name) {
         try {
-            Path folder = ROOT.resolve("app-desktop/target/e2e");
+            Path folder = ROOT.resolve("app-desktop/system-tests/target/e2e");
             Files.createDirectories(folder);
             return Files.createTempDirectory(folder, name + "-").resolve("data");
         } catch (IOException e) {

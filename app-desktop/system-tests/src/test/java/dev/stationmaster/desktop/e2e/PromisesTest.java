@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 @NeedsPosix
 @UsesSharedClusters
 class PromisesTest {
-    private static final Path DIRECTORY = Product.root().resolve("app-desktop/src/test/promises");
+    private static final Path DIRECTORY = Product.root().resolve("app-desktop/system-tests/src/test/promises");
     private static final Duration TIMEOUT = Duration.ofMinutes(9);
 
     @TempDir

@@ -23,7 +23,7 @@ class JavaApiBaselineTest {
                 .flatMap(JavaSignatures::of)
                 .toList();
 
-        ApiBaseline.in("app-desktop/src/test/baselines/java.txt").assertKeptBy(signatures);
+        ApiBaseline.in("app-desktop/system-tests/src/test/baselines/java.txt").assertKeptBy(signatures);
     }
 
     public interface Store extends Runnable {

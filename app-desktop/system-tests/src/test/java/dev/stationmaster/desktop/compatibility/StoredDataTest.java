@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestRun;
@@ -34,9 +35,9 @@ import tools.jackson.databind.node.ObjectNode;
 @StartsProcesses
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The fixtures hold PostgreSQL files of a POSIX system")
 class StoredDataTest {
-    static final Path FIXTURES = Path.of("src/test/fixtures");
+    static final Path FIXTURES = Checkout.path("app-desktop/system-tests/src/test/fixtures");
 
-    private static final Path LAUNCHER = Path.of(System.getProperty("stationmaster.command", "../stationmaster"))
+    private static final Path LAUNCHER = Checkout.path(System.getProperty("stationmaster.command", "stationmaster"))
             .toAbsolutePath();
 
     /// The oldest, which needs every migration. The long run opens all fixtures.

@@ -65,7 +65,7 @@ class ConsoleProcessTest {
     @Test
     @Order(0)
     void theGalleryHasTenScreensLightAndDarkNormalAndEmpty() throws Exception {
-        Path gallery = Product.root().resolve("app-desktop/target/gallery");
+        Path gallery = Product.root().resolve("app-desktop/system-tests/target/gallery");
         if (Files.exists(gallery)) {
             Product.deleteTree(gallery);
         }

@@ -24,7 +24,7 @@ final class ProtocolClients implements AutoCloseable {
         Process process = new ProcessBuilder(
                         "node",
                         Product.root()
-                                .resolve("app-desktop/src/test/npm")
+                                .resolve("app-desktop/system-tests/src/test/npm")
                                 .resolve(SCRIPT)
                                 .toString(),
                         "hold",

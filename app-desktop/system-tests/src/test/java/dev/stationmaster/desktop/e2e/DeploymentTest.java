@@ -233,7 +233,7 @@ class DeploymentTest {
     private JsonNode client(String host, String arguments) {
         String script = "node '%s' '%s' 'correct horse' %s"
                 .formatted(
-                        Product.root().resolve("app-desktop/src/test/npm/hosts.cjs"),
+                        Product.root().resolve("app-desktop/system-tests/src/test/npm/hosts.cjs"),
                         hosts.home(ADMIN).resolve("cluster/clients"),
                         arguments);
         return hosts.run(host, script).json();

@@ -53,7 +53,7 @@ for (const column of Object.keys(USERS)) {
   connections[column] = await open(loginOf(column)).catch((refusal) => assert.match(refusal.message, /Authorization Violation/));
   connections[column]?.closed().then(() => assert.fail(`the connection of ${column} was ended`));
 }
-const [head, , ...rows] = readFileSync(new URL("../../../../docs/nats-permissions.md", import.meta.url), "utf8")
+const [head, , ...rows] = readFileSync(new URL("../../../../../docs/nats-permissions.md", import.meta.url), "utf8")
   .split("\n")
   .filter((line) => line.startsWith("|") && !/^\| (MQTT|AMQP|gRPC) /.test(line))
   .map((line) => line.split("|").slice(1, -1).map((cell) => cell.replaceAll("`", "").trim()));

@@ -53,7 +53,7 @@ class MetricsBaselineTest {
                         assertThat(page.contains("consumer_group=\"metrics-baseline\""))
                                 .as("the consumer group is exported")
                                 .isTrue();
-                        ApiBaseline.in("app-desktop/src/test/baselines/metrics.txt")
+                        ApiBaseline.in("app-desktop/system-tests/src/test/baselines/metrics.txt")
                                 .assertKeptBy(describe(page));
                         assertDocumented(page);
                     });
@@ -61,7 +61,7 @@ class MetricsBaselineTest {
     }
 
     private static void assertDocumented(String page) throws IOException {
-        List<String> baseline = Files.readAllLines(Checkout.path("app-desktop/src/test/baselines/metrics.txt"));
+        List<String> baseline = Files.readAllLines(Checkout.path("app-desktop/system-tests/src/test/baselines/metrics.txt"));
         assertThat(baseline)
                 .as("recorded metrics; record new ones with STATIONMASTER_RECORD_API=true")
                 .containsAll(describe(page).stream()

@@ -11,13 +11,13 @@ import tools.jackson.databind.JsonNode;
 
 /// The unmodified npm clients, run as a user's program: one process a call.
 final class NpmClient {
-    private static final Path FOLDER = Product.root().resolve("app-desktop/src/test/npm");
+    private static final Path FOLDER = Product.root().resolve("app-desktop/system-tests/src/test/npm");
 
     private NpmClient() {}
 
     static JsonNode run(String command, Map<String, Object> options) {
         assertThat(FOLDER.resolve("node_modules/memphis-dev"))
-                .as("the npm clients; ./verify installs them (npm ci in app-desktop/src/test/npm)")
+                .as("the npm clients; ./verify installs them (npm ci in app-desktop/system-tests/src/test/npm)")
                 .exists();
         Product.Result result = Product.run(
                 Duration.ofMinutes(5),

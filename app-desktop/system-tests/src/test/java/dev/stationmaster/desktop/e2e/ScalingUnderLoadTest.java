@@ -93,7 +93,7 @@ class ScalingUnderLoadTest {
         clients = new ProcessBuilder(
                         "node",
                         Product.root()
-                                .resolve("app-desktop/src/test/npm/scale-load.mjs")
+                                .resolve("app-desktop/system-tests/src/test/npm/scale-load.mjs")
                                 .toString(),
                         String.valueOf(cluster.clientPort(1)))
                 .redirectError(data.resolveSibling("clients.log").toFile())
