@@ -28,6 +28,7 @@
     <module>app-desktop/supervisor</module>
     <module>app-desktop/cli</module>
     <module>app-desktop</module>
+    <module>app-desktop/benchmarks</module>
     <module>app-desktop/system-tests</module>
   </modules>
 
@@ -117,7 +118,9 @@
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-storage</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-raft</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.stationmaster</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -17,7 +17,13 @@
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-raft</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.nats</groupId><artifactId>jnats</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -12,6 +12,7 @@
     <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>benchmarks</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>

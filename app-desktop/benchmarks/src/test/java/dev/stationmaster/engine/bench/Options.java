@@ -38,7 +38,7 @@ record Options(
                 false,
                 home.resolve("stationmaster"),
                 ServerKind.natsServer(),
-                home.resolve("broker-engine/target/bench"));
+                home.resolve("target/bench"));
         List<String> rest = Arrays.asList(words).subList(1, words.length);
         for (int at = 0; at < rest.size(); at++) {
             String word = rest.get(at);

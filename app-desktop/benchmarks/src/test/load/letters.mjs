@@ -11,7 +11,7 @@ const PER_CAUSE = LETTERS / CAUSES.length;
 const PATIENCE_MS = 600000;
 
 async function open(cluster) {
-  const { memphis } = createRequire(new URL("../../../../app-desktop/system-tests/src/test/npm/", import.meta.url))("memphis-dev");
+  const { memphis } = createRequire(new URL("../../../../system-tests/src/test/npm/", import.meta.url))("memphis-dev");
   const [station, archive] = [await cluster.station(LETTERS), await cluster.station(LETTERS)];
   const call = cluster.ask;
   const list = (query) => call(`deadletters?${new URLSearchParams({ station, ...query })}`);

@@ -13,7 +13,7 @@ const ROUNDS = 5;
 
 /// One producer, three partitions, two groups. Returns what ends it.
 async function traffic(cluster) {
-  const { memphis } = createRequire(new URL("../../../../app-desktop/system-tests/src/test/npm/", import.meta.url))("memphis-dev");
+  const { memphis } = createRequire(new URL("../../../../system-tests/src/test/npm/", import.meta.url))("memphis-dev");
   const client = await memphis.connect({ host: "127.0.0.1", port: Number(cluster.node.client.split(":")[1]), ...cluster.root, suppressLogs: true });
   await client.station({ name: "orders", partitionsNumber: 3 });
   for (let number = (await cluster.ask("stations")).stations.length; number < STATIONS; number++) await cluster.ask("stations", { name: `quiet-${number}` });

@@ -31,7 +31,7 @@ public final class Soak {
         Map<String, Integer> options = Usage.numbers(args, Map.of("--minutes", 10, "--size", 128));
         int minutes = options.get("--minutes");
         int size = options.get("--size");
-        Path folder = Files.createDirectories(home.resolve("broker-engine/target/bench"));
+        Path folder = Files.createDirectories(home.resolve("target/bench"));
         Path store = Files.createTempDirectory(folder, "soak-");
         ProcessBuilder builder = new ProcessBuilder(
                         home.resolve("stationmaster").toString(),

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
-export const command = process.env.STATIONMASTER ?? fileURLToPath(new URL("../../../../stationmaster", import.meta.url));
+export const command = process.env.STATIONMASTER ?? fileURLToPath(new URL("../../../../../stationmaster", import.meta.url));
 const TICKS_A_SECOND = 100;
 
 /// @param running data directory of a cluster that is left running; without it one is started, and ended by `stop`

@@ -23,7 +23,7 @@ public final class IdleCluster {
     public static void main(String[] args) throws Exception {
         Path home = Path.of(args[0]);
         int wait = Usage.numbers(args, Map.of("--wait", 60)).get("--wait");
-        Path folder = home.resolve("broker-engine/target/bench");
+        Path folder = home.resolve("target/bench");
         Files.createDirectories(folder);
         Path data = Files.createTempDirectory(folder, "idle-").resolve("data");
         String program = home.resolve("stationmaster").toString();
