@@ -23,7 +23,7 @@
     <module>broker-engine/protocols/mqtt</module>
     <module>broker-engine/protocols/amqp</module>
     <module>broker-engine/protocols/grpc</module>
-    <module>broker-engine</module>
+    <module>broker-engine/node</module>
     <module>gateway</module>
     <module>app-desktop/supervisor</module>
     <module>app-desktop/cli</module>
