@@ -27,7 +27,7 @@
     <module>gateway</module>
     <module>app-desktop/supervisor</module>
     <module>app-desktop/cli</module>
-    <module>app-desktop</module>
+    <module>app-desktop/console</module>
     <module>app-desktop/benchmarks</module>
     <module>app-desktop/system-tests</module>
   </modules>

@@ -135,7 +135,7 @@ package_product() (
   mkdir -p "$run" && cd "$home" || exit
   rm -f "$run/"*.aot
   : >"$run/java.args"
-  tr : '\n' <app-desktop/target/classpath | grep '\.jar$' >target/libraries.txt || exit
+  tr : '\n' <app-desktop/console/target/classpath | grep '\.jar$' >target/libraries.txt || exit
   { printf '%s.jar\n' gateway broker-engine metadata && cat target/libraries.txt; } | class_path_manifest >target/manifest.txt
   write_jar app-desktop --manifest target/manifest.txt && write_jar gateway && write_jar broker-engine && write_jar metadata || exit
   path=$run/app-desktop.jar:$run/gateway.jar:$run/broker-engine.jar:$run/metadata.jar:$(paste -s -d : target/libraries.txt)

@@ -15,7 +15,7 @@ fi
 # called jackson-core.
 build_jars() {
   find_maven
-  rm -rf app-desktop/target/libraries
+  rm -rf app-desktop/console/target/libraries
   "$maven" -q -B -ntp --projects :app-desktop --also-make -Dmaven.test.skip -DskipTests package dependency:copy-dependencies \
     -DincludeScope=runtime -DexcludeGroupIds=dev.stationmaster -DoutputDirectory=target/libraries \
     -Dmdep.stripVersion=true -Dmdep.prependGroupId=true \
@@ -27,7 +27,7 @@ build_jars() {
     built=$(sed -n 's/^version=//p' "$module/target/maven-archiver/pom.properties" | tr -d '\r')
     cp "$module/target/$artifact-$built.jar" "$work/app/$artifact.jar"
   done
-  for jar in "$home"/app-desktop/target/libraries/*.jar; do
+  for jar in "$home"/app-desktop/console/target/libraries/*.jar; do
     case ${jar##*/} in
       # JavaFX is linked into the runtime; each of its JARs has an empty twin.
       org.openjfx.*-linux*.jar | org.openjfx.*-mac*.jar | org.openjfx.*-win.jar) cp "$jar" "$work/javafx" ;;
@@ -66,7 +66,7 @@ build_runtime() {
 build_image() {
   fresh "$images"
   lay_out
-  cp -R "$work/app/." LICENSE NOTICE jpackage/launch.sh app-desktop/src/main/resources/monitoring "$app"
+  cp -R "$work/app/." LICENSE NOTICE jpackage/launch.sh app-desktop/console/src/main/resources/monitoring "$app"
   jar_names >"$app/jars.txt"
   java_options >"$app/options.txt"
   # An archive of classes remembers the times of the JARs, and some packages keep only even seconds.

@@ -51,7 +51,7 @@ share() {
   install -Dm644 installers/linux/$id.desktop "$1/applications/$id.desktop"
   install -Dm644 jpackage/icon.svg "$1/icons/hicolor/scalable/apps/$id.svg"
   for size in 48 256; do
-    install -Dm644 "app-desktop/src/main/resources/dev/stationmaster/desktop/boot/icon-$size.png" \
+    install -Dm644 "app-desktop/console/src/main/resources/dev/stationmaster/desktop/boot/icon-$size.png" \
       "$1/icons/hicolor/${size}x$size/apps/$id.png"
   done
   mkdir -p "$1/metainfo" "$1/doc/stationmaster"
