@@ -92,6 +92,7 @@
     <!-- Set by the profiles below. A system without a profile still builds, and runs with a database of its own. -->
     <postgres.system>linux-amd64</postgres.system>
     <argLine/>
+    <skipTests>false</skipTests>
     <!-- C2 costs more time than it saves in a short-lived JVM. -->
     <test.jit.level>1</test.jit.level>
   </properties>
@@ -269,7 +270,23 @@
           <configuration><skip>false</skip></configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin>
+          <!-- A module whose tests use the npm or Python clients declares this plugin. -->
+          <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version>
+          <configuration>
+            <skip>${skipTests}</skip>
+            <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+          </configuration>
+          <executions>
+            <execution>
+              <id>install-clients</id><phase>process-test-classes</phase><goals><goal>exec</goal></goals>
+              <configuration>
+                <executable>node</executable>
+                <arguments><argument>app-desktop/system-tests/src/test/npm/install-clients.mjs</argument></arguments>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>

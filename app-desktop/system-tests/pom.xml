@@ -8,6 +8,9 @@
   </parent>
   <artifactId>system-tests</artifactId>
   <name>Stationmaster system tests</name>
+  <properties>
+    <launcher.option>--train</launcher.option>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
@@ -17,4 +20,38 @@
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+  <profiles>
+    <!-- The tests run ./stationmaster, which must not spend their timeouts on its first build. -->
+    <profile>
+      <id>posix</id>
+      <activation><os><family>unix</family></os></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>build-launcher</id><phase>process-test-classes</phase><goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>${maven.multiModuleProjectDirectory}/stationmaster</executable>
+                  <arguments><argument>${launcher.option}</argument></arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The AOT training run does not pay off for a few tests. -->
+    <profile>
+      <id>selected-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><launcher.option>--version</launcher.option></properties>
+    </profile>
+  </profiles>
 </project>
