@@ -287,6 +287,7 @@
             </execution>
           </executions>
         </plugin>
+        <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>

@@ -27,6 +27,7 @@ build_jars() {
     built=$(sed -n 's/^version=//p' "$module/target/maven-archiver/pom.properties" | tr -d '\r')
     cp "$module/target/$artifact-$built.jar" "$work/app/$artifact.jar"
   done
+  cp app-desktop/console/target/sbom.cdx.json "$work/app"
   for jar in "$home"/app-desktop/console/target/libraries/*.jar; do
     case ${jar##*/} in
       # JavaFX is linked into the runtime; each of its JARs has an empty twin.

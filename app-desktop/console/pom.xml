@@ -35,6 +35,16 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
+      <plugin>
+        <!-- The software bill of materials of the whole product: target/sbom.cdx.json. -->
+        <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId>
+        <configuration>
+          <projectType>application</projectType>
+          <outputFormat>json</outputFormat>
+          <outputName>sbom.cdx</outputName>
+        </configuration>
+        <executions><execution><phase>package</phase><goals><goal>makeBom</goal></goals></execution></executions>
+      </plugin>
     </plugins>
   </build>
 </project>
