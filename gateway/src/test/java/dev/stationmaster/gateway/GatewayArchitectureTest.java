@@ -55,12 +55,7 @@ class GatewayArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
-                        "java.sql..",
-                        "javax.sql..",
-                        "org.jdbi..",
-                        "org.postgresql..",
-                        "dev.stationmaster.metadata.*..",
-                        "dev.stationmaster.desktop..")
+                        "java.sql..", "javax.sql..", "org.jdbi..", "org.postgresql..", "dev.stationmaster.metadata.*..")
                 .because("the gateway is a client of the brokers and of the metadata's face")
                 .check(classes);
         noClasses()

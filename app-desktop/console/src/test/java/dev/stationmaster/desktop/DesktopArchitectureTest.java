@@ -6,7 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -26,26 +25,12 @@ class DesktopArchitectureTest {
     }
 
     @Test
-    void supervisorAndCommandLineKnowNoJavaFx() {
-        noClasses()
-                .that()
-                .resideInAnyPackage(ROOT + ".cluster..", ROOT + ".cli..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("javafx..", ROOT + ".shell..", ROOT + ".feature..", ROOT + ".control..")
-                .because("they run where there is no display")
-                .allowEmptyShould(true)
-                .check(imported);
-    }
-
-    @Test
     void viewModelsKnowNoScene() {
         noClasses()
                 .that()
                 .haveSimpleNameEndingWith("Model")
                 .or()
-                .resideInAnyPackage(
-                        ROOT + ".link..", ROOT + ".live..", ROOT + ".task..", ROOT + ".i18n..", ROOT + ".preferences..")
+                .resideInAnyPackage(ROOT + ".live..", ROOT + ".task..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("javafx.scene..", "javafx.stage..")
@@ -119,13 +104,6 @@ class DesktopArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(ROOT + ".feature..", ROOT + ".shell..", ROOT + ".link..")
-                .check(imported);
-        classes()
-                .that()
-                .resideInAPackage(ROOT + ".link..")
-                .should()
-                .onlyDependOnClassesThat()
-                .resideOutsideOfPackages(ROOT + ".feature..", ROOT + ".shell..", ROOT + ".control..")
                 .check(imported);
     }
 

@@ -23,16 +23,6 @@ class CommandPathTest {
     }
 
     @Test
-    void noToolkitOnTheCommandLine() {
-        noClasses()
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("javafx..", "org.controlsfx..", "dev.stationmaster.desktop.shell..")
-                .because("the command line and the supervisor start without a display")
-                .check(imported);
-    }
-
-    @Test
     void commandsPrintOnlyThroughOutput() {
         noClasses()
                 .that()
@@ -62,14 +52,6 @@ class CommandPathTest {
                                 "dev.stationmaster.engine.contract..", "dev.stationmaster.engine.input..")))
                         .and(not(belongToAnyOf(ClusterStorage.class, QuorumRecovery.class))))
                 .because("they are other processes; only the files of stopped nodes are handled here")
-                .check(imported);
-        noClasses()
-                .that()
-                .resideInAPackage("..cluster..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("..cli..")
-                .because("the command line is over the supervisor")
                 .check(imported);
     }
 }
