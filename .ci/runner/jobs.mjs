@@ -67,6 +67,7 @@ export function planJobs(run) {
     ...tests,
     lintJob(run, "lint", ["errorprone", "eslint", "shellcheck", "ruff", "tsc"]),
     shellJob("format", 'find_maven && "$maven" -B -ntp -T1 spotless:check'),
+    shellJob("runner", "node --test .ci/runner/runner.test.mjs"),
   ];
 }
 
