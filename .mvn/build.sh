@@ -86,6 +86,8 @@ build_product_if_stale() {
 
 build_all_if_stale() {
   build_is_stale || tests_are_stale || return 0
+  # The compiler plugin warns about a module without main classes.
+  for module in $(all_modules); do mkdir -p "$home/$module/target/classes"; done
   if [ -n "$1" ]; then
     run_maven --projects "$1" --also-make test-compile dependency:build-classpath@test
     return
