@@ -27,6 +27,7 @@ build_if_stale() {
 # Compiles the product and the tests if a source changed. $1, if given, limits that to a comma-separated list of modules
 # and their dependencies.
 build_tests_if_stale() {
+  build_is_stale || tests_are_stale || return 0
   with_build_lock build_all_if_stale "${1:-}"
 }
 

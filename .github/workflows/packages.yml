@@ -167,8 +167,8 @@ jobs:
         with: { pattern: 'package-*', merge-multiple: true, path: release }
       - name: Generate the SBOM
         run: |
-          mvn -B -ntp org.cyclonedx:cyclonedx-maven-plugin:2.9.1:makeAggregateBom -DoutputFormat=json -DoutputName=sbom
-          cp target/sbom.json "release/stationmaster-${GITHUB_REF_NAME#v}.cdx.json"
+          mvn -B -ntp --projects :app-desktop --also-make -Dmaven.test.skip -DskipTests package
+          cp app-desktop/console/target/sbom.cdx.json "release/stationmaster-${GITHUB_REF_NAME#v}.cdx.json"
       - name: Generate and sign checksums
         env:
           GPG_KEY: ${{ secrets.GPG_PRIVATE_KEY }}

@@ -1,6 +1,6 @@
 # For `promtool test rules`: the alerts that PrometheusTest does not cause in a real cluster.
 rule_files:
-  - ../../../main/resources/monitoring/stationmaster-alerts.yml
+  - ../../../../../console/src/main/resources/monitoring/stationmaster-alerts.yml
 evaluation_interval: 1m
 tests:
   - name: only a large lag that grows is reported

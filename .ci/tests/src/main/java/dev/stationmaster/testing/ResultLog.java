@@ -18,7 +18,7 @@ import org.junit.platform.launcher.TestPlan;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Appends one JSON line per test and per test class to the file that the system property `stationmaster.results`
-/// names; `.ci/summary.mjs` reads it. Unlike JUnit's XML report, it survives a JVM that dies, and the time of a class
+/// names; `./verify` reads it. Unlike JUnit's XML report, it survives a JVM that dies, and the time of a class
 /// includes its setup. JUnit loads this class as a service.
 public final class ResultLog implements TestExecutionListener {
     private final Optional<Path> file =

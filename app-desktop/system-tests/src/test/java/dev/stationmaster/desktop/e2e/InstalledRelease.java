@@ -6,10 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 
 /// The JARs of a built checkout, installed at a fixed path.
 final class InstalledRelease {
+    private static final String CONSOLE_TARGET = "app-desktop/console/target";
+    private static final Pattern ARTIFACT_ID = Pattern.compile("</parent>\\s*<artifactId>([^<]+)");
+
     enum Layout {
         /// All JARs are in one directory.
         PACKAGE,
@@ -35,6 +40,35 @@ final class InstalledRelease {
         }
         classPath.clear();
         Files.createDirectories(directory);
+        if (layout == Layout.PACKAGE && Files.exists(checkout.resolve(CONSOLE_TARGET))) {
+            installModules(checkout.resolve(CONSOLE_TARGET));
+        } else {
+            installRunJars(checkout);
+        }
+    }
+
+    /// Unlike a checkout, a package has a JAR for each module, and no class path in a manifest.
+    private void installModules(Path console) throws IOException {
+        classPath.add(pack(console.resolve("classes")));
+        for (String entry : Files.readString(console.resolve("classpath")).split(File.pathSeparator, -1)) {
+            Path path = Path.of(entry);
+            classPath.add(
+                    Files.isDirectory(path) ? pack(path) : Files.copy(path, directory.resolve(path.getFileName())));
+        }
+    }
+
+    private Path pack(Path classes) throws IOException {
+        String pom = Files.readString(classes.getParent().resolveSibling("pom.xml"));
+        Path jar = directory.resolve(
+                ARTIFACT_ID.matcher(pom).results().findFirst().orElseThrow().group(1) + ".jar");
+        ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+        if (tool.run(System.out, System.err, "-c0f", jar.toString(), "-C", classes.toString(), ".") != 0) {
+            throw new IOException("Failed to pack " + classes);
+        }
+        return jar;
+    }
+
+    private void installRunJars(Path checkout) throws IOException {
         List<String> arguments = Files.readAllLines(checkout.resolve("target/run.args"));
         String entries = arguments.get(arguments.indexOf("-cp") + 1).replace("\"", "");
         for (String entry : entries.split(File.pathSeparator, -1)) {
