@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// A blocking MQTT client on Netty's codec that acknowledges nothing by itself.
-final class MqttTestClient implements AutoCloseable {
+public final class MqttTestClient implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("mqtt.timeout", 60));
 
     private final Socket socket;
@@ -57,7 +57,7 @@ final class MqttTestClient implements AutoCloseable {
         }
     }
 
-    MqttTestClient(int port) throws IOException {
+    public MqttTestClient(int port) throws IOException {
         this(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
@@ -67,7 +67,7 @@ final class MqttTestClient implements AutoCloseable {
     }
 
     /// A clean session of root.
-    static MqttMessageBuilders.ConnectBuilder v5(String clientId) {
+    public static MqttMessageBuilders.ConnectBuilder v5(String clientId) {
         return MqttMessageBuilders.connect()
                 .protocolVersion(MqttVersion.MQTT_5)
                 .clientId(clientId)
@@ -85,7 +85,7 @@ final class MqttTestClient implements AutoCloseable {
     }
 
     /// @param idsAndValues of integer properties, in turn
-    static MqttProperties numbers(int... idsAndValues) {
+    public static MqttProperties numbers(int... idsAndValues) {
         MqttProperties properties = new MqttProperties();
         for (int i = 0; i < idsAndValues.length; i += 2) {
             properties.add(new MqttProperties.IntegerProperty(idsAndValues[i], idsAndValues[i + 1]));
@@ -93,20 +93,20 @@ final class MqttTestClient implements AutoCloseable {
         return properties;
     }
 
-    static MqttMessageBuilders.PublishBuilder message(String topic, String text, int qos) {
+    public static MqttMessageBuilders.PublishBuilder message(String topic, String text, int qos) {
         return MqttMessageBuilders.publish()
                 .topicName(topic)
                 .qos(MqttQoS.valueOf(qos))
                 .payload(Unpooled.wrappedBuffer(bytes(text)));
     }
 
-    MqttConnAckMessage connect(MqttMessageBuilders.ConnectBuilder connect) throws IOException {
+    public MqttConnAckMessage connect(MqttMessageBuilders.ConnectBuilder connect) throws IOException {
         send(connect.build());
         return (MqttConnAckMessage) next(MqttMessageType.CONNACK);
     }
 
     /// @return the reason code of the acknowledgement; 0 for QoS 0
-    int publish(MqttMessageBuilders.PublishBuilder builder) throws IOException {
+    public int publish(MqttMessageBuilders.PublishBuilder builder) throws IOException {
         int id = nextPacketId();
         MqttPublishMessage packet = builder.messageId(id).build();
         int qos = packet.fixedHeader().qosLevel().value();
@@ -123,12 +123,12 @@ final class MqttTestClient implements AutoCloseable {
     }
 
     /// With QoS 1, which must succeed.
-    void publish(String topic, String text) throws IOException {
+    public void publish(String topic, String text) throws IOException {
         assertThat(publish(message(topic, text, 1))).isZero();
     }
 
     /// @return the granted QoS or the reason code
-    int subscribe(String filter, int qos) throws IOException {
+    public int subscribe(String filter, int qos) throws IOException {
         return subscribe(filter, MqttSubscriptionOption.onlyFromQos(MqttQoS.valueOf(qos)), new MqttProperties());
     }
 
@@ -172,7 +172,7 @@ final class MqttTestClient implements AutoCloseable {
     }
 
     /// The payloads of the next messages, which are acknowledged.
-    List<String> take(int count) throws IOException {
+    public List<String> take(int count) throws IOException {
         List<String> texts = new ArrayList<>();
         while (texts.size() < count) {
             Received message = receive();
