@@ -52,7 +52,7 @@ export const PARTS = [
     needsRoot: true,
   },
   { name: "scaling", classes: ["ScalingUnderLoadTest", "FiveNodeTest", "CrashRoundsTest", "ConsumerRoundsTest"] },
-  { name: "upgrades", classes: ["UpgradeTest", "StoredDataTest", "StoredBackupTest"], tools: ["release-1bffbb1f", "release-e08d671d"] },
+  { name: "upgrades", classes: ["UpgradeTest", "StoredDataTest", "StoredBackupTest"], tools: ["cc", "release-1bffbb1f", "release-e08d671d"] },
   { name: "simulation", classes: ["SimulationTest", "RatisFaultsTest"] },
   {
     name: "power-cuts",

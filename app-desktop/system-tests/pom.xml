@@ -14,6 +14,8 @@
   <dependencies>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.stationmaster</groupId><artifactId>broker-engine</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>app-desktop</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.stationmaster</groupId><artifactId>benchmarks</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><scope>test</scope></dependency>

@@ -9,13 +9,19 @@ import io.nats.client.Message;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.Subscription;
+import io.nats.client.impl.Headers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -69,7 +75,40 @@ final class ClusterClient implements AutoCloseable {
 
     /// Sends a JSON request to the brokers and fails if the response is an error.
     JsonNode call(String subject, Map<String, ?> body) throws InterruptedException {
-        Message reply = nats.request(subject, JSON.writeValueAsBytes(body), TIMEOUT);
+        return parse(subject, nats.request(subject, JSON.writeValueAsBytes(body), TIMEOUT));
+    }
+
+    /// Publishes an empty message and returns its acknowledgement.
+    JsonNode publish(String subject, Headers headers) throws InterruptedException {
+        return parse(subject, nats.request(subject, headers, new byte[0], TIMEOUT));
+    }
+
+    /// Creates a stream, by default for the subjects `name.>`.
+    void createStream(String name, int replicas, Map<String, ?> settings) throws InterruptedException {
+        Map<String, Object> config =
+                new HashMap<>(Map.of("name", name, "subjects", List.of(name + ".>"), "num_replicas", replicas));
+        config.putAll(settings);
+        call("$JS.API.STREAM.CREATE." + name, config);
+    }
+
+    /// Returns `count` of the gateway's events, starting with number `first`.
+    List<JsonNode> events(long first, int count) throws IOException, InterruptedException {
+        HttpRequest request = request("console/events?after=" + (first - 1))
+                .header("Authorization", "Bearer " + token)
+                .build();
+        try (Stream<String> lines =
+                http.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+            Stream<JsonNode> events = lines.filter(line -> line.startsWith("data:"))
+                    .map(line -> JSON.readTree(line.substring("data:".length())))
+                    .filter(event -> event.has("number"))
+                    .limit(count);
+            return CompletableFuture.supplyAsync(events::toList, Thread.ofVirtual()::start)
+                    .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .join();
+        }
+    }
+
+    private static JsonNode parse(String subject, Message reply) {
         assertThat(reply).as("response to %s", subject).isNotNull();
         JsonNode response = JSON.readTree(reply.getData());
         JsonNode error = response.path("error");
@@ -81,11 +120,15 @@ final class ClusterClient implements AutoCloseable {
 
     /// Pulls the next message of a consumer without acknowledging it.
     Message pull(String stream, String consumer) throws InterruptedException {
+        return pull(stream, consumer, Map.of("batch", 1));
+    }
+
+    Message pull(String stream, String consumer, Map<String, ?> request) throws InterruptedException {
         Subscription inbox = nats.subscribe(nats.createInbox());
         nats.publish(
                 "$JS.API.CONSUMER.MSG.NEXT." + stream + "." + consumer,
                 inbox.getSubject(),
-                "{\"batch\":1}".getBytes(UTF_8));
+                JSON.writeValueAsBytes(request));
         Message message = inbox.nextMessage(TIMEOUT);
         inbox.unsubscribe();
         assertThat(message).as("next message of %s on %s", consumer, stream).isNotNull();

@@ -40,6 +40,9 @@ final class ClusterContents {
                 items.put("station " + name, client.get("stations/" + name).get("settings"));
                 items.put("schema history " + name, client.get("stations/" + name + "/schema"));
             }
+            if (name.equals(ScheduleSample.STATION)) {
+                items.put("schedules " + name, client.get("stations/" + name + "/schedules"));
+            }
         }
         for (JsonNode row : client.get("groups").get("groups")) {
             String name = row.get("station").asString() + "/" + row.get("group").asString();
@@ -53,6 +56,11 @@ final class ClusterContents {
     private void readStreams() throws InterruptedException {
         for (JsonNode stream : client.call("$JS.API.STREAM.LIST", Map.of()).get("streams")) {
             String name = stream.get("config").get("name").asString();
+            // These change at the start: schedules fire, and connected sessions become disconnected.
+            if (name.startsWith(ScheduleSample.DUE_STREAM_PREFIX) || name.equals("$SM_mqtt_sessions")) {
+                items.put("stream " + name, only(stream, "config", "created"));
+                continue;
+            }
             items.put("stream " + name, only(stream, "config", "created", "state"));
             readMessages(name, stream.get("state").get("messages").asInt());
             for (JsonNode consumer :

@@ -85,6 +85,12 @@ final class ClusterProcess implements AutoCloseable {
                 .toList();
     }
 
+    /// Returns the first node's port for `mqtt` or `amqp`.
+    int port(String protocol) {
+        String address = ready.at("/nodes/0/protocols/" + protocol).asString();
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
+
     /// Kills all processes. They are suspended first, so that none reacts to the end of another.
     void kill() throws IOException, InterruptedException {
         List<ProcessHandle> processes = processes(supervisor);

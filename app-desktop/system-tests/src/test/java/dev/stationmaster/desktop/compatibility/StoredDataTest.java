@@ -13,13 +13,17 @@ import io.nats.client.Message;
 import io.nats.client.Options;
 import io.nats.client.impl.Headers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -40,8 +44,8 @@ class StoredDataTest {
     private static final Path LAUNCHER = Checkout.path(System.getProperty("stationmaster.command", "stationmaster"))
             .toAbsolutePath();
 
-    /// The oldest, which needs every migration. The long run opens all fixtures.
-    private static final Path FIXTURE_OF_EVERY_RUN = FIXTURES.resolve("1bffbb1f/three-nodes-killed");
+    /// Holds the most kinds of data. The long run opens all fixtures.
+    private static final Path FIXTURE_OF_EVERY_RUN = FIXTURES.resolve("e08d671d/full-three-nodes-killed");
 
     static List<DataFixture> fixtures() throws IOException {
         String namePart = System.getenv("STATIONMASTER_FIXTURES");
@@ -57,7 +61,21 @@ class StoredDataTest {
     void opensWithEverythingTheReleaseStored(DataFixture fixture, @TempDir Path temporary) throws Exception {
         Path data = temporary.resolve("data");
         fixture.unpack(data);
-        assertOpensWith(fixture.contents(), data);
+        // Its MQTT session is disconnected, and expires after 14 days.
+        Map<String, String> environment = fixture.directory().endsWith("full-one-node-stopped")
+                ? FixtureClock.startingAt(FixtureClock.RECORDED.plus(Duration.ofDays(2)), temporary)
+                : Map.of();
+        assertOpensWith(fixture.contents(), data, environment);
+    }
+
+    @Test
+    @LongRunOnly
+    void opensTwentyYearsLater(@TempDir Path temporary) throws Exception {
+        Path data = temporary.resolve("data");
+        DataFixture fixture = new DataFixture(FIXTURE_OF_EVERY_RUN);
+        fixture.unpack(data);
+        Instant later = FixtureClock.RECORDED.plus(Duration.ofDays(20 * 366));
+        assertOpensWith(fixture.contents(), data, FixtureClock.startingAt(later, temporary));
     }
 
     @ParameterizedTest(name = "{0} to {1}")
@@ -80,11 +98,13 @@ class StoredDataTest {
         try (ClusterProcess _ = ClusterProcess.start(LAUNCHER, data)) {
             ClusterProcess.scale(LAUNCHER, data, nodes, option);
         }
-        assertOpensWith(expected, data);
+        assertOpensWith(expected, data, Map.of());
     }
 
-    private static void assertOpensWith(SortedMap<String, JsonNode> expected, Path data) throws Exception {
-        try (ClusterProcess cluster = ClusterProcess.start(LAUNCHER, data);
+    private static void assertOpensWith(
+            SortedMap<String, JsonNode> expected, Path data, Map<String, String> environment) throws Exception {
+        List<JsonNode> events = storedEvents(data);
+        try (ClusterProcess cluster = ClusterProcess.start(LAUNCHER, environment, data);
                 ClusterClient client = new ClusterClient(cluster)) {
             // The gateway learns of stations and groups by polling.
             await().atMost(TIMEOUT)
@@ -94,7 +114,40 @@ class StoredDataTest {
             assertCredentialsWork(client);
             assertStreamContinues(client, expected);
             assertSchemaIsEnforced(client);
+            int rounds = (int) expected.keySet().stream()
+                    .filter(name -> name.startsWith("stream " + ScheduleSample.DUE_STREAM_PREFIX))
+                    .count();
+            if (rounds > 0) {
+                assertFullFixtureWorks(cluster, client, rounds);
+                assertEventsAreServed(client, events);
+            }
         }
+    }
+
+    private static void assertFullFixtureWorks(ClusterProcess cluster, ClusterClient client, int rounds)
+            throws Exception {
+        for (int round = 1; round <= rounds; round++) {
+            StreamSample.assertWorks(client, round);
+            ScheduleSample.assertWorks(client, round);
+            BucketSample.assertWorks(client, round);
+            AmqpSample.assertWorks(cluster, round);
+        }
+        MqttSample.assertWorks(cluster, rounds);
+    }
+
+    private static List<JsonNode> storedEvents(Path data) throws IOException {
+        try (Stream<Path> files = Files.list(data.resolve("gateway/events"))) {
+            return Files.readAllLines(files.sorted().findFirst().orElseThrow()).stream()
+                    .map(JsonMapper.shared()::readTree)
+                    .toList();
+        }
+    }
+
+    private static void assertEventsAreServed(ClusterClient client, List<JsonNode> stored)
+            throws IOException, InterruptedException {
+        assertThat(client.events(stored.getFirst().get("number").asLong(), stored.size()))
+                .map(event -> event.get("text"))
+                .isEqualTo(stored.stream().map(event -> event.get("text")).toList());
     }
 
     private static void assertContents(SortedMap<String, JsonNode> expected, SortedMap<String, JsonNode> actual) {

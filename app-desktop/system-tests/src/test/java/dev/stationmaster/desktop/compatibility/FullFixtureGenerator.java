@@ -1,0 +1,67 @@
+package dev.stationmaster.desktop.compatibility;
+
+import dev.stationmaster.engine.mqtt.MqttTestClient;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/// Writes fixtures with [SampleData] and the data of feature levels 2 to 5. It is run like [DataFixtureGenerator].
+@EnabledIfSystemProperty(named = "fixture.release", matches = ".+")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class FullFixtureGenerator {
+    private final Path launcher = Path.of(System.getProperty("fixture.launcher", ""));
+
+    @Test
+    void generateStopped(@TempDir Path temporary) throws Exception {
+        Path data = temporary.resolve("data");
+        Map<String, String> clock = FixtureClock.startingAt(FixtureClock.RECORDED, temporary);
+        fixture("full-one-node-stopped").write(data, writeFirstRound(data, clock, 1));
+    }
+
+    /// The stop after the first round writes checkpoints. The second round ends with a kill.
+    @Test
+    void generateKilled(@TempDir Path temporary) throws Exception {
+        Path data = temporary.resolve("data");
+        Map<String, String> clock = FixtureClock.startingAt(FixtureClock.RECORDED, temporary);
+        writeFirstRound(data, clock, 3);
+        try (ClusterProcess cluster = ClusterProcess.start(launcher, clock, data);
+                MqttTestClient _ = MqttSample.write(cluster, 2)) {
+            SortedMap<String, JsonNode> contents = writeRound(cluster, 3, 2);
+            cluster.kill();
+            fixture("full-three-nodes-killed").write(data, contents);
+        }
+    }
+
+    private SortedMap<String, JsonNode> writeFirstRound(Path data, Map<String, String> clock, int nodes)
+            throws Exception {
+        try (ClusterProcess cluster =
+                ClusterProcess.start(launcher, clock, data, DataFixtureGenerator.options(nodes))) {
+            DataFixtureGenerator.keepDeadLettersForACentury(data);
+            MqttSample.write(cluster, 1).close();
+            return writeRound(cluster, nodes, 1);
+        }
+    }
+
+    private static SortedMap<String, JsonNode> writeRound(ClusterProcess cluster, int nodes, int round)
+            throws Exception {
+        try (ClusterClient client = new ClusterClient(cluster)) {
+            StreamSample.write(client, nodes, round);
+            ScheduleSample.write(client, nodes, round);
+            BucketSample.write(client, nodes, round);
+        }
+        AmqpSample.write(cluster, round);
+        return DataFixtureGenerator.writeRound(cluster, nodes, round);
+    }
+
+    private static DataFixture fixture(String name) {
+        return new DataFixture(StoredDataTest.FIXTURES
+                .resolve(System.getProperty("fixture.release"))
+                .resolve(name));
+    }
+}
