@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// Schedules and TTLs. Those of the station stay pending for a century; those of the streams are due within a day of
-/// [FixtureClock#RECORDED], so the build that opens the fixture must carry them out.
+/// [FixtureClock#RECORDED], so the build that opens the fixture must fire the schedules. The TTL does not end,
+/// because the downtime before the upgrade to feature level 6 does not count.
 final class ScheduleSample {
     static final String STATION = "reminders";
     static final String DUE_STREAM_PREFIX = "DUE";
@@ -46,7 +47,8 @@ final class ScheduleSample {
 
     static void assertWorks(ClusterClient client, int round) {
         String stream = DUE_STREAM_PREFIX + round;
-        List<String> subjects = Stream.of("once", "interval", "cron", "schedule.interval", "schedule.cron", "stays")
+        List<String> subjects = Stream.of(
+                        "once", "interval", "cron", "schedule.interval", "schedule.cron", "expires", "stays")
                 .map(name -> stream + "." + name)
                 .toList();
         await().atMost(TIMEOUT).untilAsserted(() -> {
