@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// Schedules and TTLs. Those of the station stay pending for a century; those of the streams are due within a day of
-/// [FixtureClock#RECORDED], so the build that opens the fixture must fire the schedules. The TTL does not end,
+/// [FixtureClock#RECORDED], so the build that opens the fixture must fire the schedules. The TTL ends only later,
 /// because the downtime before the upgrade to feature level 6 does not count.
 final class ScheduleSample {
     static final String STATION = "reminders";
@@ -54,6 +54,16 @@ final class ScheduleSample {
         await().atMost(TIMEOUT).untilAsserted(() -> {
             JsonNode info = client.call("$JS.API.STREAM.INFO." + stream, Map.of("subjects_filter", ">"));
             assertThat(info.at("/state/subjects").propertyNames()).containsExactlyInAnyOrderElementsOf(subjects);
+        });
+    }
+
+    static void assertShortTtlEnded(ClusterClient client, int round) {
+        String stream = DUE_STREAM_PREFIX + round;
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            JsonNode info = client.call("$JS.API.STREAM.INFO." + stream, Map.of("subjects_filter", ">"));
+            assertThat(info.at("/state/subjects").propertyNames())
+                    .contains(stream + ".stays")
+                    .doesNotContain(stream + ".expires");
         });
     }
 

@@ -70,12 +70,21 @@ class StoredDataTest {
 
     @Test
     @LongRunOnly
-    void opensTwentyYearsLater(@TempDir Path temporary) throws Exception {
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void opensTwentyYearsLaterAndItsTtlsStillEnd(@TempDir Path temporary) throws Exception {
         Path data = temporary.resolve("data");
         DataFixture fixture = new DataFixture(FIXTURE_OF_EVERY_RUN);
         fixture.unpack(data);
         Instant later = FixtureClock.RECORDED.plus(Duration.ofDays(20 * 366));
         assertOpensWith(fixture.contents(), data, FixtureClock.startingAt(later, temporary));
+
+        Map<String, String> nextDay =
+                FixtureClock.startingAt(later.plus(Duration.ofDays(1)), temporary.resolve("next"));
+        try (ClusterProcess cluster = ClusterProcess.start(LAUNCHER, nextDay, data);
+                ClusterClient client = new ClusterClient(cluster)) {
+            ScheduleSample.assertShortTtlEnded(client, 1);
+            ScheduleSample.assertShortTtlEnded(client, 2);
+        }
     }
 
     @ParameterizedTest(name = "{0} to {1}")
