@@ -369,6 +369,7 @@ class GrpcLimitsTest {
                         .next());
         Http2Socket sending =
                 open().write(preface(), headersOfRoot(1, STREAM), Http2Socket.message(1, 1_000_000, new byte[100_000]));
+        Http2Socket silent = open().write(preface(), headersOfRoot(1, STREAM));
         byte[] largeWindow = ByteBuffer.allocate(4).putInt(1 << 30).array();
         Http2Socket notReading = open().write(
                         preface(),
@@ -385,6 +386,7 @@ class GrpcLimitsTest {
                 });
 
         awaitClose(sending, "Stale Connection");
+        awaitClose(silent, "Stale Connection");
         awaitClose(notReading, "Slow Consumer (Write Deadline)");
     }
 
@@ -418,9 +420,11 @@ class GrpcLimitsTest {
 
     private static void awaitClose(Http2Socket socket, String reason) throws IOException {
         socket.awaitClose();
-        await().until(() -> node.connections("closed").stream()
-                .anyMatch(row -> row.path("port").asInt() == socket.localPort()
-                        && row.path("reason").asString().equals(reason)));
+        await().pollInterval(Duration.ofMillis(100))
+                .untilAsserted(() -> assertThat(node.connections("closed"))
+                        .filteredOn(row -> row.path("port").asInt() == socket.localPort())
+                        .map(row -> row.path("reason").asString())
+                        .contains(reason));
     }
 
     private TestCall<PublishResponse> startNamed(String name) {

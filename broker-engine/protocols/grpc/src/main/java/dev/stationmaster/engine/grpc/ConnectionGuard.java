@@ -74,6 +74,10 @@ final class ConnectionGuard extends ChannelDuplexHandler {
                 if (errorCode != Http2Error.NO_ERROR.code()) {
                     connection.onProtocolError();
                     closeAfterLinger();
+                } else {
+                    // Every other cause has set its reason before, so this is grpc-java's keepalive timeout.
+                    connection.setClosedReason(
+                            hasWriteDeadline ? ClosedReason.SLOW_CONSUMER_DEADLINE : ClosedReason.STALE_CONNECTION);
                 }
             }
         });
