@@ -30,12 +30,13 @@ const compare = (workloads) => `./bench broker compare --long --work ${workloads
 
 /** @type {Part[]} */
 export const PARTS = [
+  { name: "engine", modules: /^broker-engine\/(?!node)/ },
+  { name: "node", modules: /^broker-engine\/node/, tools: ["disks"], needsRoot: true },
   {
-    name: "engine",
-    modules: /^(broker-engine|gateway|metadata|\.ci)/,
-    tools: ["disks", "pgbouncer", "postgresql-15"],
-    needsRoot: true,
+    name: "fuzzing",
+    classes: ["AmqpBadInputTest", "ApiFuzzTest", "GrpcLimitsTest", "HeaderFuzzTest", "MqttBadInputTest", "WireFuzzOverSocketsTest"],
   },
+  { name: "gateway", modules: /^(gateway|metadata|\.ci)/, tools: ["disks", "pgbouncer", "postgresql-15"], needsRoot: true },
   { name: "desktop", modules: /^app-desktop(?!\/system-tests)/, tools: ["keyring"] },
   {
     name: "system",

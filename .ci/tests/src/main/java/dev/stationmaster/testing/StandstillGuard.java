@@ -36,7 +36,9 @@ public final class StandstillGuard implements TestExecutionListener {
 
     private static final Duration GRACE = Duration.ofSeconds(20);
 
-    private final Duration patience = Duration.ofSeconds(Long.getLong(PATIENCE_SECONDS, 285));
+    /// In the long run, one test can make tens of thousands of repetitions.
+    private final Duration patience =
+            Duration.ofSeconds(Long.getLong(PATIENCE_SECONDS, TestRun.isLong() ? 1_800 : 285));
 
     /// Of the one run in this process.
     private static volatile Moment last = new Moment("before the first test", System.nanoTime(), Duration.ofDays(1));
