@@ -82,7 +82,7 @@ function testJob(run, name, tags, classes) {
     ...run.part?.properties?.(BigInt(run.seed)),
   };
   // C2 costs more time than it saves in a short-lived JVM. Headless JavaFX allocates an object for each pixel without it.
-  const usesC2 = name === "app-desktop.in-process" || (run.long && name === "broker-engine.in-process");
+  const usesC2 = name === "app-desktop.in-process" || (run.long && tags === TAGS["in-process"]);
   const args = [
     ...JVM_OPTIONS,
     ...(usesC2 ? [] : ["-XX:TieredStopAtLevel=1"]),
