@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One piece of work off the FX thread, with its outcome delivered back on it.
 ///
-/// Properties and callbacks belong to the thread of the runner's [TaskRunner#later]; only [#call] and what it
+/// Properties and callbacks belong to the thread of the runner's [TaskRunner#later]; only the [Work] and what it
 /// does with its [Progress] run elsewhere.
 public final class BackgroundTask<T> {
     /// The work itself; it may report progress and should end soon when its thread is interrupted.
