@@ -41,6 +41,7 @@
         <configuration>
           <projectType>application</projectType>
           <outputFormat>json</outputFormat>
+          <outputDirectory>${project.build.directory}</outputDirectory>
           <outputName>sbom.cdx</outputName>
         </configuration>
         <executions><execution><phase>package</phase><goals><goal>makeBom</goal></goals></execution></executions>
