@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 /// Serves the stored backup of format version 1, and records what is restored.
 public final class PreviewBackups implements BackupLink {
 
-    public static final Path FIXTURE = Checkout.path("app-desktop/system-tests/src/test/fixtures-backup/version-1.smbackup");
+    public static final Path FIXTURE =
+            Checkout.path("app-desktop/system-tests/src/test/fixtures-backup/version-1.smbackup");
 
     public final List<Path> restored = new CopyOnWriteArrayList<>();
 

@@ -61,7 +61,9 @@ class ClientFlowsTest {
     void npm() {
         runs(List.of(
                 "node",
-                Product.root().resolve("app-desktop/system-tests/src/test/npm/nats.cjs").toString(),
+                Product.root()
+                        .resolve("app-desktop/system-tests/src/test/npm/nats.cjs")
+                        .toString(),
                 Integer.toString(port)));
     }
 

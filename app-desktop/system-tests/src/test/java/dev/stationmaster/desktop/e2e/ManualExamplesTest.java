@@ -89,7 +89,8 @@ class ManualExamplesTest {
         if (TestRun.isLong()) {
             return preamble;
         }
-        preamble += "export NODE_PATH=" + quote(Product.root().resolve("app-desktop/system-tests/src/test/npm/node_modules")) + "\n";
+        preamble += "export NODE_PATH="
+                + quote(Product.root().resolve("app-desktop/system-tests/src/test/npm/node_modules")) + "\n";
         if (page.codeBlocks().stream().anyMatch(block -> hasLanguage(block, "python"))) {
             preamble += "python() { " + quote(PythonSdk.interpreter()) + " \"$@\"; }\n";
         }

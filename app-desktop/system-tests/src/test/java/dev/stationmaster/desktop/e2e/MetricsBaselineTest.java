@@ -61,7 +61,8 @@ class MetricsBaselineTest {
     }
 
     private static void assertDocumented(String page) throws IOException {
-        List<String> baseline = Files.readAllLines(Checkout.path("app-desktop/system-tests/src/test/baselines/metrics.txt"));
+        List<String> baseline =
+                Files.readAllLines(Checkout.path("app-desktop/system-tests/src/test/baselines/metrics.txt"));
         assertThat(baseline)
                 .as("recorded metrics; record new ones with STATIONMASTER_RECORD_API=true")
                 .containsAll(describe(page).stream()

@@ -146,7 +146,8 @@ class PrometheusTest {
 
     @Test
     void promtoolAcceptsTheRulesAndPassesTheirTests() {
-        Path rules = Product.root().resolve("app-desktop/console/src/main/resources/monitoring/stationmaster-alerts.yml");
+        Path rules =
+                Product.root().resolve("app-desktop/console/src/main/resources/monitoring/stationmaster-alerts.yml");
         Path tests = Product.root().resolve("app-desktop/system-tests/src/test/resources/monitoring/alerts-test.yml");
         for (List<String> command : List.of(
                 List.of("promtool", "check", "rules", "--lint-fatal", rules.toString()),

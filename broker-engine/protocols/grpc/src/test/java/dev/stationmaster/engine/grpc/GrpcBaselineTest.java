@@ -29,7 +29,8 @@ class GrpcBaselineTest {
         }
         file.getMessageTypes().forEach(message -> describe(message, facts));
 
-        ApiBaseline.in("broker-engine/protocols/grpc/src/test/baselines/grpc.txt").assertKeptBy(facts);
+        ApiBaseline.in("broker-engine/protocols/grpc/src/test/baselines/grpc.txt")
+                .assertKeptBy(facts);
     }
 
     @Test
