@@ -298,6 +298,17 @@ class EngineArchitectureTest {
     }
 
     @Test
+    void vocabularyDependsOnNothingOfOurs() {
+        String[] words = rooms("subject", "message", "error", "time", "metrics", "contract", "input", "worker");
+        noClasses()
+                .that(resideInAnyPackage(words))
+                .should()
+                .dependOnClassesThat(resideInAPackage(ROOT + "..").and(not(resideInAnyPackage(words))))
+                .because("everybody speaks these words")
+                .check(engine);
+    }
+
+    @Test
     void theProtocolKnowsNoSessionsAndNoPolicy() {
         noClasses()
                 .that(resideInAPackage(ROOT + ".protocol.."))
