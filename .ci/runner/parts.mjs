@@ -25,6 +25,14 @@ const faultRuns = (index) => ({
   properties: (seed) => ({ "stationmaster.fault.runs": FAULT_RUNS_PER_PART, "stationmaster.fault.seed": seed + index * FAULT_RUNS_PER_PART }),
 });
 
+/** @param {string} suite @returns {Part} */
+const debianTrial = (suite) => ({
+  name: `debian-${suite}`,
+  commands: { build: "installers/build jars runtime image rehearsal deb", trial: `installers/linux/try-debian ${suite}` },
+  tools: ["packaging"],
+  needsRoot: true,
+});
+
 /** @param {string} workloads */
 const compare = (workloads) => `./bench broker compare --long --work ${workloads}`;
 
@@ -76,12 +84,11 @@ export const PARTS = [
       build: "installers/build",
       image: 'jpackage/check "$PWD/target/image/stationmaster/bin/stationmaster" --flow',
       tar: "installers/try tar",
-      bookworm: "installers/linux/try-debian bookworm",
-      trixie: "installers/linux/try-debian trixie",
     },
     tools: ["packaging"],
-    needsRoot: true,
   },
+  debianTrial("bookworm"),
+  debianTrial("trixie"),
   {
     name: "bench-throughput",
     commands: { compare: compare("publish-128,publish-1k,publish-16k,publish-one,pull-ack,publish-consume,latency,fan-out-10,core") },

@@ -24,7 +24,8 @@ export async function installTools(part, optional) {
  * @param {import("../test-run.mjs").Run} run
  */
 export async function compile(run) {
-  if (process.platform === "win32") return true;
+  // The commands of a part build what they need.
+  if (process.platform === "win32" || !run.classes.length) return true;
   const modules = run.named && !run.classes.some(usesLauncher) ? new Set(run.classes.map(({ module }) => module)) : [];
   return succeeds("sh", shellArguments(`build_tests_if_stale ${[...modules].join(",")}`));
 }
