@@ -101,6 +101,7 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
     }
 
     void pause(long nanos) {
+        timeline.note(node, "pauses for " + nanos / Timeline.MILLISECOND + " ms");
         pausedUntil = timeline.now() + nanos;
     }
 
@@ -245,7 +246,7 @@ final class MoveProcess implements MoveHost, PublishRoutes.Origins, Ticker, Wall
             streams = partitions;
             ClientGateway gateway = new ClientGateway(
                     subject -> subject.startsWith(MoveWorkload.INBOX),
-                    (route, message) -> simulation.workload.onSent(node, route, message));
+                    (route, message) -> simulation.workload.onSent(node, group, route, message));
             return new GroupLeader(
                     scope,
                     partitions,

@@ -276,6 +276,10 @@ final class MoveSimulation {
         lastElected.put(group, node);
     }
 
+    boolean isDeposed(int node, GroupId group) {
+        return lastElected.get(group) != node;
+    }
+
     /// Null while the node is down.
     MoveProcess process(int node) {
         return processes.get(node);

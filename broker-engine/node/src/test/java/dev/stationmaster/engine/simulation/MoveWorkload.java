@@ -10,6 +10,7 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
+import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import java.nio.ByteBuffer;
@@ -27,6 +28,12 @@ final class MoveWorkload {
             List.of(SimulatedStream.ORDERS, SimulatedStream.JOBS, SimulatedStream.STATE);
     static final String INBOX = "_INBOX.worker";
 
+    /// Followed by the time at which the pull was sent.
+    private static final String PULL_INBOX = INBOX + ".pull.";
+
+    /// Followed by the sequence.
+    private static final String ACK_INBOX = INBOX + ".ack.";
+
     private static final ClientIdentity CLIENT = new ClientIdentity(1, 1, "", "", "java", false, false);
 
     private final MoveSimulation simulation;
@@ -38,7 +45,7 @@ final class MoveWorkload {
 
     private final List<MoveProcess> unanswered = new ArrayList<>();
     private final Map<Long, Publication> receivedJobs = new HashMap<>();
-    private final Set<Long> confirmedAcks = new HashSet<>();
+    private final ConfirmedAcks confirmedAcks = new ConfirmedAcks();
     private final boolean large;
 
     MoveWorkload(MoveSimulation simulation) {
@@ -121,7 +128,10 @@ final class MoveWorkload {
 
     private void pull() {
         timeline.after(timeline.millis(100, 400), this::pull);
-        send("$JS.API.CONSUMER.MSG.NEXT.JOBS.worker", INBOX, "{\"batch\":60,\"expires\":400000000}");
+        send(
+                "$JS.API.CONSUMER.MSG.NEXT.JOBS.worker",
+                PULL_INBOX + timeline.now(),
+                "{\"batch\":60,\"expires\":400000000}");
     }
 
     private void send(String subject, String reply, String body) {
@@ -136,21 +146,23 @@ final class MoveWorkload {
     }
 
     /// A leader sends a job, a status or the confirmation of an ack.
-    void onSent(int node, String route, Message message) {
-        if (!route.equals(INBOX)) {
-            confirmedAcks.add(Long.parseLong(route.substring(INBOX.length() + 1)));
+    void onSent(int node, GroupId group, String route, Message message) {
+        if (route.startsWith(ACK_INBOX)) {
+            confirmedAcks.add(Long.parseLong(route.substring(ACK_INBOX.length())), timeline.now());
         } else if (message.hasReply()) {
             long sequence = AckSubject.parse(message.reply()).sequence();
-            if (confirmedAcks.contains(sequence)) {
+            long pullSentNanos = Long.parseLong(route.substring(PULL_INBOX.length()));
+            if (confirmedAcks.forbidDelivery(sequence, pullSentNanos, simulation.isDeposed(node, group))) {
                 timeline.fail(
-                        Invariant.CONFIRMED_IS_KEPT, "job " + sequence + " is delivered after its ack was confirmed");
+                        Invariant.CONFIRMED_IS_KEPT,
+                        "node " + node + " of " + group + " delivers job " + sequence + " after its ack was confirmed");
             }
             simulation.network.send(node, SimulatedNetwork.CLIENTS, () -> {
                 Publication job = identify(message.payload());
                 if (!receivedJobs.computeIfAbsent(sequence, _ -> job).equals(job)) {
                     timeline.fail(Invariant.DELIVERY_ORDER, "sequence " + sequence + " has two different jobs");
                 }
-                send(message.reply(), timeline.oneIn(3) ? INBOX + "." + sequence : "", "+ACK");
+                send(message.reply(), timeline.oneIn(3) ? ACK_INBOX + sequence : "", "+ACK");
             });
         }
     }
