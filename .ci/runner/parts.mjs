@@ -33,9 +33,6 @@ const debianTrial = (suite) => ({
   needsRoot: true,
 });
 
-/** @param {string} workloads */
-const compare = (workloads) => `./bench broker compare --long --work ${workloads}`;
-
 /** @type {Part[]} */
 export const PARTS = [
   { name: "engine", modules: /^broker-engine\/(?!node)/ },
@@ -90,14 +87,8 @@ export const PARTS = [
   debianTrial("bookworm"),
   debianTrial("trixie"),
   {
-    name: "bench-throughput",
-    commands: { compare: compare("publish-128,publish-1k,publish-16k,publish-one,pull-ack,publish-consume,latency,fan-out-10,core") },
-    tools: ["nats-server"],
-  },
-  { name: "bench-cluster", commands: { compare: compare("publish-one-r3,publish-128-r3,publish-1k-r3,schedules") }, tools: ["nats-server"] },
-  {
-    name: "bench-resources",
-    commands: { compare: compare("streams-1000,start,idle,recover"), idle: "./bench broker idle" },
+    name: "benchmarks",
+    commands: { compare: "./bench broker compare --long --rounds 1 --no-speed-floors", idle: "./bench broker idle" },
     tools: ["nats-server"],
   },
 ];

@@ -6,7 +6,8 @@ import java.util.Locale;
 ///
 /// @param floor what must hold
 /// @param goal what to reach for
-record Bar(String figure, Rule rule, double floor, double goal) {
+/// @param isSpeed whether the figure depends on the machine's speed and load
+record Bar(String figure, Rule rule, double floor, double goal, boolean isSpeed) {
     static final double NONE = Double.NaN;
 
     enum Rule {
@@ -25,15 +26,20 @@ record Bar(String figure, Rule rule, double floor, double goal) {
     }
 
     static Bar ratioAtLeast(String figure, double floor, double goal) {
-        return new Bar(figure, Rule.RATIO_AT_LEAST, floor, goal);
+        return new Bar(figure, Rule.RATIO_AT_LEAST, floor, goal, true);
     }
 
     static Bar ratioAtMost(String figure, double floor, double goal) {
-        return new Bar(figure, Rule.RATIO_AT_MOST, floor, goal);
+        return new Bar(figure, Rule.RATIO_AT_MOST, floor, goal, true);
     }
 
     static Bar atMost(String figure, double floor, double goal) {
-        return new Bar(figure, Rule.AT_MOST, floor, goal);
+        return new Bar(figure, Rule.AT_MOST, floor, goal, true);
+    }
+
+    /// A limit that holds on any machine, such as memory or lost messages.
+    static Bar amountAtMost(String figure, double floor, double goal) {
+        return new Bar(figure, Rule.AT_MOST, floor, goal, false);
     }
 
     /// The value that floor and goal speak of.

@@ -10,10 +10,11 @@ public final class Compare {
     private static final int WRONG_USAGE = 2;
 
     private final Lab lab;
-    private final Report report = new Report(System.out);
+    private final Report report;
 
     private Compare(Lab lab) {
         this.lab = lab;
+        this.report = new Report(System.out, lab.options().speedFloors());
     }
 
     public static void main(String[] words) throws Exception {

@@ -21,7 +21,7 @@ final class IdleWork implements Work {
 
     @Override
     public List<Bar> bars() {
-        return List.of(Bar.atMost("memory, MB", 200, 120));
+        return List.of(Bar.amountAtMost("memory, MB", 200, 120));
     }
 
     @Override

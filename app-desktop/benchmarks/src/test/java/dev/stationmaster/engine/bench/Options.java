@@ -12,6 +12,7 @@ import java.util.List;
 /// @param scale of the works' own numbers and waits: below 1 to try whether all works
 /// @param client of the works that can use either: `jnats`, `raw`, or empty for each work's own choice
 /// @param isLong whether recovery is measured with all that the table asks for
+/// @param speedFloors whether a missed floor of a speed fails the run
 /// @param program how our broker is started: this and `broker …`
 /// @param against what it is compared with: a nats-server, or the `stationmaster` of another build
 record Options(
@@ -22,6 +23,7 @@ record Options(
         double scale,
         String client,
         boolean isLong,
+        boolean speedFloors,
         Path program,
         Path against,
         Path store) {
@@ -36,14 +38,15 @@ record Options(
                 1,
                 "",
                 false,
+                true,
                 home.resolve("stationmaster"),
                 ServerKind.natsServer(),
                 home.resolve("target/bench"));
         List<String> rest = Arrays.asList(words).subList(1, words.length);
         for (int at = 0; at < rest.size(); at++) {
             String word = rest.get(at);
-            if (word.equals("--long")) {
-                all = all.with("--long", "");
+            if (word.equals("--long") || word.equals("--no-speed-floors")) {
+                all = all.with(word, "");
                 continue;
             }
             if (at + 1 == rest.size()) {
@@ -76,7 +79,8 @@ record Options(
                         "--program",
                         "--against",
                         "--store",
-                        "--long")
+                        "--long",
+                        "--no-speed-floors")
                 .contains(name);
         if (!known) {
             throw new IllegalArgumentException("unknown flag " + name);
@@ -89,6 +93,7 @@ record Options(
                 part,
                 speaker,
                 isLong || name.equals("--long"),
+                speedFloors && !name.equals("--no-speed-floors"),
                 name.equals("--program") ? Path.of(value) : program,
                 name.equals("--against") ? Path.of(value) : against,
                 name.equals("--store") ? Path.of(value).toAbsolutePath() : store);

@@ -31,7 +31,7 @@ final class RecoverWork implements Work {
 
     @Override
     public List<Bar> bars() {
-        return List.of(Bar.atMost("ready, s", 5, 1.5), Bar.atMost("acknowledged and lost", 0, 0));
+        return List.of(Bar.atMost("ready, s", 5, 1.5), Bar.amountAtMost("acknowledged and lost", 0, 0));
     }
 
     @Override

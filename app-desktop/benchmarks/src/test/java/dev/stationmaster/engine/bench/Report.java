@@ -12,10 +12,14 @@ final class Report {
     private static final String ROW = "  %-30s %10s %23s %10s %23s %10s %23s %7s  %7s %7s  %s%n";
 
     private final PrintStream out;
+    private final boolean speedFloors;
     private final List<String> missed = new ArrayList<>();
+    private boolean failed;
 
-    Report(PrintStream out) {
+    /// @param speedFloors false to report a missed floor of a speed without failing
+    Report(PrintStream out, boolean speedFloors) {
         this.out = out;
+        this.speedFloors = speedFloors;
     }
 
     /// Figures of one work: by server and name, a value for each round.
@@ -61,8 +65,10 @@ final class Report {
                 String verdict = bar.verdict(measured);
                 row(figure, rounds, bar.text(bar.floor()), bar.text(bar.goal()), verdict);
                 if (!bar.floorHolds(measured)) {
+                    boolean enforced = speedFloors || !bar.isSpeed() || Double.isNaN(measured);
+                    failed |= enforced;
                     missed.add(work.name() + ", " + figure + ": " + Figures.text(measured) + ", floor "
-                            + bar.text(bar.floor()));
+                            + bar.text(bar.floor()) + (enforced ? "" : " (not enforced)"));
                 }
             }
         }
@@ -97,7 +103,7 @@ final class Report {
 
     /// Says which floors were missed.
     ///
-    /// @return whether all hold
+    /// @return whether all that are enforced hold
     boolean allHold() {
         out.println();
         if (missed.isEmpty()) {
@@ -106,6 +112,6 @@ final class Report {
             out.println("Floors missed:");
             missed.forEach(line -> out.println("  " + line));
         }
-        return missed.isEmpty();
+        return !failed;
     }
 }

@@ -29,7 +29,7 @@ final class StreamsWork implements Work {
     public List<Bar> bars() {
         return List.of(
                 Bar.ratioAtMost("creation, median ms", 3, 1),
-                Bar.atMost("memory of each, KB", 108, 54),
+                Bar.amountAtMost("memory of each, KB", 108, 54),
                 Bar.atMost("idle CPU, % of a core", Bar.NONE, 2));
     }
 
