@@ -219,12 +219,13 @@ final class CheckedWorkload implements AutoCloseable {
     /// The oldest acknowledged message that a replica's files lack: its sequence and when it was acknowledged. Null if
     /// they have the newest one.
     Map.Entry<Long, Long> oldestMissing(ReplicaFiles replica) {
-        long newest = MESSAGE_ID
-                .matcher(replica.tail())
+        // The files may end with any number of messages whose acks have not arrived.
+        long newest = replica.searchBackwards(text -> MESSAGE_ID
+                .matcher(text)
                 .results()
                 .mapToLong(match -> sequenceById.getOrDefault(Integer.valueOf(match.group(1)), 0L))
                 .max()
-                .orElse(0);
+                .orElse(0));
         return ackNanosBySequence.higherEntry(newest);
     }
 

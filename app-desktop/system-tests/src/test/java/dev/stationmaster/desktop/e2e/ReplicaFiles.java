@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,13 +40,19 @@ record ReplicaFiles(Path nodeDirectory, String group, String streamId) {
         return nodeDirectory.resolve("streams").resolve(group).resolve("checkpoint");
     }
 
-    /// The end of the two newest segment files.
-    String tail() {
-        StringBuilder text = new StringBuilder();
-        for (Path file : segments().reversed().stream().limit(2).toList()) {
-            text.append(ISO_8859_1.decode(read(file, Math.max(0, file.toFile().length() - TAIL_BYTES), TAIL_BYTES)));
+    /// Passes growing ends of the segment files, newest first, to `search` until it returns other than 0.
+    long searchBackwards(ToLongFunction<CharSequence> search) {
+        for (Path file : segments().reversed()) {
+            long offset = Long.MAX_VALUE;
+            for (int bytes = TAIL_BYTES; offset > 0; bytes *= 2) {
+                offset = Math.max(0, file.toFile().length() - bytes);
+                long found = search.applyAsLong(ISO_8859_1.decode(read(file, offset, bytes)));
+                if (found != 0) {
+                    return found;
+                }
+            }
         }
-        return text.toString();
+        return 0;
     }
 
     /// Flips a bit anywhere in a segment file; empty if there is none.
