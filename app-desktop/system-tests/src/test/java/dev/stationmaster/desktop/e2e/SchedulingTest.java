@@ -115,19 +115,20 @@ class SchedulingTest {
 
     @Test
     void aRestoredStationKeepsItsSchedules(@TempDir Path folder) {
-        String file = folder.resolve("kept.smbackup").toString();
-        succeed("produce kept later --delay 24h");
-        succeed("produce kept tick --every 1s");
-        Schedule later = schedules("kept").getLast();
-        BackupScene.succeed(cluster, "backup", file, "--station", "kept");
-        succeed("station rm kept --yes");
+        String file = folder.resolve("ticks.smbackup").toString();
+        succeed("station create ticks");
+        succeed("produce ticks later --delay 24h");
+        succeed("produce ticks tick --every 1s");
+        Schedule later = schedules("ticks").getLast();
+        BackupScene.succeed(cluster, "backup", file, "--station", "ticks");
+        succeed("station rm ticks --yes");
         BackupScene.succeed(cluster, "restore", file);
 
-        assertThat(schedules("kept")).hasSize(2).contains(later);
-        int restored = payloads("kept").size();
-        await().atMost(TIMEOUT).until(() -> payloads("kept").size() > restored);
-        assertThat(payloads("kept")).containsOnly("tick");
-        succeed("station rm kept --yes");
+        assertThat(schedules("ticks")).hasSize(2).contains(later);
+        int restored = payloads("ticks").size();
+        await().atMost(TIMEOUT).until(() -> payloads("ticks").size() > restored);
+        assertThat(payloads("ticks")).containsOnly("tick");
+        succeed("station rm ticks --yes");
     }
 
     @Test
