@@ -48,8 +48,8 @@ export const PARTS = [
     modules: /^app-desktop\/system-tests/,
     tools: ["c-client", "go-client", "chromium", "disks", "nats", "nats-top", "nats-exporter"],
     needsRoot: true,
-    // The Connect screen marks this snippet as untested.
-    expectedSkips: [/^InstallLinesTest\..*: \.NET is not available/],
+    // The Connect screen marks these snippets as untested. Not every Go proxy serves the Memphis.dev SDK.
+    expectedSkips: [/^InstallLinesTest\..*: (\.NET is not available|Go is not available: .* module github\.com\/memphisdev\/memphis\.go: )/],
   },
   {
     name: "operations",
