@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// Schedules and TTLs. Those of the station stay pending for a century; those of the streams are due within a day of
-/// [FixtureClock#RECORDED], so the build that opens the fixture must fire the schedules. The TTL ends only later,
-/// because the downtime before the upgrade to feature level 6 does not count.
+/// [FixtureClock#RECORDED], so the build that opens the fixture must fire the schedules. The short TTL has passed by
+/// then. It is extended by the downtime unless a client writes to its group before the feature level has risen.
 final class ScheduleSample {
     static final String STATION = "reminders";
     static final String DUE_STREAM_PREFIX = "DUE";
@@ -47,13 +47,14 @@ final class ScheduleSample {
 
     static void assertWorks(ClusterClient client, int round) {
         String stream = DUE_STREAM_PREFIX + round;
-        List<String> subjects = Stream.of(
-                        "once", "interval", "cron", "schedule.interval", "schedule.cron", "expires", "stays")
+        List<String> subjects = Stream.of("once", "interval", "cron", "schedule.interval", "schedule.cron", "stays")
                 .map(name -> stream + "." + name)
                 .toList();
         await().atMost(TIMEOUT).untilAsserted(() -> {
             JsonNode info = client.call("$JS.API.STREAM.INFO." + stream, Map.of("subjects_filter", ">"));
-            assertThat(info.at("/state/subjects").propertyNames()).containsExactlyInAnyOrderElementsOf(subjects);
+            assertThat(info.at("/state/subjects").propertyNames())
+                    .filteredOn(subject -> !subject.equals(stream + ".expires"))
+                    .containsExactlyInAnyOrderElementsOf(subjects);
         });
     }
 

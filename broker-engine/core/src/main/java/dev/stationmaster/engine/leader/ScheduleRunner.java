@@ -71,6 +71,10 @@ final class ScheduleRunner {
             return;
         }
         busy = true;
+        if (group.defersTimedCommands()) {
+            group.schedule(RECHECK_NANOS, this::resume);
+            return;
+        }
         List<Firing> firings = new ArrayList<>();
         int bytes = plan(now, firings);
         boolean inMemory = stream.config().storage() == Storage.MEMORY;

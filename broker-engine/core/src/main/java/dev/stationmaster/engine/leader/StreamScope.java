@@ -119,6 +119,11 @@ final class StreamScope implements GroupScope, DeliveryHost {
     }
 
     @Override
+    public boolean defersTimedCommands() {
+        return group.defersTimedCommands();
+    }
+
+    @Override
     public long leaderTimeNanos() {
         return group.leaderTimeNanos();
     }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /// A data group that node 1 leads, without threads, under clocks that the test sets. Its log commits at once.
@@ -35,6 +36,7 @@ final class ClockedGroup {
     boolean connected = true;
     boolean refusesNextEntry;
     final FeatureLevel features = new FeatureLevel();
+    BiFunction<GroupScope, Partitions, LeaderSide> leaderSide = (_, _) -> new IdleLeader();
     ClusterClock clock;
     final List<ReplicatedLog.Proposal> entries = new ArrayList<>();
 
@@ -52,9 +54,9 @@ final class ClockedGroup {
                 () -> List.copyOf(peerErrors.keySet()),
                 runtime.ticker(),
                 runtime.wallClock());
-        GroupMachine.Factory machine = DataMachine.factory((_, partitions) -> {
+        GroupMachine.Factory machine = DataMachine.factory((scope, partitions) -> {
             streams = partitions;
-            return new IdleLeader();
+            return leaderSide.apply(scope, partitions);
         });
         loop = new GroupLoop(GROUP, 1, true, disk.mount(() -> {}), machine, checkpointer, new Host(), runtime);
         loop.restore();

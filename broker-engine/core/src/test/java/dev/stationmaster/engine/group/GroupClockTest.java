@@ -7,6 +7,12 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.account.AccountUsage;
+import dev.stationmaster.engine.delivery.FakeRouter;
+import dev.stationmaster.engine.delivery.RecordingBudget;
+import dev.stationmaster.engine.leader.ClusterFacts;
+import dev.stationmaster.engine.leader.GroupLeader;
+import dev.stationmaster.engine.leader.StreamLocator;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.partition.Settings;
 import dev.stationmaster.engine.replication.Outcome;
@@ -236,6 +242,33 @@ class GroupClockTest {
         assertThat(timeOf(1)).isEqualTo(stamped);
         pass(ofMinutes(32));
         assertThat(sequences()).isEmpty();
+    }
+
+    @Test
+    void aDueScheduleDoesNotExpireMessagesWhileAnUpgradeWaitsForTheLastNode() {
+        group.ownError = NIGHT.negated();
+        createAtLevel(5);
+        publish("a");
+        append("s.scheduled", "Nats-Schedule", "@at " + group.now.minusSeconds(60));
+        group.ownError = ZERO;
+        group.leaderSide = (scope, partitions) -> new GroupLeader(
+                scope,
+                partitions,
+                new FakeRouter(),
+                null,
+                RecordingBudget.ofHeap(true),
+                1,
+                "node-1",
+                "",
+                AccountUsage.unlimited(),
+                ClusterFacts.NONE,
+                StreamLocator.NONE);
+        restart();
+        group.run(ofSeconds(30));
+        group.features.raiseTo(6);
+        group.run(ofSeconds(2));
+
+        assertThat(sequences()).as("the old message and the occurrence").containsExactly(1L, 3L);
     }
 
     @Test

@@ -19,7 +19,7 @@ final class GroupClock {
     private static final Logger LOG = LoggerFactory.getLogger(GroupClock.class);
     private static final long STEP_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
-    /// How long entries with and without commands wait for the feature level; see [#awaitsFeatureLevel].
+    /// How long the commands of clients, and timed entries, wait for the feature level; see [#awaitsFeatureLevel].
     private static final long COMMAND_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long TICK_WAIT_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -75,9 +75,13 @@ final class GroupClock {
     /// @param dueNanos see [GroupMachine#nextDueNanos]
     synchronized boolean needsTick(GroupTime applied, long dueNanos) {
         EntryTime now = read();
-        return (dueNanos <= now.nanos() || applied.needsEntry(now))
-                && !cluster.isSettling()
-                && !awaitsFeatureLevel(TICK_WAIT_NANOS);
+        return (dueNanos <= now.nanos() || applied.needsEntry(now)) && !cluster.isSettling() && !defersTimedEntries();
+    }
+
+    /// Whether entries that only the passing of time causes must wait for the feature level. While the cluster's clock
+    /// is settling, the size of the first step is not known yet.
+    synchronized boolean defersTimedEntries() {
+        return awaitsFeatureLevel(TICK_WAIT_NANOS) || (!recorded && cluster.isSettling());
     }
 
     /// The first step after an upgrade expires nothing only if it is recorded, and the level is usually about to rise.

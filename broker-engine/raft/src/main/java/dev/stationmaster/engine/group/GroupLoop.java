@@ -214,6 +214,11 @@ final class GroupLoop implements LogReplica, GroupScope {
     }
 
     @Override
+    public boolean defersTimedCommands() {
+        return clock.defersTimedEntries();
+    }
+
+    @Override
     public long leaderTimeNanos() {
         return leadership.isLeader() ? clock.now() : applier.groupTimeNanos();
     }

@@ -36,6 +36,12 @@ public interface GroupScope {
         return leaderTimeNanos();
     }
 
+    /// Whether the leader should postpone commands that no client waits for. Right after an upgrade, an entry that
+    /// precedes the new feature level would expire messages which that level keeps.
+    default boolean defersTimedCommands() {
+        return false;
+    }
+
     /// Monotonic clock, for timers that only cause deliveries.
     long ticker();
 
