@@ -5,6 +5,7 @@ import java.util.List;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.layout.Pane;
+import org.jspecify.annotations.Nullable;
 
 /// A row that continues on the next line when it is full. Unlike a `FlowPane`, it narrows a child that is wider than
 /// the row.
@@ -12,10 +13,17 @@ public final class WrappingRow extends Pane {
     private static final double LINE_GAP = 4;
 
     private final double gap;
+    private @Nullable Node trailing;
 
     public WrappingRow(double gap, Node... children) {
         super(children);
         this.gap = gap;
+    }
+
+    /// Adds the last child, which is aligned to the right.
+    public void addTrailing(Node child) {
+        trailing = child;
+        getChildren().add(child);
     }
 
     @Override
@@ -64,6 +72,9 @@ public final class WrappingRow extends Pane {
             for (Node child : line) {
                 double width = width(child, inner);
                 double height = snapSizeY(child.prefHeight(width));
+                if (child.equals(trailing)) {
+                    x = snappedLeftInset() + inner - width;
+                }
                 child.resizeRelocate(x, snapPositionY(y + (lineHeight - height) / 2), width, height);
                 x += width + gap;
             }

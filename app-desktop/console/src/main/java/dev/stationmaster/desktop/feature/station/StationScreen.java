@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.StatePane;
+import dev.stationmaster.desktop.control.WrappingRow;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
@@ -30,7 +31,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -61,7 +61,7 @@ public final class StationScreen implements Screen {
     private final boolean isStream;
     private final PageHead head;
     private final Drawing headDrawing = new Drawing();
-    private final HBox tabs = new HBox();
+    private final WrappingRow tabs = new WrappingRow(0);
     private final Label deadLetters = Labels.text("", "count-bad");
     private final BooleanSupplier escape;
     private final Runnable find;
@@ -120,7 +120,7 @@ public final class StationScreen implements Screen {
             deeds = browser::deeds;
         } else if (embedded != null) {
             content = embedded.node();
-            tabs.getChildren().addAll(Labels.spring(), embedded.tools());
+            tabs.addTrailing(embedded.tools());
             escape = embedded::escape;
             find = embedded::find;
             deeds = embedded::deeds;
