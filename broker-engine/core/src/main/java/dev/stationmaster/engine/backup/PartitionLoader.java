@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.backup;
 
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.error.JetStreamError;
@@ -20,9 +21,7 @@ import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamFeatures;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -148,9 +147,10 @@ final class PartitionLoader {
         if (isReplicaCountInvalid(state.config().replicas())) {
             state.update(state.config().withReplicas(0));
         }
-        ByteArrayOutputStream adapted = new ByteArrayOutputStream();
-        state.write(new DataOutputStream(adapted));
-        PartitionCommand restore = new PartitionCommand.RestoreConsumer(stream.id(), adapted.toByteArray());
+        if (!features.allows(ConsumerLedger.FEATURE_LEVEL)) {
+            state.setLedger(null);
+        }
+        PartitionCommand restore = new PartitionCommand.RestoreConsumer(stream.id(), state.toBytes());
         Outcome outcome = propose(restore);
         if (outcome.equals(new Outcome.Refused(JetStreamErrors.CONSUMER_NAME_ALREADY_IN_USE))) {
             // An interrupted load or an early client created it.

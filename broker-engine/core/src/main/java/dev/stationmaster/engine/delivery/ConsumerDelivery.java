@@ -2,6 +2,7 @@ package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerConfig.AckPolicy;
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.contract.DeliveryEvents.Kind;
 import dev.stationmaster.engine.error.JetStreamErrors;
@@ -15,6 +16,7 @@ import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.OutcomeHandler;
+import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
@@ -194,6 +196,10 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     private void skipLost(long sequence) {
+        if (isReplicated() && context.features().allows(ConsumerLedger.FEATURE_LEVEL)) {
+            // Precedes the progress record, in which the message looks acknowledged.
+            context.propose(new PartitionCommand.SkipLost(partition.streamId(), name(), sequence), _ -> {});
+        }
         if (!state.drop(sequence)) {
             cursor.onDelivered(sequence);
             state.stepOver(sequence);

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.jsapi;
 
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.consumer.PriorityGroups;
 import dev.stationmaster.engine.error.JetStreamError;
@@ -137,7 +138,9 @@ public final class StreamRestorer {
             if (ConsumerState.hasPriorityGroups(consumer) && !features.allows(PriorityGroups.FEATURE_LEVEL)) {
                 throw new Failure(features.refusal(PriorityGroups.FEATURE, PriorityGroups.FEATURE_LEVEL));
             }
-            propose(stream, new PartitionCommand.RestoreConsumer(stream.id(), consumer));
+            byte[] image =
+                    features.allows(ConsumerLedger.FEATURE_LEVEL) ? consumer : ConsumerState.withoutLedger(consumer);
+            propose(stream, new PartitionCommand.RestoreConsumer(stream.id(), image));
         }
         putMessages(stream, archive);
         propose(

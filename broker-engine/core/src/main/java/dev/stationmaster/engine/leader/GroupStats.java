@@ -91,6 +91,7 @@ final class GroupStats {
                 addReaderAcks(figures.putArray("readerAcks"), consumer);
             }
             addFilters(figures, consumer.config().filters(), partition.config().name());
+            LedgerStats.add(figures, consumer);
             consumers.add(figures);
         }
         return json;

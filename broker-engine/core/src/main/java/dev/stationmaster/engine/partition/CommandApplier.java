@@ -25,6 +25,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.ResetConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
 import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
+import dev.stationmaster.engine.replication.PartitionCommand.SkipLost;
 import dev.stationmaster.engine.replication.PartitionCommand.Tick;
 import dev.stationmaster.engine.replication.PartitionCommand.UpdateStream;
 import dev.stationmaster.engine.replication.PartitionCommand.UploadBegin;
@@ -143,6 +144,12 @@ final class CommandApplier {
                     }
                     return outcome;
                 });
+            case SkipLost skip ->
+                moves.acceptsProgress(skip.streamId())
+                        ? change(
+                                skip.streamId(),
+                                stream -> stream.partition().skipLost(skip.consumer(), skip.sequence()))
+                        : GroupMoves.MOVING;
             case Progress progress -> progress(progress, groupTimeNanos);
             case OutboxDone done -> {
                 outbox.done(done.outboxIds());

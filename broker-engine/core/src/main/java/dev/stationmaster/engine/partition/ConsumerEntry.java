@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.partition;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.partition.PartitionView.ConsumerView;
 import dev.stationmaster.engine.partition.PartitionView.Pending;
@@ -8,15 +9,20 @@ import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.stream.SubjectFilter;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// One consumer of a partition with its filter ready to match. Confined to the group loop.
 final class ConsumerEntry implements ConsumerView {
     private final ConsumerState state;
     private SubjectFilter filter;
+    private SubjectFilter selection;
+    private boolean isLiteral;
 
     ConsumerEntry(ConsumerState state) {
         this.state = state;
         this.filter = SubjectFilter.of(state.config().filters());
+        this.selection = SubjectFilter.of(state.config().selection());
+        this.isLiteral = !selection.isAll() && selection.isLiteral();
     }
 
     ConsumerState state() {
@@ -30,6 +36,22 @@ final class ConsumerEntry implements ConsumerView {
     void update(ConsumerConfig next) {
         state.update(next);
         filter = SubjectFilter.of(next.filters());
+        selection = SubjectFilter.of(next.selection());
+        isLiteral = !selection.isAll() && selection.isLiteral();
+    }
+
+    /// See [ConsumerConfig#selection].
+    SubjectFilter selection() {
+        return selection;
+    }
+
+    boolean selects(String subject) {
+        return isLiteral ? selection.patterns().contains(subject) : selection.test(subject);
+    }
+
+    @Override
+    public @Nullable ConsumerLedger ledger() {
+        return state.ledger();
     }
 
     @Override

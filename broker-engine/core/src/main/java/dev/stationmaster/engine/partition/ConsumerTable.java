@@ -13,13 +13,9 @@ import dev.stationmaster.engine.stream.ConsumerInterest;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.stream.SubjectFilter;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
 import java.io.DataOutput;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -43,8 +39,10 @@ final class ConsumerTable implements ConsumerInterest, StreamFiles.RemovalListen
         return entries.values();
     }
 
-    void add(ConsumerState state) {
-        entries.put(state.name(), new ConsumerEntry(state));
+    ConsumerEntry add(ConsumerState state) {
+        ConsumerEntry entry = new ConsumerEntry(state);
+        entries.put(state.name(), entry);
+        return entry;
     }
 
     void remove(String name) {
@@ -211,17 +209,7 @@ final class ConsumerTable implements ConsumerInterest, StreamFiles.RemovalListen
 
     /// One image for each consumer.
     List<byte[]> images() {
-        List<byte[]> images = new ArrayList<>();
-        for (ConsumerEntry entry : entries.values()) {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try {
-                entry.state().write(new DataOutputStream(bytes));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            images.add(bytes.toByteArray());
-        }
-        return images;
+        return entries.values().stream().map(entry -> entry.state().toBytes()).toList();
     }
 
     void write(DataOutput out) throws IOException {

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.partition;
 
 import dev.stationmaster.engine.NodeConfig;
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.group.GroupMachine;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.group.GroupScope;
@@ -138,6 +139,14 @@ public final class DataMachine implements GroupMachine, Partitions {
     }
 
     @Override
+    public void beginEntry(long groupTimeNanos, int featureLevel) {
+        streams.setEntryTime(groupTimeNanos);
+        if (featureLevel >= ConsumerLedger.FEATURE_LEVEL) {
+            streams.startLedgers();
+        }
+    }
+
+    @Override
     public void onBatch(int origin) {
         commands.onBatch(origin);
     }
@@ -195,6 +204,7 @@ public final class DataMachine implements GroupMachine, Partitions {
         long due = uploads.nextDueNanos();
         for (HostedStream stream : streams.values()) {
             if (nextDueNanos(stream) <= groupTimeNanos) {
+                stream.partition().ledgers().setTime(groupTimeNanos);
                 stream.partition().expire(moves.timeOf(stream.partition().streamId(), groupTimeNanos));
                 stream.appender().reportMarkers();
                 if (stream.hasUnreportedMessages()) {

@@ -168,6 +168,9 @@ final class MovePages {
         copy.files().limitTo(config.maxBytes());
         move.erased = SequenceSet.read(in);
         copy.consumerTable().read(in);
+        if (missing > 0) {
+            copy.ledgers().onImported(source);
+        }
         for (ConsumerEntry consumer : copy.consumerTable().all()) {
             int replicas = consumer.config().replicas();
             if (replicas > config.replicas()

@@ -8,6 +8,7 @@ import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.sequence.SequenceSet;
@@ -26,9 +27,7 @@ import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.stream.StreamState;
 import dev.stationmaster.engine.stream.SubjectFilter;
 import dev.stationmaster.engine.stream.SubjectPage;
-import java.io.ByteArrayInputStream;
 import java.io.DataInput;
-import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,6 +66,8 @@ public final class Partition implements PartitionView {
     private final ConsumerTable consumers;
     private final StreamState stream;
     private final StreamReads reads;
+    private final Backlogs backlogs;
+    private final StreamLedgers ledgers;
     private String halted = "";
 
     /// No message up to `purgedThrough` matches `purgedFilters`, so the next slice of that purge begins there. Only a
@@ -88,6 +89,9 @@ public final class Partition implements PartitionView {
         this.consumers = consumers;
         this.stream = stream;
         this.reads = new StreamReads(stream, files);
+        this.backlogs = new Backlogs(stream, reads, files);
+        this.ledgers = new StreamLedgers(stream, consumers, backlogs);
+        stream.observeRemovals(ledgers);
         files.limitTo(stream.config().maxBytes());
     }
 
@@ -242,10 +246,11 @@ public final class Partition implements PartitionView {
     public Outcome restoreConsumer(byte[] image) {
         return change(() -> {
             try {
-                ConsumerState state = ConsumerState.read(new DataInputStream(new ByteArrayInputStream(image)));
+                ConsumerState state = ConsumerState.read(image);
                 if (consumers.find(state.name()) != null) {
                     return new Outcome.Refused(JetStreamErrors.CONSUMER_NAME_ALREADY_IN_USE);
                 }
+                ledgers.onRestored(state);
                 consumers.add(state);
                 return new Outcome.Done(state.name().getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
@@ -334,7 +339,9 @@ public final class Partition implements PartitionView {
     }
 
     private long purgeAll(long beforeSequence, long keep) {
-        long purged = beforeSequence > 0 ? stream.removeBelow(beforeSequence) : stream.keepNewest(keep);
+        long purged = beforeSequence > 0
+                ? stream.removeBelow(beforeSequence, RemovalCause.PURGE)
+                : stream.keepNewest(keep, RemovalCause.PURGE);
         consumers.onPurgedBelow(stream.firstSequence());
         return purged;
     }
@@ -344,13 +351,13 @@ public final class Partition implements PartitionView {
         long before = stream.messages();
         long from = Math.max(stream.firstSequence(), filters.equals(purgedFilters) ? purgedThrough + 1 : 0);
         if (keep == 0 && reads.coversAll(filters)) {
-            stream.removeThrough(to);
+            stream.removeThrough(to, RemovalCause.PURGE);
         } else {
             SequenceSet matching = new SequenceSet();
             reads.forEach(from, to, filters, matching::add);
             long left = matching.count() - keep;
             for (long at = matching.first(); at != 0 && left > 0; at = matching.next(at + 1), left--) {
-                stream.remove(at);
+                stream.remove(at, RemovalCause.PURGE);
             }
         }
         if (keep == 0) {
@@ -366,7 +373,7 @@ public final class Partition implements PartitionView {
             if (problem.isPresent()) {
                 return new Outcome.Refused(problem.get());
             }
-            stream.remove(sequence);
+            stream.remove(sequence, RemovalCause.DELETE);
             return Outcome.Done.EMPTY;
         });
     }
@@ -383,10 +390,13 @@ public final class Partition implements PartitionView {
             }
             ConsumerEntry existing = consumers.find(config.name());
             if (existing == null) {
-                consumers.add(ConsumerState.create(config, groupTimeNanos, start(config)));
+                ConsumerState created = ConsumerState.create(config, groupTimeNanos, start(config));
+                ledgers.onCreated(created);
+                consumers.add(created);
                 return Outcome.Done.EMPTY;
             }
             boolean filtersChange = !existing.config().filters().equals(config.filters());
+            ledgers.beforeUpdate(existing, config);
             existing.update(config);
             if (filtersChange) {
                 dropUnneeded();
@@ -412,7 +422,7 @@ public final class Partition implements PartitionView {
             } else if (stream.config().retention() == Retention.INTEREST) {
                 stream.onConsumersGone(groupTimeNanos);
                 if (stream.config().holdWithoutConsumersNanos() <= 0) {
-                    stream.removeBelow(stream.lastSequence() + 1);
+                    stream.removeBelow(stream.lastSequence() + 1, RemovalCause.CONSUMED);
                 }
             }
             return Outcome.Done.EMPTY;
@@ -428,11 +438,13 @@ public final class Partition implements PartitionView {
             }
             ConsumerPosition within = new ConsumerPosition(
                     Math.clamp(to.delivered(), 0, stream.lastSequence()), to.unsettled(), to.settledSince());
+            ConsumerEntry unmoved = ledgers.beforeReset(entry);
             ConsumerPosition before = entry.state()
                     .moveTo(
                             within,
                             (from, through, action) ->
                                     reads.forEach(from, through, entry.config().selection(), action));
+            ledgers.afterReset(unmoved, entry);
             dropUnneeded();
             return new Outcome.Done(before.toBytes());
         });
@@ -445,9 +457,25 @@ public final class Partition implements PartitionView {
             if (entry == null) {
                 return new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
             }
-            consumers.add(
-                    ConsumerState.create(entry.config(), entry.createdNanos(), restart(entry.config(), sequence)));
+            ConsumerState restarted =
+                    ConsumerState.create(entry.config(), entry.createdNanos(), restart(entry.config(), sequence));
+            ledgers.afterReset(entry, consumers.add(restarted));
             dropUnneeded();
+            return Outcome.Done.EMPTY;
+        });
+    }
+
+    /// See [PartitionCommand.SkipLost]. Does nothing if the message is not in the consumer's backlog.
+    Outcome skipLost(String name, long sequence) {
+        return change(() -> {
+            ConsumerEntry entry = consumers.find(name);
+            if (entry != null && backlogs.contains(entry, sequence)) {
+                entry.state().skip(sequence);
+                ledgers.onLost(entry);
+                if (stream.config().retention() != Retention.LIMITS) {
+                    removeUnlessNeeded(sequence);
+                }
+            }
             return Outcome.Done.EMPTY;
         });
     }
@@ -481,16 +509,24 @@ public final class Partition implements PartitionView {
                         (from, to, action) ->
                                 reads.forEach(from, to, entry.config().selection(), action),
                         stream.lastSequence(),
-                        gone -> {
-                            // A lost message has nothing to show as a dead letter; the loss is reported.
-                            StoredMessage message = loadUnlessLost(gone.sequence());
-                            return message == null
-                                    || letters.test(new ExhaustedMessage(
-                                            entry.name(), gone.deliveries(), gone.reason(), message));
-                        },
+                        gone -> tryDeadLetter(entry, gone, letters),
                         removes ? settled::add : _ -> {},
                         stream.config().exhaustedCountsAsAcked());
         settled.forEach(this::removeUnlessNeeded);
+    }
+
+    private boolean tryDeadLetter(
+            ConsumerEntry entry, ConsumerProgress.Exhausted gone, Predicate<ExhaustedMessage> letters) {
+        StoredMessage message = loadUnlessLost(gone.sequence());
+        if (message == null) {
+            ledgers.onLost(entry);
+            return true;
+        }
+        boolean accepted = letters.test(new ExhaustedMessage(entry.name(), gone.deliveries(), gone.reason(), message));
+        if (accepted) {
+            ledgers.onDeadLettered(entry);
+        }
+        return accepted;
     }
 
     private void removeUnlessNeeded(long sequence) {
@@ -500,7 +536,7 @@ public final class Partition implements PartitionView {
         boolean needed = stream.config().retention() == Retention.INTEREST
                 && consumers.isNeeded(sequence, () -> files.subject(sequence));
         if (!needed) {
-            stream.remove(sequence);
+            stream.remove(sequence, RemovalCause.CONSUMED);
         }
     }
 
@@ -614,6 +650,21 @@ public final class Partition implements PartitionView {
 
     ConsumerTable consumerTable() {
         return consumers;
+    }
+
+    StreamLedgers ledgers() {
+        return ledgers;
+    }
+
+    @Override
+    public long backlogThrough(String consumer, long sequence) {
+        ConsumerEntry entry = consumers.find(consumer);
+        return entry == null ? 0 : backlogs.countThrough(entry, sequence);
+    }
+
+    @Override
+    public Optional<RemovalCause> removalCause(long sequence) {
+        return stream.removalCause(sequence);
     }
 
     StreamFiles files() {

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.partition;
 
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.schedule.Schedule;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
@@ -18,6 +19,12 @@ final class PartitionTimes {
     static void correct(Partition partition, TimeCorrection correction) {
         partition.change(() -> {
             partition.state().correctTime(correction);
+            for (ConsumerEntry consumer : partition.consumers()) {
+                ConsumerLedger ledger = consumer.ledger();
+                if (ledger != null) {
+                    ledger.correctTime(correction);
+                }
+            }
             if (!(correction instanceof TimeCorrection.Upgrade)) {
                 partition.consumers().forEach(consumer -> consumer.state().shiftDelays(correction.stepNanos()));
             }

@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.partition;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerStart;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.MessageTimers;
@@ -11,6 +13,7 @@ import dev.stationmaster.engine.stream.SubjectPage;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Read side of one stream with its consumers. Confined to the group loop.
@@ -143,6 +146,12 @@ public interface PartitionView {
         return new ConsumerStart(sequence, chosen.initial(), chosen.initialThrough());
     }
 
+    /// The messages up to the sequence that a replicated consumer has yet to settle; 0 if there is no such consumer.
+    long backlogThrough(String consumer, long sequence);
+
+    /// Why a message was removed. Empty if the stream has it, never had it, or no longer knows.
+    Optional<RemovalCause> removalCause(long sequence);
+
     Collection<? extends ConsumerView> consumers();
 
     @Nullable
@@ -188,6 +197,10 @@ public interface PartitionView {
 
         /// Settled above the delivered mark: clients answered deliveries that no record tells of. A copy.
         SequenceSet settledAhead();
+
+        /// Null below [ConsumerLedger#FEATURE_LEVEL]. Only for reading.
+        @Nullable
+        ConsumerLedger ledger();
 
         /// Delivered and not settled, by stream sequence; a copy.
         NavigableMap<Long, Pending> pending();

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.partition;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.Firing;
 import dev.stationmaster.engine.schedule.Schedule;
@@ -141,7 +142,7 @@ final class StreamAppender {
                 firing.dueNanos() == MessageTimers.UNRESOLVED ? null : partition.loadUnlessLost(firing.sequence());
         Message occurrence = schedule == null ? null : occurrence(schedule, firing);
         if (firing.nextNanos() == Schedule.NONE) {
-            stream.remove(firing.sequence());
+            stream.remove(firing.sequence(), RemovalCause.DELETE);
         } else {
             stream.timers().reschedule(firing.sequence(), firing.nextNanos());
         }

@@ -154,6 +154,21 @@ final class StreamReads {
         };
     }
 
+    /// The messages of the range that match; both ends belong to it.
+    long countRange(long fromInclusive, long toInclusive, List<String> filters) {
+        Selection selection = selection(filters);
+        long from = Math.max(stream.firstSequence(), fromInclusive);
+        long to = Math.min(stream.lastSequence(), toInclusive);
+        if (from > to) {
+            return 0;
+        }
+        return switch (coverage(selection, to - from + 1)) {
+            case ALL -> stream.countRange(from, to);
+            case NONE -> 0;
+            case SOME -> countThrough(from, to, selection);
+        };
+    }
+
     private long total(Selection selection) {
         long[] total = {0};
         stream.forEachSubject(selection.filter, (_, messages) -> total[0] += messages);

@@ -36,6 +36,11 @@ final class StreamTable {
     /// Log index of the entry that is being applied.
     private long entryIndex;
 
+    private long entryTimeNanos;
+
+    /// Whether the log has shown the feature level of the ledgers. Set again by the first entry after a restore.
+    private boolean keepsLedgers;
+
     /// Streams in the checkpoint that is being written.
     private List<Imaged> imaged = List.of();
 
@@ -92,7 +97,10 @@ final class StreamTable {
     /// Makes the stream available by name.
     void serve(HostedStream stream) {
         byName.put(stream.name(), stream);
-        touched.add(stream);
+        touch(stream);
+        if (keepsLedgers) {
+            stream.partition().ledgers().start();
+        }
     }
 
     @Nullable
@@ -113,12 +121,29 @@ final class StreamTable {
         return stream;
     }
 
+    void setEntryTime(long groupTimeNanos) {
+        entryTimeNanos = groupTimeNanos;
+    }
+
+    /// Starts the ledgers of all streams, and of those that are served later.
+    void startLedgers() {
+        if (keepsLedgers) {
+            return;
+        }
+        keepsLedgers = true;
+        for (HostedStream stream : byName.values()) {
+            stream.partition().ledgers().setTime(entryTimeNanos);
+            stream.partition().ledgers().start();
+        }
+    }
+
     void setEntryIndex(long index) {
         entryIndex = index;
     }
 
     /// Marks the stream as changed by the current entry.
     void touch(HostedStream stream) {
+        stream.partition().ledgers().setTime(entryTimeNanos);
         touched.add(stream);
     }
 

@@ -1,9 +1,11 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.consumer.ConsumerStart;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -111,6 +114,16 @@ public final class FakePartition implements PartitionView {
 
     private static boolean matches(String subject, List<String> filters) {
         return filters.isEmpty() || filters.stream().anyMatch(filter -> SubjectPattern.matches(filter, subject));
+    }
+
+    @Override
+    public long backlogThrough(String consumer, long sequence) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Optional<RemovalCause> removalCause(long sequence) {
+        return Optional.empty();
     }
 
     @Override
@@ -398,6 +411,11 @@ public final class FakePartition implements PartitionView {
         @Override
         public NavigableMap<Long, Pending> pending() {
             return new TreeMap<>(pending);
+        }
+
+        @Override
+        public ConsumerLedger ledger() {
+            return null;
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.replication.PartitionCommand.Action;
 import dev.stationmaster.engine.replication.PartitionCommand.PurgeStream;
 import dev.stationmaster.engine.replication.PartitionCommand.PutConsumer;
@@ -55,8 +56,8 @@ class BulkRemovalTest {
         storeCalls = 0;
 
         switch (cause) {
-            case "before" -> stream.removeBelow(19_991);
-            case "keep" -> stream.keepNewest(10);
+            case "before" -> stream.removeBelow(19_991, RemovalCause.PURGE);
+            case "keep" -> stream.keepNewest(10, RemovalCause.PURGE);
             case "max_age" -> settings.maxAge = 10;
             case "max_msgs" -> settings.maxMessages = 10;
             default -> settings.maxBytes = 10 * 33;

@@ -95,6 +95,11 @@ class DamagedReplicaTest {
             JsonNode advisory = JSON.readTree(advisories.nextMessage(TIMEOUT).getData());
             assertThat(advisory.path("stream_seq").asLong()).isEqualTo(LOST);
             awaitEqualReplicas(1);
+            eventually(() -> {
+                JsonNode ledger = Ledgers.of(root, "d");
+                assertThat(ledger.at("/removed/lost").asLong()).isEqualTo(1);
+                assertThat(ledger.path("offered").asLong()).isEqualTo(MESSAGES);
+            });
 
             receive(subscribe("e"), new LinkedHashSet<>(), MESSAGES - 1);
             assertThat(details("e").path("skipped")).hasToString("[" + LOST + "]");

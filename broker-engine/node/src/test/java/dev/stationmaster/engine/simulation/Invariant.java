@@ -22,6 +22,9 @@ enum Invariant {
     /// The ack floor passes only messages that the client has received and acknowledged.
     ACK_FLOOR_SKIPS_NOTHING,
 
+    /// A consumer's ledger counts each message that was offered to it once: acknowledged, in the backlog, or removed.
+    LEDGER_BALANCES,
+
     /// Each occurrence of a schedule is published once and not early, or a later one reports it as missed.
     OCCURRENCE_ONCE_OR_MISSED,
 

@@ -27,6 +27,7 @@ final class InvariantChecker {
     private final Map<String, Long> highestSent = new HashMap<>();
     private final Map<String, List<Long>> confirmedAcks = new HashMap<>();
     private final Map<String, Long> lastConfirmedOfKey = new TreeMap<>();
+    private final Map<String, LedgerChecker> ledgers = new TreeMap<>();
     private int confirmed;
 
     private record Observation(List<ReplicaState> states, boolean damaged) {}
@@ -37,6 +38,12 @@ final class InvariantChecker {
         this.timeline = timeline;
         this.consumers = consumers;
         SimulatedStream.ALL.forEach(stream -> stored.put(stream, new TreeMap<>()));
+        consumers.forEach(consumer -> ledgers.put(consumer.name, new LedgerChecker(timeline, consumer)));
+    }
+
+    /// By consumer.
+    void addRemovedUnread(Map<String, Long> totals) {
+        ledgers.forEach((name, ledger) -> totals.merge(name, ledger.removed(), Long::sum));
     }
 
     int publications() {
@@ -153,13 +160,20 @@ final class InvariantChecker {
                     .findAny()
                     .orElseThrow();
             Cursor before = cursors.put(cursor.name(), cursor);
-            checkAckFloor(consumer, before == null ? 0 : before.ackFloor(), cursor.ackFloor());
-            checkConfirmedAcks(consumer);
-            for (Publication message :
-                    stored.get(state.stream()).tailMap(cursor.ackFloor(), false).values()) {
-                if (!state.has(message.sequence) && !consumer.hasAcknowledged(message.sequence)) {
-                    timeline.fail(Invariant.CONFIRMED_IS_KEPT, message + " is gone before it was acknowledged");
-                }
+            if (state.stream().keepsUnacknowledged()) {
+                checkAckFloor(consumer, before == null ? 0 : before.ackFloor(), cursor.ackFloor());
+                checkConfirmedAcks(consumer);
+                checkUnacknowledgedAreKept(state, consumer, cursor);
+            }
+            ledgers.get(consumer.name).onState(state, cursor, stored.get(state.stream()));
+        }
+    }
+
+    private void checkUnacknowledgedAreKept(ReplicaState state, SimulatedConsumer consumer, Cursor cursor) {
+        for (Publication message :
+                stored.get(state.stream()).tailMap(cursor.ackFloor(), false).values()) {
+            if (!state.has(message.sequence) && !consumer.hasAcknowledged(message.sequence)) {
+                timeline.fail(Invariant.CONFIRMED_IS_KEPT, message + " is gone before it was acknowledged");
             }
         }
     }
@@ -184,6 +198,9 @@ final class InvariantChecker {
     }
 
     void onAckConfirmed(SimulatedConsumer consumer, long sequence) {
+        if (!consumer.stream.keepsUnacknowledged()) {
+            return;
+        }
         confirmedAcks.computeIfAbsent(consumer.name, _ -> new ArrayList<>()).add(sequence);
         checkConfirmedAcks(consumer);
     }
@@ -210,7 +227,7 @@ final class InvariantChecker {
             timeline.fail(Invariant.DELIVERY_ORDER, consumer.name + " is sent wrong content as sequence " + sequence);
         }
         long highest = highestSent.getOrDefault(consumer.name, 0L);
-        if (sequence > highest) {
+        if (sequence > highest && consumer.stream.keepsUnacknowledged()) {
             highestSent.put(consumer.name, sequence);
             for (Publication skipped :
                     messages.subMap(highest, false, sequence, false).values()) {
@@ -228,10 +245,13 @@ final class InvariantChecker {
     String firstUnsettled() {
         for (SimulatedConsumer consumer : consumers) {
             Cursor cursor = cursors.get(consumer.name);
+            if (ledgers.get(consumer.name).hasBacklog()) {
+                return "a backlog remains in " + cursor;
+            }
             for (Publication message : stored.get(consumer.stream)
                     .tailMap(cursor.ackFloor(), false)
                     .values()) {
-                if (consumer.wants(message)) {
+                if (consumer.wants(message) && consumer.stream.keepsUnacknowledged()) {
                     return message + " is not settled in " + cursor;
                 }
             }

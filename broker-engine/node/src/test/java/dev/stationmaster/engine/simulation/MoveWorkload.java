@@ -195,6 +195,13 @@ final class MoveWorkload {
                 timeline.fail(Invariant.CONFIRMED_IS_KEPT, message + " is missing");
             }
         }
+        if (stream == SimulatedStream.JOBS) {
+            ReplicaState.Ledger ledger = ReplicaState.Ledger.of(view, view.consumer("worker"));
+            long backlog = view.stats().messages();
+            if (!new ReplicaState.Ledger(view.lastSequence() - backlog, 0, backlog, Map.of()).equals(ledger)) {
+                timeline.fail(Invariant.LEDGER_BALANCES, view.lastSequence() + " jobs were stored, not " + ledger);
+            }
+        }
         if (stream == SimulatedStream.STATE && stored.size() > SimulatedStream.SUBJECTS) {
             timeline.fail(Invariant.STORED_AT_MOST_ONCE, "replaced values have returned: " + stored.values());
         }

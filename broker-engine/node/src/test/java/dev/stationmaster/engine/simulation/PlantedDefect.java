@@ -11,6 +11,8 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.origin.Batch;
+import dev.stationmaster.engine.partition.PartitionView;
+import dev.stationmaster.engine.partition.Partitions;
 import dev.stationmaster.engine.replication.CommandCodec;
 import dev.stationmaster.engine.replication.OutcomeHandler;
 import dev.stationmaster.engine.replication.PartitionCommand;
@@ -92,6 +94,22 @@ enum PlantedDefect implements Seams {
                     "apply",
                     values -> machine.apply(
                             (ByteBuffer) values[0], (ByteBuffer) values[1], scope.leaderTimeNanos(), (long) values[3]));
+        }
+    },
+
+    /// A new leader skips the last message of a backlog as lost, although it is intact.
+    INTACT_MESSAGE_COUNTED_AS_LOST(Invariant.LEDGER_BALANCES) {
+        @Override
+        public GroupMachine machine(GroupMachine machine, GroupScope scope) {
+            return replace(GroupMachine.class, machine, "onLeaderReady", _ -> {
+                machine.onLeaderReady();
+                PartitionView state = ((Partitions) machine).named("STATE");
+                if (state != null) {
+                    scope.propose(
+                            new PartitionCommand.SkipLost(state.streamId(), "replaced", state.lastSequence()), _ -> {});
+                }
+                return null;
+            });
         }
     },
 

@@ -1,8 +1,11 @@
 package dev.stationmaster.engine.simulation;
 
+import dev.stationmaster.engine.consumer.ConsumerLedger;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.stream.DueQueue.Due;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -13,14 +16,40 @@ record ReplicaState(
         List<Long> deleted,
         List<Cursor> consumers,
         List<Due> schedules) {
+    /// @param removed only the causes that occurred
+    record Ledger(long acknowledged, long deadLettered, long backlog, Map<RemovalCause, Long> removed) {
+        static final Ledger EMPTY = new Ledger(0, 0, 0, Map.of());
+
+        static Ledger of(PartitionView stream, PartitionView.ConsumerView consumer) {
+            ConsumerLedger ledger = consumer.ledger();
+            if (ledger == null) {
+                return null;
+            }
+            Map<RemovalCause, Long> removed = new EnumMap<>(RemovalCause.class);
+            ConsumerLedger.CAUSES.forEach(cause -> removed.put(cause, ledger.removed(cause)));
+            removed.values().removeIf(messages -> messages == 0);
+            long backlog = stream.backlogThrough(consumer.name(), stream.lastSequence());
+            return new Ledger(ledger.acknowledged(), ledger.deadLettered(), backlog, removed);
+        }
+
+        long removedTotal() {
+            return removed.values().stream().mapToLong(Long::longValue).sum();
+        }
+
+        long offered() {
+            return acknowledged + deadLettered + backlog + removedTotal();
+        }
+    }
+
     record Cursor(
             String name,
             long delivered,
             long deliveries,
             long ackFloor,
             Map<Long, PartitionView.Pending> pending,
-            List<Long> settledAhead) {
-        static Cursor of(PartitionView.ConsumerView view) {
+            List<Long> settledAhead,
+            Ledger ledger) {
+        static Cursor of(PartitionView stream, PartitionView.ConsumerView view) {
             List<Long> ahead = new ArrayList<>();
             view.settledAhead().forEach(ahead::add);
             return new Cursor(
@@ -29,7 +58,14 @@ record ReplicaState(
                     view.deliveredConsumerSequence(),
                     view.ackFloorStreamSequence(),
                     view.pending(),
-                    ahead);
+                    ahead,
+                    Ledger.of(stream, view));
+        }
+
+        Cursor withoutBacklog() {
+            Ledger counters =
+                    ledger == null ? null : new Ledger(ledger.acknowledged, ledger.deadLettered, 0, ledger.removed);
+            return new Cursor(name, delivered, deliveries, ackFloor, pending, settledAhead, counters);
         }
 
         boolean isSettled(long sequence) {
@@ -39,7 +75,7 @@ record ReplicaState(
 
     static ReplicaState of(SimulatedStream stream, PartitionView view) {
         List<Cursor> consumers = new ArrayList<>();
-        view.consumers().forEach(consumer -> consumers.add(Cursor.of(consumer)));
+        view.consumers().forEach(consumer -> consumers.add(Cursor.of(view, consumer)));
         return new ReplicaState(
                 stream, view.stats(), view.deleted(), consumers, view.timers().schedulesDue(1000, Long.MAX_VALUE));
     }
@@ -55,7 +91,12 @@ record ReplicaState(
                 stats.lastTimeNanos(),
                 stats.deletedCount(),
                 0);
-        return new ReplicaState(stream, rest, deleted, consumers, schedules);
+        return new ReplicaState(
+                stream,
+                rest,
+                deleted,
+                consumers.stream().map(Cursor::withoutBacklog).toList(),
+                schedules);
     }
 
     boolean has(long sequence) {

@@ -42,6 +42,10 @@ final class SimulatedConsumer {
         this.slow = timeline.oneIn(2);
     }
 
+    boolean isFiltered() {
+        return !filter.isEmpty();
+    }
+
     boolean wants(Publication message) {
         return message.stream == stream && (filter.isEmpty() || filter.equals(message.subject));
     }

@@ -48,7 +48,9 @@ final class Simulation {
         this.consumers = List.of(
                 new SimulatedConsumer(this, "all", SimulatedStream.ORDERS, ""),
                 new SimulatedConsumer(this, "filtered", SimulatedStream.ORDERS, "ORDERS.0"),
-                new SimulatedConsumer(this, "worker", SimulatedStream.JOBS, ""));
+                new SimulatedConsumer(this, "worker", SimulatedStream.JOBS, ""),
+                new SimulatedConsumer(this, "expiring", SimulatedStream.EVENTS, "EVENTS.0"),
+                new SimulatedConsumer(this, "replaced", SimulatedStream.STATE, ""));
         this.checker = new InvariantChecker(timeline, consumers);
         this.timedChecker = new TimedChecker(
                 timeline,

@@ -32,6 +32,7 @@ class SimulationTest {
     private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
     private final Set<Integer> clusterSizes = new TreeSet<>();
     private final Map<String, Long> timedCases = new TreeMap<>();
+    private final Map<String, Long> removedUnread = new TreeMap<>();
     private long steps;
     private long confirmed;
 
@@ -50,6 +51,7 @@ class SimulationTest {
         Simulation run = Simulation.run(seed, Seams.UNCHANGED);
         run.timeline.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
         run.timedChecker.counts.forEach((name, count) -> timedCases.merge(name, count, Long::sum));
+        run.checker.addRemovedUnread(removedUnread);
         clusterSizes.add(run.brokers.size());
         steps += run.timeline.steps();
         confirmed += run.checker.confirmed();
@@ -83,6 +85,8 @@ class SimulationTest {
                         "expired messages",
                         "batches stored",
                         "batches refused");
+        assertThat(removedUnread.get("expiring")).isGreaterThan(seeds);
+        assertThat(removedUnread.get("replaced")).isGreaterThan(seeds);
         assertThat(clusterSizes).containsExactly(3, 5);
         assertThat(confirmed).isGreaterThan(50L * seeds);
     }

@@ -54,6 +54,7 @@ final class EntryApplier {
             machine.correctTime(correction);
         }
         long groupTimeNanos = time.nanos();
+        machine.beginEntry(groupTimeNanos, time.isRecorded() ? GroupTime.FEATURE_LEVEL : FeatureLevel.BASE);
         int batches = in.getInt();
         List<Result> results = new ArrayList<>(batches);
         Payloads.Reader payloads = payload.reader();

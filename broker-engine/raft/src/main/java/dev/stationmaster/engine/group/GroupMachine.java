@@ -35,6 +35,11 @@ public interface GroupMachine {
         return 0;
     }
 
+    /// Before the commands of an entry, part of apply.
+    ///
+    /// @param featureLevel a level that the log proves the cluster to have reached; equal on all replicas
+    default void beginEntry(long groupTimeNanos, int featureLevel) {}
+
     /// Applies one command.
     ///
     /// @param command the command, from its kind byte, between position and limit; valid during the call only

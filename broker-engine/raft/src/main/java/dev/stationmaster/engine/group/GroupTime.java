@@ -66,11 +66,13 @@ final class GroupTime {
         return recorded;
     }
 
-    /// Whether an idle group needs an empty entry with this time, so that a later jump is not misjudged.
+    /// Whether an idle group needs an empty entry with this time, so that a later jump is not misjudged, or because
+    /// its log does not show the feature level yet.
     boolean needsEntry(EntryTime now) {
         return now.source() == Source.AGREED
                 && nanos != 0
-                && (monotonicSinceNanos != 0
+                && (!recorded
+                        || monotonicSinceNanos != 0
                         || Math.abs(now.stepsNanos() - stepsNanos) > CORRECTION_NANOS_MIN
                         || passesRewind(now.nanos()));
     }

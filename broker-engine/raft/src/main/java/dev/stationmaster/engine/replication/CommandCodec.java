@@ -25,6 +25,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.ResetConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
 import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
+import dev.stationmaster.engine.replication.PartitionCommand.SkipLost;
 import dev.stationmaster.engine.replication.PartitionCommand.Tick;
 import dev.stationmaster.engine.replication.PartitionCommand.UpdateStream;
 import dev.stationmaster.engine.replication.PartitionCommand.UploadBegin;
@@ -98,13 +99,14 @@ public final class CommandCodec {
     private static final int APPEND_BATCH = 26;
     private static final int FIRE_SCHEDULES = 27;
     private static final int RESET_CONSUMER = 30;
+    private static final int SKIP_LOST = 31;
 
     private CommandCodec() {}
 
     /// Whether [#read] knows this kind and version.
     public static boolean understands(int kind, int version) {
         return switch (version) {
-            case VERSION -> (kind >= APPEND && kind <= FIRE_SCHEDULES) || kind == RESET_CONSUMER;
+            case VERSION -> (kind >= APPEND && kind <= FIRE_SCHEDULES) || kind == RESET_CONSUMER || kind == SKIP_LOST;
             case PLAIN_VERSION, TIMED_VERSION ->
                 kind == APPEND || kind == APPEND_COPY || kind == UPLOAD_COMMIT || kind == UPLOAD_COMMIT_COPY;
             case VERSION + LATER, PLAIN_VERSION + LATER -> kind == APPEND_COPY || kind == UPLOAD_COMMIT_COPY;
@@ -260,6 +262,10 @@ public final class CommandCodec {
                 Fields.writeText(out, reset.consumer());
                 Fields.writeCount(out, reset.sequence());
             }
+            case SkipLost skip -> {
+                Fields.writeText(out, skip.consumer());
+                Fields.writeCount(out, skip.sequence());
+            }
             case Progress progress -> {
                 Fields.writeText(out, progress.consumer());
                 ConsumerProgressCodec.write(out, progress.progress());
@@ -340,6 +346,7 @@ public final class CommandCodec {
             case DELETE_CONSUMER -> new DeleteConsumer(streamId, Fields.readText(in));
             case DELETE_MARKED_CONSUMER -> new DeleteMarkedConsumer(streamId, Fields.readText(in), Fields.readText(in));
             case MOVE_CONSUMER -> new MoveConsumer(streamId, Fields.readText(in), ConsumerPosition.read(in));
+            case SKIP_LOST -> new SkipLost(streamId, Fields.readText(in), Fields.readCount(in));
             case RESET_CONSUMER -> new ResetConsumer(streamId, Fields.readText(in), Fields.readCount(in));
             case PROGRESS -> new Progress(streamId, Fields.readText(in), ConsumerProgressCodec.read(in));
             case OUTBOX_DONE -> new OutboxDone(readLongs(in));
@@ -441,6 +448,7 @@ public final class CommandCodec {
             case DeleteConsumer _ -> DELETE_CONSUMER;
             case DeleteMarkedConsumer _ -> DELETE_MARKED_CONSUMER;
             case MoveConsumer _ -> MOVE_CONSUMER;
+            case SkipLost _ -> SKIP_LOST;
             case ResetConsumer _ -> RESET_CONSUMER;
             case Progress _ -> PROGRESS;
             case OutboxDone _ -> OUTBOX_DONE;

@@ -85,6 +85,9 @@ public sealed interface PartitionCommand {
         public static final int FEATURE_LEVEL = 4;
     }
 
+    /// Settles a message of which no replica has an intact copy, and counts it as lost in the consumer's ledger.
+    record SkipLost(long streamId, String consumer, long sequence) implements PartitionCommand {}
+
     /// What the leader delivered and settled since the last record.
     record Progress(long streamId, String consumer, ConsumerProgress progress) implements PartitionCommand {}
 

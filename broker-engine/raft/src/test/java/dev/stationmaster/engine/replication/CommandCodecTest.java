@@ -31,6 +31,7 @@ class CommandCodecTest {
                 new PartitionCommand.DeleteMarkedConsumer(4, "c", "m"),
                 new PartitionCommand.MoveConsumer(4, "c", ConsumerPosition.after(7)),
                 new PartitionCommand.ResetConsumer(4, "c", 7),
+                new PartitionCommand.SkipLost(4, "c", 7),
                 new PartitionCommand.Progress(
                         4,
                         "c",
@@ -64,6 +65,13 @@ class CommandCodecTest {
         assertThat(CommandCodec.header(new PartitionCommand.ResetConsumer(4, "c", 7)))
                 .asHexString()
                 .isEqualTo("1E01" + "0000000000000004" + "0163" + "07");
+    }
+
+    @Test
+    void skipOfALostMessageKeepsItsStoredForm() {
+        assertThat(CommandCodec.header(new PartitionCommand.SkipLost(4, "c", 7)))
+                .asHexString()
+                .isEqualTo("1F01" + "0000000000000004" + "0163" + "07");
     }
 
     @Test

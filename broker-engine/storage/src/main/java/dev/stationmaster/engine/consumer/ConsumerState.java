@@ -7,14 +7,20 @@ import dev.stationmaster.engine.consumer.ConsumerProgress.Exhausted;
 import dev.stationmaster.engine.consumer.ConsumerProgress.Range;
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.sequence.SequenceSet;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
+import java.io.DataInputStream;
 import java.io.DataOutput;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Pure, replicated state of one consumer: what was delivered, what of it is not settled, and how often it was sent.
 ///
@@ -29,7 +35,10 @@ import java.util.function.Predicate;
 /// It follows its leader by [ConsumerProgress] records. A record may come twice, or after a later one: marks only rise,
 /// and nothing settled becomes pending again. Confined to the group loop.
 public final class ConsumerState {
-    private static final int VERSION = 1;
+    /// Version 2 adds the ledger, and is written only if there is one.
+    private static final int VERSION = 2;
+
+    private static final int VERSION_WITHOUT_LEDGER = 1;
     private static final int FIXED_HEAP_BYTES = 1024;
     private static final int MAP_ENTRY_HEAP_BYTES = 80;
 
@@ -54,6 +63,7 @@ public final class ConsumerState {
     private long deliveredConsumer;
     private long floorStream;
     private long floorConsumer;
+    private @Nullable ConsumerLedger ledger;
 
     private ConsumerState(
             ConsumerConfig config,
@@ -123,6 +133,15 @@ public final class ConsumerState {
         return createdNanos;
     }
 
+    /// Null until the stream counts.
+    public @Nullable ConsumerLedger ledger() {
+        return ledger;
+    }
+
+    public void setLedger(@Nullable ConsumerLedger next) {
+        ledger = next;
+    }
+
     public long startSequence() {
         return startSequence;
     }
@@ -154,6 +173,11 @@ public final class ConsumerState {
 
     public boolean isPending(long sequence) {
         return pending.contains(sequence);
+    }
+
+    /// The number of unsettled deliveries up to the sequence.
+    public long pendingThrough(long sequence) {
+        return pending.countRange(0, sequence);
     }
 
     /// Calls for each unsettled delivery, ascending.
@@ -266,7 +290,9 @@ public final class ConsumerState {
                 return;
             }
             if (settlesAtOnce || (someAhead && settled.contains(sequence))) {
-                settled.add(sequence);
+                if (settled.add(sequence)) {
+                    countAcknowledged();
+                }
                 onSettled.accept(sequence);
             } else {
                 pending.add(sequence);
@@ -292,6 +318,7 @@ public final class ConsumerState {
         long from = config.ackPolicy() == AckPolicy.ALL ? 0 : range.first();
         for (long at = pending.next(from); at != 0 && at <= range.last(); at = pending.next(at + 1)) {
             leave(at);
+            countAcknowledged();
             onSettled.accept(at);
         }
     }
@@ -305,12 +332,24 @@ public final class ConsumerState {
         }
         candidates.forEach(range.first(), last, sequence -> {
             if (!skips(sequence)) {
-                if (sequence > deliveredStream) {
-                    settled.add(sequence);
+                if (sequence > deliveredStream && settled.add(sequence)) {
+                    countAcknowledged();
                 }
                 onSettled.accept(sequence);
             }
         });
+    }
+
+    private void countAcknowledged() {
+        if (ledger != null) {
+            ledger.addAcknowledged();
+        }
+    }
+
+    /// Settles a message that the consumer [#needs], without an acknowledgement.
+    public void skip(long sequence) {
+        leave(sequence);
+        raiseFloor(0);
     }
 
     private void leave(long sequence) {
@@ -410,7 +449,7 @@ public final class ConsumerState {
     }
 
     public void write(DataOutput out) throws IOException {
-        out.writeByte(VERSION);
+        out.writeByte(ledger == null ? VERSION_WITHOUT_LEDGER : VERSION);
         ConsumerConfigCodec.write(out, config);
         out.writeLong(createdNanos);
         Fields.writeCount(out, startSequence);
@@ -432,6 +471,30 @@ public final class ConsumerState {
         Fields.writeCount(out, deliveredConsumer);
         Fields.writeCount(out, floorStream);
         Fields.writeCount(out, floorConsumer);
+        if (ledger != null) {
+            ledger.write(out);
+        }
+    }
+
+    public byte[] toBytes() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            write(new DataOutputStream(bytes));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return bytes.toByteArray();
+    }
+
+    public static ConsumerState read(byte[] image) throws IOException {
+        return read(new DataInputStream(new ByteArrayInputStream(image)));
+    }
+
+    /// The image as a node below [ConsumerLedger#FEATURE_LEVEL] can read it.
+    public static byte[] withoutLedger(byte[] image) throws IOException {
+        ConsumerState state = read(image);
+        state.ledger = null;
+        return state.toBytes();
     }
 
     /// Whether storing this image needs [PriorityGroups#FEATURE_LEVEL].
@@ -440,7 +503,7 @@ public final class ConsumerState {
     }
 
     public static ConsumerState read(DataInput in) throws IOException {
-        Fields.requireVersion(in, VERSION, "consumer state");
+        int version = Fields.readVersion(in, VERSION, "consumer state");
         ConsumerConfig config = ConsumerConfigCodec.read(in);
         long created = in.readLong();
         long start = Fields.readCount(in);
@@ -460,6 +523,7 @@ public final class ConsumerState {
         state.deliveredConsumer = Fields.readCount(in);
         state.floorStream = Fields.readCount(in);
         state.floorConsumer = Fields.readCount(in);
+        state.ledger = version == VERSION_WITHOUT_LEDGER ? null : ConsumerLedger.read(in);
         return state;
     }
 }

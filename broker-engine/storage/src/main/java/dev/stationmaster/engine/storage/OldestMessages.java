@@ -21,6 +21,9 @@ public interface OldestMessages {
     /// Called once for each subject that loses messages, all of them up to the sequence.
     void onSubject(String subject, long messages, long lastSequence);
 
+    /// Called after the last [#onSubject], while the segment can still be read.
+    default void beforeRemoval(Removed removed) {}
+
     /// What one segment lost: every message up to `lastSequence`.
     record Removed(long lastSequence, long messages, long bytes) {}
 }

@@ -321,6 +321,7 @@ public final class SegmentLog {
     public OldestMessages.Removed removeOldest(OldestMessages removal) {
         int at = find(removal.nextMessage(0));
         OldestMessages.Removed removed = OldestTally.of(segments.get(at), removal);
+        removal.beforeRemoval(removed);
         segments.get(at).onRemoved(removed.messages(), removed.bytes());
         compaction.onOldestRemoved(segments.get(at), removed.messages(), removed.bytes());
         maybeDrop(at);

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stream;
 
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.time.TimeCorrection;
 import java.util.function.Supplier;
@@ -77,7 +78,7 @@ final class AgeRetention {
             } else if (removed >= MessageIndex.SINGLE_REMOVALS_MAX) {
                 through = store.lastNotAfter(timeNanos);
             }
-            index.removeThrough(Math.max(index.firstSequence(), through));
+            index.removeThrough(Math.max(index.firstSequence(), through), RemovalCause.AGE);
         }
     }
 

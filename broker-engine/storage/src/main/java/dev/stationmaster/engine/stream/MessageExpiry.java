@@ -2,6 +2,7 @@ package dev.stationmaster.engine.stream;
 
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.schedule.MessageTtl;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.time.GoDuration;
@@ -43,7 +44,7 @@ public final class MessageExpiry {
     /// Removes the messages whose TTL has ended.
     void removeExpired(long timeNanos) {
         while (nextTtlNanos() <= timeNanos) {
-            expire(stream.timers().expiries().earliestSequence(), timeNanos);
+            expire(stream.timers().expiries().earliestSequence(), RemovalCause.TTL, timeNanos);
         }
     }
 
@@ -77,7 +78,7 @@ public final class MessageExpiry {
     /// Removes the messages that were stored at or before `cutoffNanos`, except the exempt ones.
     void removeNotAfter(long cutoffNanos, long timeNanos) {
         while (oldestTimeNanos() <= cutoffNanos) {
-            expire(oldest, timeNanos);
+            expire(oldest, RemovalCause.AGE, timeNanos);
         }
     }
 
@@ -95,13 +96,13 @@ public final class MessageExpiry {
         return oldestTimeNanos;
     }
 
-    private void expire(long sequence, long timeNanos) {
+    private void expire(long sequence, RemovalCause cause, long timeNanos) {
         if (markerTtlNanos() <= 0 || stream.timers().isMarker(sequence)) {
-            stream.remove(sequence);
+            stream.remove(sequence, cause);
             return;
         }
         String subject = store.subject(sequence);
-        stream.remove(sequence);
+        stream.remove(sequence, cause);
         if (stream.countOf(subject) > 0 || stream.lastSequence() >= StreamState.SEQUENCE_MAX) {
             return;
         }

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.stream;
 
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.storage.OldestMessages;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The messages that a stream has, by sequence and by subject, with their totals and timers. Keeps these consistent
@@ -32,6 +34,8 @@ final class MessageIndex {
     private final RemovalTrail removals = new RemovalTrail();
     private SequenceSet deleted = new SequenceSet();
     private MessageTimers timers = new MessageTimers();
+    private RemovalObserver observer = RemovalObserver.NONE;
+    private @Nullable RemovalHistory history;
     private long first;
     private long last;
     private long lastTime;
@@ -50,6 +54,25 @@ final class MessageIndex {
     void startAt(long sequence) {
         last = Math.max(0, sequence - 1);
         first = last + 1;
+    }
+
+    void observeRemovals(RemovalObserver next) {
+        observer = next;
+    }
+
+    /// Null until [#startHistory].
+    @Nullable
+    RemovalHistory history() {
+        return history;
+    }
+
+    /// Records the causes of removals from now on. Those of earlier ones become unknown.
+    void startHistory() {
+        history = new RemovalHistory(deletedCount() == 0 ? first - 1 : last);
+    }
+
+    void readHistory(DataInput in) throws IOException {
+        history = RemovalHistory.read(in);
     }
 
     MessageTimers timers() {
@@ -283,6 +306,9 @@ final class MessageIndex {
             first = Math.max(1, Math.clamp(firstSequence, 1, last + 1));
         }
         lastTime = Math.max(lastTime, time);
+        if (history != null) {
+            startHistory();
+        }
     }
 
     /// Makes `sequence` the next to be stored. An empty index can also go back to it.
@@ -295,11 +321,11 @@ final class MessageIndex {
 
     /// Removes the imported messages that the source has removed since, and continues with the source's state.
     void completeImport(MessageIndex source) {
-        removeThrough(source.messages == 0 ? last : source.first - 1);
+        removeThrough(source.messages == 0 ? last : source.first - 1, RemovalCause.DELETE);
         for (long at = nextMessage(0); at != 0; ) {
             long removed = source.deleted.next(at);
             if (has(removed)) {
-                remove(removed);
+                remove(removed, RemovalCause.DELETE);
             }
             at = removed == 0 ? 0 : nextMessage(removed + 1);
         }
@@ -311,10 +337,11 @@ final class MessageIndex {
         lastTime = source.lastTime;
         firstTime = -1;
         timers = source.timers;
+        history = source.history;
     }
 
     /// Removes a message that the stream has.
-    void remove(long sequence) {
+    void remove(long sequence, RemovalCause cause) {
         if (!has(sequence)) {
             throw new IllegalStateException(
                     "stream " + config().name() + " has no message " + sequence + " in " + first + ".." + last);
@@ -324,6 +351,10 @@ final class MessageIndex {
             throw new IllegalStateException("stream " + config().name() + " has no subject for message " + sequence);
         }
         long size = sizeOf(sequence);
+        if (history != null) {
+            history.add(sequence, sequence, cause, this);
+        }
+        observer.beforeRemoval(sequence, entry.subject, cause);
         messages--;
         bytes -= size;
         subjects.onRemoved(entry, sequence);
@@ -342,26 +373,26 @@ final class MessageIndex {
     /// Removes every message below the sequence.
     ///
     /// @return how many
-    long removeBelow(long sequence) {
+    long removeBelow(long sequence, RemovalCause cause) {
         long before = messages;
         if (sequence > last) {
-            removeAll();
+            removeAll(cause);
         }
-        removeThrough(sequence - 1);
+        removeThrough(sequence - 1, cause);
         return before - messages;
     }
 
     /// Removes every message up to the sequence. Unlike a purge it moves no consumer past them.
-    void removeThrough(long sequence) {
+    void removeThrough(long sequence, RemovalCause cause) {
         SequenceSet retained = timers.retained().sequences();
         while (!retained.isEmpty() && retained.first() <= sequence) {
-            remove(retained.first());
+            remove(retained.first(), cause);
         }
         while (messages > 0 && first <= sequence) {
             if (Math.min(messages, sequence - first + 1) <= SINGLE_REMOVALS_MAX) {
-                remove(first);
+                remove(first, cause);
             } else {
-                removeFromFirstSegment(sequence, Long.MAX_VALUE);
+                removeFromFirstSegment(sequence, Long.MAX_VALUE, cause);
             }
         }
     }
@@ -369,34 +400,34 @@ final class MessageIndex {
     /// As [#removeThrough], but keeps a station's pending schedules.
     void releaseThrough(long sequence) {
         if (timers.retained().sequences().isEmpty()) {
-            removeThrough(sequence);
+            removeThrough(sequence, RemovalCause.CONSUMED);
             return;
         }
         for (long at = timers.retained().oldestOther(this::nextMessage);
                 at != 0 && at <= sequence;
                 at = timers.retained().oldestOther(this::nextMessage)) {
-            remove(at);
+            remove(at, RemovalCause.CONSUMED);
         }
     }
 
     /// Removes all but the newest `keep` messages.
-    long keepNewest(long keep) {
+    long keepNewest(long keep, RemovalCause cause) {
         long before = messages;
         if (keep == 0) {
-            removeAll();
+            removeAll(cause);
         } else {
-            trimTo(keep);
+            trimTo(keep, cause);
         }
         return before - messages;
     }
 
     /// Removes all but the newest `keep` messages, at least one.
-    void trimTo(long keep) {
+    void trimTo(long keep, RemovalCause cause) {
         if (messages - keep > SINGLE_REMOVALS_MAX) {
-            removeThrough(firstOfNewest(keep) - 1);
+            removeThrough(firstOfNewest(keep) - 1, cause);
         }
         while (messages > keep) {
-            remove(first);
+            remove(first, cause);
         }
     }
 
@@ -415,37 +446,46 @@ final class MessageIndex {
     }
 
     /// Removes all but the subject's newest `keep` messages, at least one.
-    void trimSubject(@Nullable Entry entry, long keep) {
+    void trimSubject(@Nullable Entry entry, long keep, RemovalCause cause) {
         if (subjects.size() == 1) {
-            trimTo(keep);
+            trimTo(keep, cause);
         }
         while (entry != null && entry.count() > keep) {
-            remove(firstOf(entry));
+            remove(firstOf(entry), cause);
         }
     }
 
     /// Applies [#trimSubject] to every subject.
     void trimSubjects(long keep) {
-        subjects.forEachAbove(keep, entry -> trimSubject(entry, keep));
+        subjects.forEachAbove(keep, entry -> trimSubject(entry, keep, RemovalCause.SIZE));
     }
 
     /// Removes the oldest messages until at most `maxBytes` remain.
     void trimToBytes(long maxBytes) {
         for (int removed = 0; bytes > maxBytes && messages > 0; removed++) {
             if (removed < SINGLE_REMOVALS_MAX) {
-                remove(first);
+                remove(first, RemovalCause.SIZE);
             } else {
-                removeFromFirstSegment(last, bytes - maxBytes);
+                removeFromFirstSegment(last, bytes - maxBytes, RemovalCause.SIZE);
             }
         }
     }
 
     /// Removes messages of the segment that has the first one, up to the sequence or until so many bytes are gone.
-    private void removeFromFirstSegment(long toInclusive, long bytesWanted) {
-        OldestMessages.Removed removed = store.removeOldest(new Oldest(this, toInclusive, bytesWanted));
+    private void removeFromFirstSegment(long toInclusive, long bytesWanted, RemovalCause cause) {
+        SegmentRemoval removal = new SegmentRemoval(this, config().storage(), toInclusive, bytesWanted, cause);
+        OldestMessages.Removed removed = store.removeOldest(removal);
         if (removed.messages() == 0) {
             throw new IllegalStateException("stream " + config().name() + " has no segment for message " + first);
         }
+        removal.messagesBySubject().forEach((subject, count) -> {
+            Entry entry = subjects.find(subject);
+            if (entry == null || entry.count() < count) {
+                throw new IllegalStateException(
+                        "stream " + config().name() + " has no subject for messages up to " + removed.lastSequence());
+            }
+            subjects.onOldestRemoved(entry, count, removed.lastSequence());
+        });
         removals.addMany(removed.lastSequence());
         messages -= removed.messages();
         bytes -= removed.bytes();
@@ -456,34 +496,28 @@ final class MessageIndex {
         store.onRemovedBelow(first);
     }
 
-    private record Oldest(MessageIndex index, long toInclusive, long bytesWanted) implements OldestMessages {
-        @Override
-        public long nextMessage(long fromInclusive) {
-            return index.nextMessage(fromInclusive);
+    void beforeRemovalThrough(long sequence, ToLongFunction<SubjectFilter> matching, RemovalCause cause) {
+        long lastRemoved = previousMessage(sequence);
+        if (history != null) {
+            history.add(first, lastRemoved, cause, this);
         }
-
-        @Override
-        public boolean countsAllBytes(long from, long to) {
-            return index.config().storage() == StreamConfig.Storage.FILE && index.countRange(from, to) == to - from + 1;
-        }
-
-        @Override
-        public long accounted(int recordBytes, boolean hasHeaders) {
-            return StoredSize.ofRecord(index.config().storage(), recordBytes, hasHeaders);
-        }
-
-        @Override
-        public void onSubject(String subject, long messages, long lastSequence) {
-            Entry entry = index.subjects.find(subject);
-            if (entry == null || entry.count() < messages) {
-                throw new IllegalStateException(
-                        "stream " + index.config().name() + " has no subject for messages up to " + lastSequence);
-            }
-            index.subjects.onOldestRemoved(entry, messages, lastSequence);
-        }
+        observer.beforeRemovalThrough(lastRemoved, matching, cause);
     }
 
-    private void removeAll() {
+    /// The number of messages that the filter matches.
+    long countMatching(SubjectFilter filter) {
+        if (filter.isAll()) {
+            return messages;
+        }
+        long[] count = {0};
+        subjects.forEach(filter, entry -> count[0] += entry.count());
+        return count[0];
+    }
+
+    private void removeAll(RemovalCause cause) {
+        if (messages > 0) {
+            beforeRemovalThrough(last, this::countMatching, cause);
+        }
         messages = 0;
         bytes = 0;
         first = last + 1;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stream;
 
+import dev.stationmaster.engine.message.RemovalCause;
 import java.util.function.Supplier;
 
 /// Removes the messages that exceed a stream's count and byte limits, or that a rollup replaces. Confined to the
@@ -32,15 +33,15 @@ final class SizeRetention {
             return;
         }
         if (asked.rollup().equals("all")) {
-            index.removeBelow(sequence);
+            index.removeBelow(sequence, RemovalCause.PURGE);
         } else if (asked.rollup().equals("sub")) {
-            index.trimSubject(index.findSubject(subject), 1);
+            index.trimSubject(index.findSubject(subject), 1, RemovalCause.PURGE);
         }
     }
 
     private void enforceSubjectLimit(String subject) {
         if (config().maxMessagesPerSubject() > 0) {
-            index.trimSubject(index.findSubject(subject), config().maxMessagesPerSubject());
+            index.trimSubject(index.findSubject(subject), config().maxMessagesPerSubject(), RemovalCause.SIZE);
         }
     }
 
@@ -50,7 +51,7 @@ final class SizeRetention {
             return;
         }
         if (config().maxMessages() > 0) {
-            index.trimTo(config().maxMessages());
+            index.trimTo(config().maxMessages(), RemovalCause.SIZE);
         }
         if (config().maxBytes() > 0) {
             index.trimToBytes(config().maxBytes());
@@ -61,7 +62,7 @@ final class SizeRetention {
         long retained = index.timers().retained().sequences().count();
         while ((config().maxMessages() > 0 && index.messages() - retained > config().maxMessages())
                 || (config().maxBytes() > 0 && index.bytes() - index.timers().retainedBytes() > config().maxBytes())) {
-            index.remove(index.timers().retained().oldestOther(index::nextMessage));
+            index.remove(index.timers().retained().oldestOther(index::nextMessage), RemovalCause.SIZE);
         }
     }
 

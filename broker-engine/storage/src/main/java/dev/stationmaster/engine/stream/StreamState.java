@@ -3,6 +3,7 @@ package dev.stationmaster.engine.stream;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.stream.StreamConfig.Discard;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
@@ -27,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class StreamState {
     /// Version 1 has no marks of origins. Version 3 adds the timers, and is written only if the stream uses them.
     /// Version 4 adds the corrected times, and is written only if there are some.
-    private static final int VERSION = 4;
+    /// Version 5 adds the causes of removals, and is written once they are recorded.
+    private static final int VERSION = 5;
+
+    private static final int VERSION_WITHOUT_HISTORY = 4;
 
     private static final int VERSION_WITHOUT_CORRECTIONS = 3;
 
@@ -215,6 +219,25 @@ public final class StreamState {
         return index.removals();
     }
 
+    public void observeRemovals(RemovalObserver observer) {
+        index.observeRemovals(observer);
+    }
+
+    public boolean recordsRemovals() {
+        return index.history() != null;
+    }
+
+    /// Records the causes of removals from now on, which changes the stored format.
+    public void startRecordingRemovals() {
+        index.startHistory();
+    }
+
+    /// Empty if the stream has the message, never had it, or no longer knows.
+    public Optional<RemovalCause> removalCause(long sequence) {
+        RemovalHistory history = index.history();
+        return history == null || has(sequence) ? Optional.empty() : history.causeOf(sequence);
+    }
+
     /// Changes whenever a subject comes or goes.
     public long subjectsVersion() {
         return index.subjectsVersion();
@@ -274,7 +297,7 @@ public final class StreamState {
         if (config.features().schedules() && !index.timers().isSuspended()) {
             long canceled = index.scheduleCanceledBy(headers);
             if (canceled != 0) {
-                remove(canceled);
+                remove(canceled, RemovalCause.DELETE);
             } else if (ScheduleHeaders.value(headers, ScheduleHeaders.SCHEDULER).isEmpty()) {
                 // Only the last message of a subject holds a schedule.
                 index.timers().stopSchedule(lastOf(subject));
@@ -455,13 +478,13 @@ public final class StreamState {
     /// Removes every message below the sequence.
     ///
     /// @return how many
-    public long removeBelow(long sequence) {
-        return index.removeBelow(sequence);
+    public long removeBelow(long sequence, RemovalCause cause) {
+        return index.removeBelow(sequence, cause);
     }
 
     /// Removes every message up to the sequence. Unlike a purge it moves no consumer past them.
-    public void removeThrough(long sequence) {
-        index.removeThrough(sequence);
+    public void removeThrough(long sequence, RemovalCause cause) {
+        index.removeThrough(sequence, cause);
     }
 
     /// As [#removeThrough], but keeps a station's pending schedules.
@@ -470,13 +493,13 @@ public final class StreamState {
     }
 
     /// Removes all but the newest `keep` messages.
-    public long keepNewest(long keep) {
-        return index.keepNewest(keep);
+    public long keepNewest(long keep, RemovalCause cause) {
+        return index.keepNewest(keep, cause);
     }
 
     /// Removes a message that the stream has.
-    public void remove(long sequence) {
-        index.remove(sequence);
+    public void remove(long sequence, RemovalCause cause) {
+        index.remove(sequence, cause);
     }
 
     /// Bytes that the stream counts for a message that it has.
@@ -485,7 +508,7 @@ public final class StreamState {
     }
 
     public void write(DataOutput out) throws IOException {
-        int version = !times.isEmpty() ? VERSION : usesTimers() ? VERSION_WITHOUT_CORRECTIONS : VERSION_WITHOUT_TIMERS;
+        int version = lowestSufficientVersion();
         out.writeByte(version);
         StreamConfigCodec.write(out, config);
         dedupe.writeHashKeys(out);
@@ -500,6 +523,20 @@ public final class StreamState {
         if (version > VERSION_WITHOUT_CORRECTIONS) {
             times.write(out);
         }
+        RemovalHistory history = index.history();
+        if (history != null) {
+            history.write(out);
+        }
+    }
+
+    private int lowestSufficientVersion() {
+        if (recordsRemovals()) {
+            return VERSION;
+        }
+        if (!times.isEmpty()) {
+            return VERSION_WITHOUT_HISTORY;
+        }
+        return usesTimers() ? VERSION_WITHOUT_CORRECTIONS : VERSION_WITHOUT_TIMERS;
     }
 
     /// The state as an image holds it; subjects and ids are then taken up with [#restoreSubject] and [#restoreId].
@@ -522,6 +559,9 @@ public final class StreamState {
         }
         if (version > VERSION_WITHOUT_CORRECTIONS) {
             state.times.read(in);
+        }
+        if (version > VERSION_WITHOUT_HISTORY) {
+            state.index.readHistory(in);
         }
         return state;
     }

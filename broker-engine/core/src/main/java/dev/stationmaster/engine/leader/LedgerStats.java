@@ -1,0 +1,37 @@
+package dev.stationmaster.engine.leader;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import dev.stationmaster.engine.consumer.ConsumerLedger;
+import dev.stationmaster.engine.delivery.ConsumerDelivery;
+import dev.stationmaster.engine.partition.PartitionView;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A consumer's ledger in the [GroupStats]. Confined to the group loop.
+final class LedgerStats {
+    private LedgerStats() {}
+
+    /// Adds nothing for a consumer without a ledger. An ack that is not replicated yet counts as in flight.
+    static void add(ObjectNode figures, ConsumerDelivery consumer) {
+        PartitionView partition = consumer.partition();
+        PartitionView.ConsumerView replicated = partition.consumer(consumer.name());
+        ConsumerLedger ledger = replicated == null ? null : replicated.ledger();
+        if (ledger == null) {
+            return;
+        }
+        long waiting = consumer.undelivered();
+        long inFlight =
+                partition.backlogThrough(consumer.name(), consumer.state().deliveredStream());
+        ObjectNode removed = figures.putObject("ledger")
+                .put("sinceTs", NANOSECONDS.toMillis(ledger.sinceNanos()))
+                .put("sinceCreation", ledger.isSinceCreation())
+                .put("offered", ledger.finished() + waiting + inFlight)
+                .put("acknowledged", ledger.acknowledged())
+                .put("waiting", waiting)
+                .put("inFlight", inFlight)
+                .put("deadLettered", ledger.deadLettered())
+                .put("lastRemovedTs", NANOSECONDS.toMillis(ledger.lastRemovedNanos()))
+                .putObject("removed");
+        ConsumerLedger.CAUSES.forEach(cause -> removed.put(cause.label(), ledger.removed(cause)));
+    }
+}
