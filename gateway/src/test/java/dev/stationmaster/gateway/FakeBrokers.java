@@ -70,6 +70,7 @@ public final class FakeBrokers implements Brokers {
         /// Pending schedules by sequence. They never fire.
         final TreeMap<Long, Stored> schedules = new TreeMap<>();
         final Map<String, Durable> durables = new TreeMap<>();
+        final Map<Long, String> removedBy = new ConcurrentHashMap<>();
         long last;
     }
 
@@ -757,7 +758,8 @@ public final class FakeBrokers implements Brokers {
                 List.of(),
                 BrowsePage.Looked.of(
                         page.stream().map(m -> m.millis * 1_000_000).toList()),
-                stream.last);
+                stream.last,
+                stream.removedBy.get(request.at()));
     }
 
     private static BrowsePage.Message browsed(Stored message, int payloadBytesMax) {

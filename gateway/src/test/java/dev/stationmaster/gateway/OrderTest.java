@@ -317,6 +317,20 @@ class OrderTest {
     }
 
     @Test
+    void aMessageThatWasNeverDeliveredHasAJourneyThatSaysWhyItWent() {
+        gateway.brokers.streams.get("orders$1").removedBy.put(99L, "age");
+
+        JourneyView journey = read("stations/orders/messages/1/99/journey", JourneyView.class);
+
+        assertThat(journey.deleted()).isTrue();
+        assertThat(journey.removedBy()).isEqualTo("age");
+        assertThat(ask("GET", "stations/orders/messages/1/99", "").body()).contains("reached the retention age");
+        assertThat(read("stations/orders/messages/1/2/journey", JourneyView.class)
+                        .removedBy())
+                .isNull();
+    }
+
+    @Test
     void aJourneyHasEachStepOfEachGroup() {
         happens(Kind.DELIVERED, 2, 1, 1);
         happens(Kind.NAKED, 2, 1, 1);

@@ -9,16 +9,60 @@ import org.jspecify.annotations.Nullable;
 /// @param recordedSinceMillis deliveries before this are not known; null when none are recorded
 /// @param deleted whether the station no longer stores the message. `message` then has no headers or payload, and its
 ///     `storedMillis` is 0 unless a dead letter has kept it.
+/// @param removedBy why a deleted message was removed: `age`, `size`, `ttl`, `purge`, `delete`, or `consumed` by all
+///     groups. Null if that is unknown
 public record JourneyView(
         MessagesView.Message message,
         int leader,
         @Nullable Long recordedSinceMillis,
         List<Line> groups,
-        boolean deleted) {
+        boolean deleted,
+        @Nullable String removedBy) {
+
+    public JourneyView(
+            MessagesView.Message message,
+            int leader,
+            @Nullable Long recordedSinceMillis,
+            List<Line> groups,
+            boolean deleted) {
+        this(message, leader, recordedSinceMillis, groups, deleted, null);
+    }
 
     public JourneyView(
             MessagesView.Message message, int leader, @Nullable Long recordedSinceMillis, List<Line> groups) {
         this(message, leader, recordedSinceMillis, groups, false);
+    }
+
+    public Builder toBuilder() {
+        return new Builder(this);
+    }
+
+    /// Changes fields of a journey.
+    public static final class Builder {
+        private final JourneyView base;
+        private MessagesView.Message message;
+        private @Nullable String removedBy;
+
+        private Builder(JourneyView base) {
+            this.base = base;
+            this.message = base.message;
+            this.removedBy = base.removedBy;
+        }
+
+        public Builder message(MessagesView.Message value) {
+            message = value;
+            return this;
+        }
+
+        public Builder removedBy(@Nullable String cause) {
+            removedBy = cause;
+            return this;
+        }
+
+        public JourneyView build() {
+            return new JourneyView(
+                    message, base.leader, base.recordedSinceMillis, base.groups, base.deleted, removedBy);
+        }
     }
 
     /// The message as one consumer group has it.

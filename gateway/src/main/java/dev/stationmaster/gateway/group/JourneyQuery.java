@@ -29,7 +29,7 @@ public final class JourneyQuery {
         this.metadata = metadata;
     }
 
-    /// A message that retention has deleted still has a journey while its deliveries or its dead letter are kept.
+    /// A removed message still has a journey while its deliveries, its dead letter or its removal are on record.
     ///
     /// @throws Refusal `UNKNOWN`
     public JourneyView view(String name, int partition, long sequence) throws InterruptedException {
@@ -46,24 +46,30 @@ public final class JourneyQuery {
                 place.flatMap(on -> letter(on.partition(), sequence)).orElse(null);
         MessagesView.Message message;
         boolean isDeleted = false;
+        String removedBy = null;
         try {
             message = messages.whole(name, partition, sequence);
         } catch (Refusal refusal) {
             boolean isRecorded = sequence > 0 && events.stream().anyMatch(event -> event.sequence() == sequence);
-            if (refusal.kind() != Refusal.Kind.UNKNOWN || (letter == null && !isRecorded)) {
+            if (refusal.kind() != Refusal.Kind.UNKNOWN) {
+                throw refusal;
+            }
+            removedBy = messages.removalCause(name, partition, sequence).orElse(null);
+            if (letter == null && !isRecorded && removedBy == null) {
                 throw refusal;
             }
             message = deleted(station, partition, sequence, events, letter);
             isDeleted = true;
         }
         return new JourneyView(
-                message,
-                place.map(StationFigures.OnPartition::leader).orElse(0),
-                recording.map(record -> record.sinceMillis(partition)).orElse(null),
-                message.delivery().stream()
-                        .map(delivery -> line(station.name(), sequence, delivery, events, letter))
-                        .toList(),
-                isDeleted);
+                        message,
+                        place.map(StationFigures.OnPartition::leader).orElse(0),
+                        recording.map(record -> record.sinceMillis(partition)).orElse(null),
+                        message.delivery().stream()
+                                .map(delivery -> line(station.name(), sequence, delivery, events, letter))
+                                .toList(),
+                        isDeleted)
+                .toBuilder().removedBy(removedBy).build();
     }
 
     private Optional<DeadLetter> letter(StationsReply.Partition partition, long sequence) {

@@ -30,6 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /// Pages through the stored messages of a station, in either direction, merged over partitions by stored time.
 ///
@@ -296,6 +297,25 @@ public final class MessageBrowser {
         }
     }
 
+    /// Why a message was removed, as in [BrowsePage#removedBy]; empty if it exists or the cause is unknown.
+    Optional<String> removalCause(StationsReply.Station station, int partition, long sequence) {
+        BrowseRequest request = new BrowseRequest(Direction.UP, Start.SEQUENCE, sequence, 1, 1, 0);
+        return Optional.ofNullable(
+                readers(station, partition).getFirst().read(request).removedBy());
+    }
+
+    private static String absence(@Nullable String removedBy) {
+        return switch (removedBy) {
+            case "age" -> "was removed when it reached the retention age";
+            case "size" -> "was removed by a limit on messages or bytes";
+            case "ttl" -> "was removed when its TTL ended";
+            case "purge" -> "was purged";
+            case "delete" -> "was deleted";
+            case "consumed" -> "was removed because no consumer group needed it any more";
+            case null, default -> "does not exist; it may have been deleted or expired";
+        };
+    }
+
     private static StoredMessage one(PartitionReader reader, long sequence, int payloadBytesMax) {
         BrowsePage page = reader.read(new BrowseRequest(Direction.UP, Start.SEQUENCE, sequence, 1, 1, payloadBytesMax));
         String which = "Message " + sequence + " of partition " + reader.number() + " of station "
@@ -311,9 +331,7 @@ public final class MessageBrowser {
                 .findFirst()
                 .map(message -> new StoredMessage(reader.number(), message))
                 .orElseThrow(() -> new Refusal(
-                        Refusal.Kind.UNKNOWN,
-                        "SM-MESSAGE-UNKNOWN",
-                        which + " does not exist; it may have been deleted or expired"));
+                        Refusal.Kind.UNKNOWN, "SM-MESSAGE-UNKNOWN", which + " " + absence(page.removedBy())));
     }
 
     private List<PartitionReader> readers(StationsReply.Station station, int partition) {

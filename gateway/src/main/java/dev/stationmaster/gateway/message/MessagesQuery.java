@@ -154,6 +154,11 @@ public final class MessagesQuery {
                 dead(station.name()));
     }
 
+    /// Why a message was removed; empty if it exists or the cause is unknown.
+    public Optional<String> removalCause(String name, int partition, long sequence) {
+        return browser.removalCause(stations.get(name), partition, sequence);
+    }
+
     /// The fields of a dead letter, by the version that it was written with.
     public Optional<PayloadFields> fields(DeadLetter letter) {
         long sentNanos = Instants.toEpochNanosSaturated(letter.sentAt());

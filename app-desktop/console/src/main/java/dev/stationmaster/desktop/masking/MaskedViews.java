@@ -58,12 +58,7 @@ public final class MaskedViews {
                         view.missing());
             case MessagesView.Message message -> message(message);
             case JourneyView view ->
-                new JourneyView(
-                        message(view.message()),
-                        view.leader(),
-                        view.recordedSinceMillis(),
-                        view.groups(),
-                        view.deleted());
+                view.toBuilder().message(message(view.message())).build();
             case DeadLettersView view ->
                 new DeadLettersView(
                         view.deadLetters().stream()

@@ -12,8 +12,53 @@ import org.jspecify.annotations.Nullable;
 /// @param damaged sequences passed over, because their bytes are not those that were written
 /// @param looked how far the page got
 /// @param last sequence that the stream had reached when the page was begun
+/// @param removedBy if the page was to start at the sequence of a removed message: `age`, `size`, `ttl`, `purge`,
+///     `delete` or `consumed`. Null otherwise, or if the cause is no longer known
 public record BrowsePage(
-        Result result, List<Message> messages, long next, boolean more, List<Long> damaged, Looked looked, long last) {
+        Result result,
+        List<Message> messages,
+        long next,
+        boolean more,
+        List<Long> damaged,
+        Looked looked,
+        long last,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String removedBy) {
+
+    public BrowsePage(
+            Result result,
+            List<Message> messages,
+            long next,
+            boolean more,
+            List<Long> damaged,
+            Looked looked,
+            long last) {
+        this(result, messages, next, more, damaged, looked, last, null);
+    }
+
+    public Builder toBuilder() {
+        return new Builder(this);
+    }
+
+    /// Sets the optional fields of a page.
+    public static final class Builder {
+        private final BrowsePage base;
+        private @Nullable String removedBy;
+
+        private Builder(BrowsePage base) {
+            this.base = base;
+            this.removedBy = base.removedBy;
+        }
+
+        public Builder removedBy(@Nullable String cause) {
+            removedBy = cause;
+            return this;
+        }
+
+        public BrowsePage build() {
+            return new BrowsePage(
+                    base.result, base.messages, base.next, base.more, base.damaged, base.looked, base.last, removedBy);
+        }
+    }
 
     public enum Result {
         READ,

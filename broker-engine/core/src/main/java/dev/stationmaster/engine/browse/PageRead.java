@@ -5,11 +5,13 @@ import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.BrowseRequest.Direction;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderText;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// One page on the way: each [#turn] reads a piece of it. Holes between messages cost nothing. A station's pending
 /// schedules are left out, but count as looked at. Confined to the group loop.
@@ -30,6 +32,7 @@ final class PageRead {
     private boolean more;
     private long bytes;
     private long last;
+    private @Nullable String removedBy;
 
     PageRead(BrowseRequest request) {
         this.request = request;
@@ -43,6 +46,11 @@ final class PageRead {
         if (!begun) {
             next = first(request, stream);
             last = stream.lastSequence();
+            if (request.start() == BrowseRequest.Start.SEQUENCE) {
+                removedBy = stream.removalCause(request.at())
+                        .map(RemovalCause::label)
+                        .orElse(null);
+            }
             begun = true;
         }
         long turnEnd = bytes + TURN_BYTES;
@@ -74,13 +82,14 @@ final class PageRead {
 
     BrowsePage page() {
         return new BrowsePage(
-                BrowsePage.Result.READ,
-                messages,
-                next,
-                more,
-                damaged,
-                new BrowsePage.Looked(lookedAt, looked, lastNanos),
-                last);
+                        BrowsePage.Result.READ,
+                        messages,
+                        next,
+                        more,
+                        damaged,
+                        new BrowsePage.Looked(lookedAt, looked, lastNanos),
+                        last)
+                .toBuilder().removedBy(removedBy).build();
     }
 
     static long first(BrowseRequest request, PartitionView stream) {

@@ -25,10 +25,11 @@ final class JourneyStory {
 
     /// The group in which the message had the most trouble.
     ///
-    /// @param tone `bad` or `warn`
+    /// @param tone `bad`, `warn` or `plain`
     record Summary(String group, String tone, String badge, String text) {}
 
     private static final int REASON_CHARS_MAX = 200;
+    private static final List<String> REMOVAL_CAUSES = List.of("age", "size", "ttl", "purge", "delete", "consumed");
 
     private final JourneyView view;
 
@@ -153,14 +154,21 @@ final class JourneyStory {
         return step.reason().isEmpty() ? delivery : delivery + ": " + step.reason();
     }
 
-    /// Empty if no group has a dead letter or a redelivery.
+    /// Empty if the message is stored, and no group has a dead letter or a redelivery.
     Optional<Summary> summary() {
         return view.groups().stream()
                 .flatMap(line -> deadLetter(line).stream())
                 .findFirst()
                 .or(() -> view.groups().stream()
                         .flatMap(line -> redelivery(line).stream())
-                        .findFirst());
+                        .findFirst())
+                .or(() -> removal().map(text -> new Summary("", "plain", t("journey.badge.removed"), text)));
+    }
+
+    private Optional<String> removal() {
+        return Optional.ofNullable(view.removedBy())
+                .filter(REMOVAL_CAUSES::contains)
+                .map(cause -> t("journey.removed." + cause));
     }
 
     private static Optional<Summary> deadLetter(JourneyView.Line line) {
@@ -202,7 +210,9 @@ final class JourneyStory {
     String coverage() {
         Long since = view.recordedSinceMillis();
         String record;
-        if (view.groups().stream().allMatch(JourneyStory::isComplete)) {
+        if (view.deleted() && view.groups().isEmpty()) {
+            record = t("journey.record.none");
+        } else if (view.groups().stream().allMatch(JourneyStory::isComplete)) {
             record = view.groups().stream().allMatch(line -> line.steps().isEmpty())
                     ? t("journey.record.undelivered")
                     : t("journey.record.whole");
@@ -213,7 +223,9 @@ final class JourneyStory {
                     ? t("journey.record.since", Figures.time(since))
                     : t("journey.record.gaps");
         }
-        return view.deleted() ? t("journey.deleted") + " " + record : record;
+        boolean isRemovalSummarized =
+                summary().filter(shown -> shown.group().isEmpty()).isPresent();
+        return view.deleted() && !isRemovalSummarized ? removal().orElse(t("journey.deleted")) + " " + record : record;
     }
 
     private static boolean isComplete(JourneyView.Line line) {

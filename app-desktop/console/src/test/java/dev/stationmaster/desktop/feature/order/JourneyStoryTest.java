@@ -9,6 +9,8 @@ import dev.stationmaster.gateway.contract.JourneyView.What;
 import dev.stationmaster.gateway.contract.MessagesView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JourneyStoryTest {
     private static JourneyStory story(String state, Step... steps) {
@@ -31,6 +33,22 @@ class JourneyStoryTest {
         assertThat(story.summary().orElseThrow().text())
                 .isEqualTo("Redelivered in billing: delivery 2 went to b-1 after 30 s, behind 7 newer messages.");
         assertThat(story.coverage()).isEqualTo("All deliveries of this message were recorded.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "age, retention age",
+        "size, limit",
+        "ttl, TTL",
+        "purge, purged",
+        "delete, deleted",
+        "consumed, no group"
+    })
+    void aRemovedMessageSaysWhyItWent(String cause, String words) {
+        MessagesView.Message message = new MessagesView.Message(1, 7, 0, "", 0, List.of(), "", true, List.of());
+        JourneyStory story = new JourneyStory(new JourneyView(message, 1, 500L, List.of(), true, cause));
+        assertThat(story.summary().orElseThrow().text()).contains(words);
+        assertThat(story.coverage()).isEqualTo("No delivery of it is on record.");
     }
 
     @Test
