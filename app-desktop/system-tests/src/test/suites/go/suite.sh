@@ -17,7 +17,8 @@ prepare_go() {
   cp -r "$here/go/server" "$here/go/test" "$work/src/github.com/nats-io/nats-server/v2/"
   # Written for a newer Protocol Buffers library than the packages bring.
   rm "$work/$client/test/protobuf_test.go"
-  (cd "$work/$client/test" && GO111MODULE=off GOPATH=$work:$gocode GOCACHE=$work/cache go test -c -o "$work/tests" .) >&2
+  # The checks of a newer Go reject the suite.
+  (cd "$work/$client/test" && GO111MODULE=off GOPATH=$work:$gocode GOCACHE=$work/cache go test -vet=off -c -o "$work/tests" .) >&2
 }
 
 # One for each file of tests.

@@ -21,6 +21,10 @@ public final class Wire {
     private static final String VERBOSE = "CONNECT {\"verbose\":true,\"pedantic\":true,\"headers\":true}\r\n";
     private static final Pattern MANY = Pattern.compile("\\$\\{(.):(\\d+)}");
     private static final Pattern INFO = Pattern.compile("INFO \\{.*?} ?\r\n");
+
+    /// nats-server sends one after its first PONG, to name the client's account.
+    private static final Pattern CONNECT_INFO = Pattern.compile("INFO \\{.*\"connect_info\":true.*\r\n");
+
     private static final int SILENCE_MILLIS = 400;
 
     private record Case(String name, boolean auth, byte[] bytes, String known) {
@@ -110,7 +114,8 @@ public final class Wire {
             }
             read(in, heard);
         }
-        return INFO.matcher(heard).replaceAll("INFO\r\n").replace("\r", "\\r").replace("\n", "\\n");
+        String compared = CONNECT_INFO.matcher(heard).replaceFirst("");
+        return INFO.matcher(compared).replaceAll("INFO\r\n").replace("\r", "\\r").replace("\n", "\\n");
     }
 
     private static void read(InputStream in, StringBuilder heard) throws IOException {
