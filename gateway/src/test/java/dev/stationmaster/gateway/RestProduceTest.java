@@ -90,6 +90,30 @@ class RestProduceTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            cron=@daily&timezone=Asia/Tokyo | 400 | Unknown query parameter 'timezone'
+            cron=@daily&tz=Asia/Tokyo       | 400 | Unknown query parameter 'tz'
+            cron=@daily&time_zone=          | 400 | time_zone is empty
+            dealy=1h                        | 400 | Unknown query parameter 'dealy'
+            TTL=1h                          | 400 | Unknown query parameter 'TTL'
+            delay=1h&delay=2h               | 400 | delay has 2 different values
+            delay=1h&partition_key=a        | 200 | success
+            source=github&delay=            | 200 | success
+            """)
+    void aTimingParameterIsNeverIgnored(String query, int status, String text) {
+        HttpResponse<String> response = post(
+                gateway.rest() + "/stations/spelled/produce/single?" + query,
+                bytes("a"),
+                "Authorization",
+                token,
+                "Content-Type",
+                "text/plain");
+
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(response.body()).contains(text);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "plain", "{ \"odd\" :   [1 ,2]}", "\u0000\u0001", "日本"})
     void storesTheVeryBytesThatWereSent(String payload) {
         String station = "exact-" + Integer.toHexString(payload.hashCode());

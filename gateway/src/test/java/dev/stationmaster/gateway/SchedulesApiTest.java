@@ -96,6 +96,20 @@ class SchedulesApiTest {
         assertThat(gateway.brokers.messages("mixed$1")).hasSize(1);
     }
 
+    @Test
+    void aMisspelledTimingFieldIsRefused() {
+        gateway.brokers.station("misspelled", 1);
+
+        HttpResponse<String> response = call(
+                "POST",
+                "misspelled/messages",
+                "{\"text\":\"x\",\"timing\":{\"cron\":\"@daily\",\"timezone\":\"Asia/Tokyo\"}}");
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("timing.timezone", "timeZone");
+        assertThat(gateway.brokers.schedules("misspelled$1")).isEmpty();
+    }
+
     private static SchedulesView list(String path) {
         HttpResponse<String> response = call("GET", path, "");
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);

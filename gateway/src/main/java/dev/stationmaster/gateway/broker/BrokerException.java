@@ -20,6 +20,8 @@ public final class BrokerException extends RuntimeException {
         PERMISSION,
         /// Headers and payload exceed the brokers' limit.
         TOO_LARGE,
+        /// The schedule or TTL of a message is not valid.
+        INVALID_TIMING,
         /// The broker answered with an error of its own.
         REFUSED
     }

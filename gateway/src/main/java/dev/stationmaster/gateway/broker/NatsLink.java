@@ -211,9 +211,14 @@ final class NatsLink implements BrokerLink, ErrorListener, ConnectionListener {
     /// sent once more.
     private static BrokerException refusedAck(JsonNode error) {
         int code = error.path("err_code").asInt(0);
-        Kind kind = code == TEMPORARILY_UNAVAILABLE
-                ? Kind.UNAVAILABLE
-                : error.path("code").asInt(0) == OUTCOME_UNKNOWN_STATUS ? Kind.LOST : Kind.REFUSED;
+        Kind kind;
+        if (code == TEMPORARILY_UNAVAILABLE) {
+            kind = Kind.UNAVAILABLE;
+        } else if (TimingHeaders.isInvalidTiming(code)) {
+            kind = Kind.INVALID_TIMING;
+        } else {
+            kind = error.path("code").asInt(0) == OUTCOME_UNKNOWN_STATUS ? Kind.LOST : Kind.REFUSED;
+        }
         return new BrokerException(kind, "nats: " + error.path("description").asString("rejected") + " [" + code + "]");
     }
 

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -36,6 +37,14 @@ public record TimingHeaders(ZoneId defaultZone, UnaryOperator<String> label) {
 
     /// A time that has only just passed is the result of latency or clock skew, not a mistake.
     private static final Duration PAST_MAX = Duration.ofMinutes(1);
+
+    /// JetStream's errors for an invalid TTL, and for a schedule's pattern, target, TTL, rollup, source and time zone.
+    private static final Set<Integer> INVALID_CODES = Set.of(10165, 10189, 10190, 10191, 10192, 10203, 10223);
+
+    /// Whether a broker refuses an invalid schedule or TTL with this `err_code`.
+    static boolean isInvalidTiming(int errorCode) {
+        return INVALID_CODES.contains(errorCode);
+    }
 
     /// Where the stream of a station's partition keeps its pending schedules.
     public static String scheduleSubject(String stream) {

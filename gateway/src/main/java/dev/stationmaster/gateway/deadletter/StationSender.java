@@ -182,7 +182,7 @@ final class StationSender implements LetterSender {
         return failure instanceof BrokerException e
                 && switch (e.kind()) {
                     case UNAVAILABLE, LOST, TIMEOUT, NO_RESPONDERS -> true;
-                    case LOGIN_REFUSED, PERMISSION, TOO_LARGE, REFUSED -> false;
+                    case LOGIN_REFUSED, PERMISSION, TOO_LARGE, INVALID_TIMING, REFUSED -> false;
                 };
     }
 }

@@ -18,7 +18,7 @@ final class Obstacle {
             case BrokerException e ->
                 switch (e.kind()) {
                     case UNAVAILABLE, LOST, TIMEOUT, NO_RESPONDERS -> Optional.of(BROKERS);
-                    case LOGIN_REFUSED, PERMISSION, TOO_LARGE, REFUSED -> Optional.empty();
+                    case LOGIN_REFUSED, PERMISSION, TOO_LARGE, INVALID_TIMING, REFUSED -> Optional.empty();
                 };
             case MetadataException e when e.kind() == MetadataException.Kind.UNAVAILABLE -> Optional.of(METADATA);
             case Refusal e when e.kind() == Refusal.Kind.UNAVAILABLE -> Optional.of(e.text());

@@ -48,6 +48,7 @@ public final class Bodies {
             // A gap in a list is no value that anybody meant.
             .withConfigOverride(
                     List.class, lists -> lists.setNullHandling(JsonSetter.Value.forContentNulls(Nulls.FAIL)))
+            .addHandler(new UnknownTimingFields())
             .build();
 
     private Bodies() {}
@@ -70,6 +71,9 @@ public final class Bodies {
                             ? String.valueOf(own.getMessage())
                             : "The request body is invalid");
         } catch (JacksonException e) {
+            if (e.getCause() instanceof Refusal refusal) {
+                throw refusal;
+            }
             throw Refusal.invalid("The request body is not valid JSON" + where(e.getLocation()));
         }
         throw Refusal.invalid("The request body must be a JSON object");

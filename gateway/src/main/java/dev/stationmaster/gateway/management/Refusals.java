@@ -40,6 +40,7 @@ final class Refusals {
             case TOO_LARGE ->
                 new Refusal(
                         Refusal.Kind.TOO_LARGE, "SM-MESSAGE-TOO-LARGE", e.text().replaceFirst("^nats: ", ""));
+            case INVALID_TIMING -> Refusal.invalid(e.text().replaceFirst("^nats: ", ""));
             case LOGIN_REFUSED, PERMISSION, REFUSED ->
                 new Refusal(Refusal.Kind.REFUSED, "SM-BROKERS-REFUSED", e.text().replaceFirst("^(nats|memphis): ", ""));
         };

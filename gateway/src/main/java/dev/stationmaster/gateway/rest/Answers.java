@@ -57,7 +57,7 @@ final class Answers {
     private static String loginText(BrokerException e) {
         return switch (e.kind()) {
             case UNAVAILABLE, LOST, TIMEOUT, NO_RESPONDERS -> "No broker is reachable; try again later";
-            case LOGIN_REFUSED, PERMISSION, TOO_LARGE, REFUSED -> memphis(e.text());
+            case LOGIN_REFUSED, PERMISSION, TOO_LARGE, INVALID_TIMING, REFUSED -> memphis(e.text());
         };
     }
 
@@ -80,6 +80,7 @@ final class Answers {
             case LOGIN_REFUSED -> 401;
             case PERMISSION -> 403;
             case TOO_LARGE -> 413;
+            case INVALID_TIMING -> 400;
             case REFUSED -> 500;
         };
     }

@@ -77,12 +77,19 @@ final class ProduceRoutes {
     Response single(Session session, Request request) {
         checkType(ContentTypes.isForSingle(contentType(request)));
         Produce.Order order = order(request);
-        if (request.headers().first("X-Memphis-Async").orElse("").equalsIgnoreCase("true")) {
+        if (request.headers().first("X-Memphis-Async").orElse("").equalsIgnoreCase("true") && !isTimed(order)) {
             produce.withoutAck(session, order, request.body());
             return Answers.SUCCESS;
         }
         PubAck ack = produce.single(session, order, request.body());
         return ack.duplicate() ? Answers.SUCCESS.with("X-Memphis-Duplicate", "true") : Answers.SUCCESS;
+    }
+
+    /// The brokers validate a timing, so only their response tells whether it is valid.
+    private static boolean isTimed(Produce.Order order) {
+        return order.headers().stream()
+                .map(Map.Entry::getKey)
+                .anyMatch(name -> name.equals(TimingHeaders.SCHEDULE) || name.equals(TimingHeaders.TTL));
     }
 
     Response batch(Session session, Request request) {
@@ -150,13 +157,7 @@ final class ProduceRoutes {
     }
 
     private List<Map.Entry<String, String>> messageHeaders(Request request) {
-        MessageTiming timing = new MessageTiming(
-                request.query("delay").orElse(null),
-                request.query("at").orElse(null),
-                request.query("every").orElse(null),
-                request.query("cron").orElse(null),
-                request.query("time_zone").orElse(null),
-                request.query("ttl").orElse(null));
+        MessageTiming timing = TimingQuery.read(request);
         try {
             return TIMING.append(headers.of(request.headers()), timing, Instant.now());
         } catch (InvalidInputException e) {

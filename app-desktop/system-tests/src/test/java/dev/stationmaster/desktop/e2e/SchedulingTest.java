@@ -95,6 +95,25 @@ class SchedulingTest {
     }
 
     @Test
+    void aTimingThatTheBrokerRefusesIsAClientError() throws Exception {
+        produce("crons", "cron=0+9+*+*+7", "sunday");
+        HttpRequest unconfirmed = HttpRequest.newBuilder(
+                        URI.create(cluster.rest() + "/stations/crons/produce/single?cron=0+25+*+*+*"))
+                .headers("Authorization", "Bearer " + rest.token(), "Content-Type", "text/plain")
+                .header("X-Memphis-Async", "true")
+                .POST(HttpRequest.BodyPublishers.ofString("never"))
+                .build();
+
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            HttpResponse<String> response = http.send(unconfirmed, BodyHandlers.ofString());
+
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("hour '25' must be between 0 and 23");
+        }
+        assertThat(schedules("crons")).hasSize(1);
+    }
+
+    @Test
     void aTailReportsNoGapForAPendingSchedule() throws Exception {
         produce("tailed", "ttl=1h", "before");
         HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.rest() + "/stations/tailed/tail"))

@@ -2,23 +2,26 @@ package dev.stationmaster.engine.ingest;
 
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.schedule.CronDialect;
 import dev.stationmaster.engine.schedule.MessageTtl;
 import dev.stationmaster.engine.schedule.Schedule;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.stream.StreamFeatures;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Validates the headers for TTLs, schedules and counters against one stream's settings, with nats-server's errors. An
 /// empty header asks for nothing.
-record FeatureHeaders(StreamRef stream, StreamFeatures features) {
+record FeatureHeaders(StreamRef stream, StreamFeatures features, FeatureLevel level) {
     /// Stations need no settings.
     static final StreamFeatures OF_STATIONS = new StreamFeatures(true, 0, true, false, false);
 
@@ -125,7 +128,8 @@ record FeatureHeaders(StreamRef stream, StreamFeatures features) {
                     quoted(schedule.timeZone()) + " is not an IANA name such as Europe/Paris");
         }
         try {
-            schedule.schedule();
+            boolean isCrontab = isStation() && level.allows(CronDialect.CRONTAB_FEATURE_LEVEL);
+            schedule.schedule(isCrontab ? CronDialect.CRONTAB : CronDialect.NATS);
         } catch (IllegalArgumentException e) {
             return JetStreamErrors.SCHEDULE_PATTERN_INVALID.about(quoted(schedule.pattern()) + ": " + e.getMessage());
         }
@@ -136,6 +140,11 @@ record FeatureHeaders(StreamRef stream, StreamFeatures features) {
         String rollup = value(message.headers(), ScheduleHeaders.MESSAGE_ROLLUP);
         if (!isSubjectRollup(schedule.rollup()) || !isSubjectRollup(rollup)) {
             return JetStreamErrors.SCHEDULE_ROLLUP_INVALID.about("only 'sub' is allowed");
+        }
+        Optional<String> misspelled = ScheduleHeaders.misspelled(message.headers());
+        if (isStation() && misspelled.isPresent()) {
+            return JetStreamErrors.SCHEDULE_PATTERN_INVALID.about("unknown header " + quoted(misspelled.get())
+                    + "; expected " + ScheduleHeaders.TIME_ZONE + " or " + ScheduleHeaders.TTL);
         }
         return isStation() ? stationProblem(message.subject(), schedule) : subjectsProblem(message.subject(), schedule);
     }

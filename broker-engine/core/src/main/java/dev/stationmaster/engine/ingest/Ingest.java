@@ -175,7 +175,7 @@ public final class Ingest implements StreamSink {
     private void offerWithFeatures(StreamRef stream, Message message, Message known, ClientIdentity from) {
         boolean isStation = !stream.station().isEmpty();
         StreamFeatures features = isStation ? FeatureHeaders.OF_STATIONS : directory.featuresOf(stream);
-        FeatureHeaders headers = new FeatureHeaders(stream, features);
+        FeatureHeaders headers = new FeatureHeaders(stream, features, groups.features());
         JetStreamError problem = isStation && !groups.features().allows(StreamFeatures.FEATURE_LEVEL)
                 ? groups.features().refusal("a TTL or schedule", StreamFeatures.FEATURE_LEVEL)
                 : headers.problem(known, from);

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.FireSchedules;
 import dev.stationmaster.engine.replication.PartitionCommand.Firing;
+import dev.stationmaster.engine.schedule.CronDialect;
 import dev.stationmaster.engine.schedule.Schedule;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.storage.DamagedRecordException;
@@ -99,6 +100,7 @@ final class ScheduleRunner {
     /// Adds what is due to `firings`, and returns the bytes of those messages.
     private int plan(long now, List<Firing> firings) {
         long deadline = group.ticker() + PLANNING_NANOS_MAX;
+        CronDialect dialect = stream.timers().isStation() ? CronDialect.CRONTAB : CronDialect.NATS;
         int bytes = 0;
         for (Due due : stream.timers().schedulesDue(FIRINGS_MAX, now)) {
             try {
@@ -106,7 +108,7 @@ final class ScheduleRunner {
                 if (head != null) {
                     bytes += head.message().headers().length + head.payloadBytes();
                     firings.add(firing(
-                            due, ScheduleHeaders.of(head.message().headers()).schedule(), now));
+                            due, ScheduleHeaders.of(head.message().headers()).schedule(dialect), now));
                 }
             } catch (DamagedRecordException e) {
                 if (!e.isAwaitingRepair()) {

@@ -1,9 +1,12 @@
 package dev.stationmaster.engine.schedule;
 
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,8 +15,19 @@ import java.util.Optional;
 /// a bit mask.
 ///
 /// @param eitherDay whether both day fields are restricted, so that one of them is enough
+/// @param oncePerLocalTime whether each matching time of day occurs once, also when daylight saving time skips or
+///     repeats it
 record CronExpression(
-        long seconds, long minutes, long hours, long daysOfMonth, long months, long daysOfWeek, boolean eitherDay) {
+        long seconds,
+        long minutes,
+        long hours,
+        long daysOfMonth,
+        long months,
+        long daysOfWeek,
+        boolean eitherDay,
+        boolean oncePerLocalTime) {
+    private static final long ALL_HOURS = (1L << 24) - 1;
+    private static final int SECOND_SUNDAY = 7;
     private static final int FIELDS = 6;
 
     /// February 29 can be eight years away.
@@ -24,29 +38,60 @@ record CronExpression(
     private static final List<String> DAYS = List.of("sun", "mon", "tue", "wed", "thu", "fri", "sat");
 
     /// @throws IllegalArgumentException with the field, its value and the allowed range
-    static CronExpression parse(String text) {
+    static CronExpression parse(String text, CronDialect dialect) {
         String[] fields = text.strip().toLowerCase(Locale.ROOT).split("\\s+", -1);
         if (fields.length != FIELDS) {
             throw new IllegalArgumentException("a cron expression has 6 fields (second, minute, hour, day of month,"
                     + " month, day of week), but this one has " + fields.length);
         }
+        boolean isCrontab = dialect == CronDialect.CRONTAB;
+        long hours = new Field("hour", 0, 23, List.of()).parse(fields[2]);
+        long daysOfWeek = new Field("day of week", 0, 6, DAYS, isCrontab ? SECOND_SUNDAY : 6).parse(fields[5]);
         return new CronExpression(
                 new Field("second", 0, 59, List.of()).parse(fields[0]),
                 new Field("minute", 0, 59, List.of()).parse(fields[1]),
-                new Field("hour", 0, 23, List.of()).parse(fields[2]),
+                hours,
                 new Field("day of month", 1, 31, List.of()).parse(fields[3]),
                 new Field("month", 1, 12, MONTHS).parse(fields[4]),
-                new Field("day of week", 0, 6, DAYS).parse(fields[5]),
-                isRestricted(fields[3]) && isRestricted(fields[5]));
+                has(daysOfWeek, SECOND_SUNDAY) ? daysOfWeek | 1 : daysOfWeek,
+                isRestricted(fields[3]) && isRestricted(fields[5]),
+                isCrontab && hours != ALL_HOURS && !hasWildcard(fields[1]) && !hasWildcard(fields[2]));
+    }
+
+    private static boolean hasWildcard(String field) {
+        return field.contains("*") || field.contains("?");
     }
 
     private static boolean isRestricted(String field) {
         return !field.matches("(.*,)?[*?](/1)?(,.*)?");
     }
 
-    /// The first matching second after the instant; empty if no date matches. A local time that a daylight saving
-    /// change skips does not occur, and one that it repeats occurs twice.
+    /// The first occurrence after the instant; empty if no date matches.
     Optional<Instant> nextAfter(Instant after, ZoneId zone) {
+        if (!oncePerLocalTime) {
+            return nextOnClock(after, zone);
+        }
+        // UTC stands in for a calendar on which every local time exists once.
+        Optional<Instant> local = Optional.of(after.atZone(zone).toLocalDateTime().toInstant(ZoneOffset.UTC));
+        Optional<Instant> next;
+        do {
+            local = local.flatMap(time -> nextOnClock(time, ZoneOffset.UTC));
+            next = local.map(time -> firstReached(LocalDateTime.ofInstant(time, ZoneOffset.UTC), zone));
+        } while (next.isPresent() && !next.get().isAfter(after));
+        return next;
+    }
+
+    /// When the zone's clocks first show or pass this time.
+    private static Instant firstReached(LocalDateTime time, ZoneId zone) {
+        ZoneOffsetTransition change = zone.getRules().getTransition(time);
+        return change != null && change.isGap()
+                ? change.getInstant()
+                : time.atZone(zone).toInstant();
+    }
+
+    /// The first matching second that the zone's clocks show after the instant. A local time that a daylight saving
+    /// change skips does not occur, and one that it repeats occurs twice.
+    private Optional<Instant> nextOnClock(Instant after, ZoneId zone) {
         ZonedDateTime time =
                 after.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1).atZone(zone);
         int lastYear = time.getYear() + YEARS_MAX;
@@ -77,7 +122,13 @@ record CronExpression(
     }
 
     /// @param names of the values from `min` on
-    private record Field(String name, int min, int max, List<String> names) {
+    /// @param max where `*` and open ranges end
+    /// @param writtenMax the highest value that may be written; above `max`, it is another name of `min`
+    private record Field(String name, int min, int max, List<String> names, int writtenMax) {
+        Field(String name, int min, int max, List<String> names) {
+            this(name, min, max, names, max);
+        }
+
         long parse(String list) {
             long mask = 0;
             for (String item : list.split(",", -1)) {
@@ -92,7 +143,10 @@ record CronExpression(
             boolean stepped = rangeAndStep.length == 2;
             boolean all = rangeAndStep[0].equals("*") || rangeAndStep[0].equals("?");
             int from = all ? min : value(ends[0]);
-            int to = ends.length == 2 ? value(ends[1]) : all || stepped ? max : from;
+            int to = ends.length == 2 ? value(ends[1]) : all || stepped ? Math.max(from, max) : from;
+            if (to == min && from > min && writtenMax > max) {
+                to = writtenMax;
+            }
             int step = stepped ? number(rangeAndStep[1]) : 1;
             if (from > to || step < 1) {
                 throw new IllegalArgumentException(
@@ -107,8 +161,9 @@ record CronExpression(
 
         private int value(String text) {
             int value = names.contains(text) ? min + names.indexOf(text) : number(text);
-            if (value < min || value > max) {
-                throw new IllegalArgumentException(name + " '" + text + "' must be between " + min + " and " + max);
+            if (value < min || value > writtenMax) {
+                throw new IllegalArgumentException(
+                        name + " '" + text + "' must be between " + min + " and " + writtenMax);
             }
             return value;
         }

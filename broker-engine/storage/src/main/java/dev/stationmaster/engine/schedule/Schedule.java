@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /// When a schedule publishes: the value of a `Nats-Schedule` header. Times are nanoseconds since 1970. Immutable.
 public final class Schedule {
@@ -54,12 +55,16 @@ public final class Schedule {
 
     /// @param zone for cron expressions only; empty for UTC
     /// @throws IllegalArgumentException with what is wrong
-    public static Schedule parse(String text, Optional<ZoneId> zone) {
+    public static Schedule parse(String text, Optional<ZoneId> zone, CronDialect dialect) {
         if (text.length() > LENGTH_MAX) {
             throw new IllegalArgumentException(text.length() + " characters exceed the limit of " + LENGTH_MAX);
         }
         if (!text.startsWith(AT) && !text.startsWith(EVERY)) {
-            CronExpression expression = CronExpression.parse(SHORTHANDS.getOrDefault(text, text));
+            if (text.startsWith("@") && !SHORTHANDS.containsKey(text)) {
+                throw new IllegalArgumentException("expected @at TIME, @every DURATION or one of "
+                        + String.join(", ", new TreeSet<>(SHORTHANDS.keySet())));
+            }
+            CronExpression expression = CronExpression.parse(SHORTHANDS.getOrDefault(text, text), dialect);
             if (expression.nextAfter(Instant.EPOCH, ZoneOffset.UTC).isEmpty()) {
                 throw new IllegalArgumentException("no date matches the expression");
             }

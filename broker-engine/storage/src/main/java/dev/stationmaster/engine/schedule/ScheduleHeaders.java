@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /// The headers that define a schedule, and those of its occurrences. An absent header is `""`.
 public record ScheduleHeaders(
@@ -47,6 +48,17 @@ public record ScheduleHeaders(
             "nats-rollup",
             "stationmaster-schedule-missed");
 
+    /// The headers whose names begin with [#PATTERN], in any case, that have a meaning.
+    private static final Set<String> KNOWN = Set.of(PATTERN, TIME_ZONE, TARGET, SOURCE, TTL, ROLLUP, SCHEDULER, NEXT);
+
+    /// The first name that looks like that of a schedule's header but is not, such as `Nats-Schedule-Timezone`.
+    public static Optional<String> misspelled(byte[] headers) {
+        return HeaderBlock.headersOf(headers, PATTERN).stream()
+                .map(Header::name)
+                .filter(name -> !KNOWN.contains(name))
+                .findFirst();
+    }
+
     public static ScheduleHeaders of(byte[] headers) {
         return new ScheduleHeaders(
                 value(headers, PATTERN),
@@ -75,13 +87,14 @@ public record ScheduleHeaders(
     }
 
     /// @throws IllegalArgumentException if the pattern or the time zone is invalid
-    public Schedule schedule() {
+    public Schedule schedule(CronDialect dialect) {
         return Schedule.parse(
                 pattern,
                 timeZone.isEmpty()
                         ? Optional.empty()
                         : Optional.of(Schedule.zone(timeZone)
-                                .orElseThrow(() -> new IllegalArgumentException("unknown time zone " + timeZone))));
+                                .orElseThrow(() -> new IllegalArgumentException("unknown time zone " + timeZone))),
+                dialect);
     }
 
     /// The subject of the occurrences of a schedule that is stored on `subject`.

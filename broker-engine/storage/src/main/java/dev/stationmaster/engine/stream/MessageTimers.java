@@ -2,6 +2,7 @@ package dev.stationmaster.engine.stream;
 
 import dev.stationmaster.engine.image.Fields;
 import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.schedule.CronDialect;
 import dev.stationmaster.engine.schedule.MessageTtl;
 import dev.stationmaster.engine.schedule.Schedule;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
@@ -150,7 +151,7 @@ public final class MessageTimers {
             schedules.add(
                     sequence,
                     Schedule.isOnce(pattern)
-                            ? Schedule.parse(pattern, Optional.empty()).first(0)
+                            ? Schedule.parse(pattern, Optional.empty(), CronDialect.NATS).first(0)
                             : UNRESOLVED);
             return true;
         } catch (IllegalArgumentException _) {
