@@ -48,6 +48,9 @@ record FeatureHeaders(StreamRef stream, StreamFeatures features, FeatureLevel le
     /// Why the stream refuses the message, null if its headers are valid.
     @Nullable
     JetStreamError problem(Message message, ClientIdentity from) {
+        if (isStation() && !level.allows(StreamFeatures.FEATURE_LEVEL)) {
+            return level.refusal("a TTL or schedule", StreamFeatures.FEATURE_LEVEL);
+        }
         byte[] headers = message.headers();
         JetStreamError problem = incrementProblem(message);
         if (problem == null) {
@@ -73,6 +76,12 @@ record FeatureHeaders(StreamRef stream, StreamFeatures features, FeatureLevel le
         boolean isSchedule = !value(headers, ScheduleHeaders.PATTERN).isEmpty();
         String subject = message.subject();
         if (isStation() && isSchedule) {
+            if (!subject.equals(stream.name() + FINAL)) {
+                // The occurrences keep the topic key.
+                headers = HeaderBlock.append(
+                        HeaderBlock.without(headers, ScheduleHeaders.TARGET),
+                        List.of(new Header(ScheduleHeaders.TARGET, subject)));
+            }
             subject = stream.name() + ScheduleHeaders.STATION_SUFFIX;
         } else if (isStation()) {
             // An application may forward an occurrence with all of its headers.
@@ -151,9 +160,10 @@ record FeatureHeaders(StreamRef stream, StreamFeatures features, FeatureLevel le
 
     private @Nullable JetStreamError stationProblem(String subject, ScheduleHeaders schedule) {
         String target = stream.name() + FINAL;
-        if (!subject.equals(target)
-                || !(schedule.target().isEmpty() || schedule.target().equals(target))) {
-            return JetStreamErrors.SCHEDULE_TARGET_INVALID.about("this partition schedules only on " + target);
+        if (!(subject.equals(target) || (subject.startsWith(target + ".") && ScheduleHeaders.isValidSubject(subject)))
+                || !(schedule.target().isEmpty() || schedule.target().equals(subject))) {
+            return JetStreamErrors.SCHEDULE_TARGET_INVALID.about(
+                    "this partition schedules only on " + target + " or a topic below it, and without another target");
         }
         return schedule.source().isEmpty()
                 ? null

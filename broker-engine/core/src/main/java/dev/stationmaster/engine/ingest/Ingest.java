@@ -137,22 +137,31 @@ public final class Ingest implements StreamSink {
     }
 
     /// Stores a message of a client inside this node, and reports the outcome once, on any thread. The caller has
-    /// validated its headers and its schema.
+    /// validated its schema, and its headers except for a station's TTL and schedule.
     public void append(StreamRef stream, Message message, ClientIdentity from, OutcomeHandler handler) {
         JetStreamError problem = groups.hasRoom(stream.group())
                 ? groups.tryRefuseForMemory(stream.group())
                 : JetStreamErrors.INSUFFICIENT_RESOURCES;
+        HeaderRules rules = stream.station().isEmpty() ? HeaderRules.PLAIN : HeaderRules.STATION;
+        Message stored = message;
+        if (problem == null
+                && rules == HeaderRules.STATION
+                && FeatureHeaders.isAnyIn(HeaderBlock.headersOf(message.headers(), "Nats-"))) {
+            FeatureHeaders headers = new FeatureHeaders(stream, FeatureHeaders.OF_STATIONS, groups.features());
+            problem = headers.problem(message, from);
+            stored = headers.stored(message);
+            rules = HeaderRules.TIMED_STATION;
+        }
         if (problem != null) {
             rejections.count(problem);
             handler.onOutcome(new Outcome.Refused(problem));
             return;
         }
-        HeaderRules rules = stream.station().isEmpty() ? HeaderRules.PLAIN : HeaderRules.STATION;
         acks.onProposed();
         routes.publish(
                 stream,
                 new PartitionCommand.Append(
-                        stream.id(), message.subject(), message.headers(), message.payload(), rules),
+                        stream.id(), stored.subject(), stored.headers(), stored.payload(), rules),
                 !directory.isInMemory(stream),
                 counted(publishers.of(stream.id(), message, from), outcome -> {
                     rejections.onOutcome(outcome);
@@ -176,9 +185,7 @@ public final class Ingest implements StreamSink {
         boolean isStation = !stream.station().isEmpty();
         StreamFeatures features = isStation ? FeatureHeaders.OF_STATIONS : directory.featuresOf(stream);
         FeatureHeaders headers = new FeatureHeaders(stream, features, groups.features());
-        JetStreamError problem = isStation && !groups.features().allows(StreamFeatures.FEATURE_LEVEL)
-                ? groups.features().refusal("a TTL or schedule", StreamFeatures.FEATURE_LEVEL)
-                : headers.problem(known, from);
+        JetStreamError problem = headers.problem(known, from);
         Message stored = headers.stored(known);
         String batch = HeaderBlock.value(known.headers(), AtomicBatches.ID);
         if (batch != null && !batch.isEmpty()) {

@@ -46,7 +46,9 @@ public final class MessageHeaders {
     }
 
     /// @param marksTopic whether the topic key is missing from the subject
+    /// @throws IllegalArgumentException if its timing cannot be honored
     static byte[] encode(Publication publication, ClientIdentity from, String producer, boolean marksTopic) {
+        List<Header> timing = TimingProperties.headersOf(publication, System.currentTimeMillis());
         List<Header> headers = new ArrayList<>(publication.headers().size() + 4);
         headers.add(new Header(PRODUCER, producer));
         headers.add(new Header(CONNECTION, from.connectionId()));
@@ -58,7 +60,8 @@ public final class MessageHeaders {
         if (hasId) {
             headers.add(new Header(MESSAGE_ID, TopicKeys.toHeader(publication.messageId())));
         }
-        if (publication.expiresAtMillis() != 0) {
+        headers.addAll(timing);
+        if (publication.expiresAtMillis() != 0 && !TimingProperties.schedules(timing)) {
             headers.add(new Header(EXPIRES, Long.toString(publication.expiresAtMillis())));
         }
         if (publication.properties().length > 0) {

@@ -8,10 +8,12 @@ import java.util.Optional;
 ///
 /// @param key picks the partition by the SDKs' hash; without one, a client keeps to one partition
 /// @param isTopicKey whether filters can select by the key, which costs heap for each distinct one
-/// @param headers plain text; those that [MessageHeaders#isAllowed] refuses are left out
+/// @param headers plain text; those that [MessageHeaders#isAllowed] refuses are left out, except for
+///     [TimingProperties]
 /// @param properties the protocol's own encoding of what headers cannot hold; empty for none
 /// @param messageId deduplicates within the station's idempotency window; `""` for none
-/// @param expiresAtMillis since 1970, after which members and listeners skip it; 0 for never
+/// @param expiresAtMillis since 1970, after which it reaches no consumer; 0 for never. With a schedule, the time
+///     that is left applies to each occurrence
 /// @param awaitsDeadLetter whether a schema violation is reported only after writing its dead letter, even if the
 ///     station keeps none otherwise
 public record Publication(

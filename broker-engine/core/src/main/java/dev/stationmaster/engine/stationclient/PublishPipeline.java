@@ -175,7 +175,13 @@ final class PublishPipeline {
         if (key != null && publication.isTopicKey() && !marksTopic) {
             subject += "." + TopicKeys.toTokens(key);
         }
-        byte[] headers = MessageHeaders.encode(publication, identity, producer, marksTopic);
+        byte[] headers;
+        try {
+            headers = MessageHeaders.encode(publication, identity, producer, marksTopic);
+        } catch (IllegalArgumentException e) {
+            complete(publish, new PublishResult.Refused(Kind.INVALID, String.valueOf(e.getMessage())));
+            return false;
+        }
         Message message = new Message(subject, "", headers, publication.payload());
         String tooLarge = sizeProblem(message);
         if (!tooLarge.isEmpty()) {

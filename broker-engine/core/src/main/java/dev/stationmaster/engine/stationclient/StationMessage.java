@@ -3,9 +3,11 @@ package dev.stationmaster.engine.stationclient;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.schedule.MessageTtl;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// A stored message, whichever protocol published it. Its headers may come from any NATS client, so they are not to be
 /// trusted. Immutable; nobody may change the arrays.
@@ -72,8 +74,20 @@ public record StationMessage(
         return header(MessageHeaders.CONNECTION).orElse("");
     }
 
-    /// 0 for never.
+    /// By the publisher's expiry, or else the message's TTL; 0 for never.
     public long expiresAtMillis() {
+        long exact = exactExpiryMillis();
+        if (exact != 0 || timeNanos == 0) {
+            return exact;
+        }
+        long seconds = header(MessageTtl.HEADER).map(MessageTtl::seconds).orElse(MessageTtl.INVALID);
+        return seconds <= 0
+                ? 0
+                : TimeUnit.NANOSECONDS.toMillis(timeNanos)
+                        + TimeUnit.SECONDS.toMillis(Math.min(seconds, Integer.MAX_VALUE));
+    }
+
+    private long exactExpiryMillis() {
         try {
             return header(MessageHeaders.EXPIRES).map(Long::parseLong).orElse(0L);
         } catch (NumberFormatException _) {
@@ -81,8 +95,9 @@ public record StationMessage(
         }
     }
 
+    /// The stream removes the message by its TTL, which is rounded up to a second.
     boolean isExpired() {
-        long expiresAt = expiresAtMillis();
+        long expiresAt = exactExpiryMillis();
         return expiresAt != 0 && expiresAt <= System.currentTimeMillis();
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.amqp;
 
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
@@ -7,6 +8,7 @@ import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.boot.StationTestClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -41,7 +43,7 @@ public final class AmqpStationClient implements StationTestClient {
     }
 
     @Override
-    public Outcome publish(String station, byte[] payload) throws Exception {
+    public Outcome publish(String station, byte[] payload, Map<String, String> headers) throws Exception {
         if (publisher == null || !publisher.isOpen()) {
             publisher = connection.createChannel();
             publisher.confirmSelect();
@@ -49,7 +51,10 @@ public final class AmqpStationClient implements StationTestClient {
         }
         isReturned.set(false);
         try {
-            publisher.basicPublish("", station, true, null, payload);
+            AMQP.BasicProperties properties = headers.isEmpty()
+                    ? null
+                    : new AMQP.BasicProperties.Builder().headers(Map.copyOf(headers)).build();
+            publisher.basicPublish("", station, true, properties, payload);
             return publisher.waitForConfirms(TIMEOUT_MILLIS) && !isReturned.get()
                     ? Outcome.ACKNOWLEDGED
                     : Outcome.FAILED;

@@ -47,11 +47,13 @@ final class NatsStationClient implements StationTestClient {
     }
 
     @Override
-    public Outcome publish(String station, byte[] payload) throws Exception {
+    public Outcome publish(String station, byte[] payload, Map<String, String> headers) throws Exception {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         outcome = result;
+        Headers sent = new Headers();
+        headers.forEach(sent::add);
         connection
-                .requestWithTimeout(station + "$1.final", payload, ProtocolCluster.TIMEOUT)
+                .requestWithTimeout(station + "$1.final", sent, payload, ProtocolCluster.TIMEOUT)
                 .whenComplete((ack, failure) -> result.complete(
                         failure == null && !text(ack).contains("\"error\"") ? Outcome.ACKNOWLEDGED : Outcome.FAILED));
         return result.get(ProtocolCluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS);

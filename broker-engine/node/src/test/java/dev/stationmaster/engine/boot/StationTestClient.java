@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.boot;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /// A logged-in client of one protocol, reduced to what all protocols share. Its calls wait, and throw when the
@@ -23,7 +24,11 @@ public interface StationTestClient extends AutoCloseable {
     }
 
     /// Publishes to an existing station and waits for the broker's response.
-    Outcome publish(String station, byte[] payload) throws Exception;
+    default Outcome publish(String station, byte[] payload) throws Exception {
+        return publish(station, payload, Map.of());
+    }
+
+    Outcome publish(String station, byte[] payload, Map<String, String> headers) throws Exception;
 
     /// Joins a group, which is created at the station's first message if it is missing.
     ///

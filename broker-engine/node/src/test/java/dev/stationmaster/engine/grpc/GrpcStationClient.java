@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 
@@ -25,11 +26,11 @@ public final class GrpcStationClient implements StationTestClient {
     }
 
     @Override
-    public Outcome publish(String station, byte[] payload) {
-        Message message =
-                Message.newBuilder().setPayload(ByteString.copyFrom(payload)).build();
+    public Outcome publish(String station, byte[] payload, Map<String, String> headers) {
+        Message.Builder message = Message.newBuilder().setPayload(ByteString.copyFrom(payload));
+        headers.forEach((name, value) -> message.addHeadersBuilder().setName(name).setValue(value));
         try {
-            PublishResult result = channel.publish(station, message).getFirst();
+            PublishResult result = channel.publish(station, message.build()).getFirst();
             return result.hasStored() ? Outcome.ACKNOWLEDGED : Outcome.FAILED;
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {

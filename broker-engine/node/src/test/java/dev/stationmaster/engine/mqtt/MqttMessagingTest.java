@@ -151,6 +151,31 @@ class MqttMessagingTest extends MqttClusterSupport {
         assertThat(stored.getHeaders().get("content-type")).containsExactly("text/csv");
     }
 
+    @Test
+    void anOccurrenceKeepsItsTopicAndExpiryButNotItsSchedule() throws Exception {
+        cluster.createStation("lamps", 1);
+        MqttTestClient listener = connect(v5(""));
+        MqttTestClient member = connect(v5(""));
+        listener.subscribe("lamps/+/set", 1);
+        member.subscribe("$share/switches/lamps/+/set", 1);
+        MqttProperties sent = numbers(PropertyIds.MESSAGE_EXPIRY, 600);
+        sent.add(new MqttProperties.StringProperty(PropertyIds.CONTENT_TYPE, "text/plain"));
+        sent.add(new MqttProperties.UserProperty("Nats-Schedule", "@at 2000-01-01T00:00:00Z"));
+        sent.add(new MqttProperties.UserProperty("unit", "lux"));
+
+        assertThat(listener.publish(message("lamps/room 1/set", "retained", 1).retained(true).properties(sent)))
+                .isEqualTo(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR.value());
+        assertThat(listener.publish(message("lamps/room 1/set", "on", 1).properties(sent))).isZero();
+
+        for (MqttTestClient client : List.of(listener, member)) {
+            Received received = client.receive();
+            assertThat(received.topic()).isEqualTo("lamps/room 1/set");
+            assertThat(MessageProperties.of(received.properties()).user()).containsExactly(new Header("unit", "lux"));
+            assertThat(PropertyIds.number(received.properties(), PropertyIds.MESSAGE_EXPIRY, 0))
+                    .isBetween(1L, 601L);
+        }
+    }
+
     private static MqttProperties contentType() {
         MqttProperties properties = new MqttProperties();
         properties.add(new MqttProperties.StringProperty(PropertyIds.CONTENT_TYPE, "text/csv"));

@@ -4,8 +4,10 @@ import dev.stationmaster.engine.boot.StationTestClient;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.handler.codec.mqtt.MqttProperties;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /// An MQTT 5 client with QoS 1, whose groups are shared subscriptions.
@@ -27,8 +29,10 @@ public final class MqttStationClient implements StationTestClient {
     }
 
     @Override
-    public Outcome publish(String station, byte[] payload) throws IOException {
-        int code = client.publish(MqttTestClient.message(station, "", 1).payload(Unpooled.wrappedBuffer(payload)));
+    public Outcome publish(String station, byte[] payload, Map<String, String> headers) throws IOException {
+        MqttProperties properties = new MqttProperties();
+        headers.forEach((name, value) -> properties.add(new MqttProperties.UserProperty(name, value)));
+        int code = client.publish(MqttTestClient.message(station, "", 1).properties(properties).payload(Unpooled.wrappedBuffer(payload)));
         if (code == ReasonCode.NOT_AUTHORIZED.value()) {
             return Outcome.NOT_ALLOWED;
         }

@@ -90,6 +90,10 @@ final class ChannelPublisher {
             queue.ifPresent(queues::add);
         }
         Envelope envelope = prepare(content.envelope());
+        if (!replyAddresses.isEmpty()
+                && !MessageMapping.timingHeaders(envelope.properties()).isEmpty()) {
+            throw AmqpException.precondition("a direct reply is not stored, so it cannot have a schedule or TTL");
+        }
         boolean isReplied = false;
         for (String address : replyAddresses) {
             isReplied |= replies.send(address, envelope, content.body());
@@ -155,7 +159,11 @@ final class ChannelPublisher {
     private void store(Envelope envelope, byte[] body, Collection<Queue> queues, Optional<TopicAddress> topic) {
         long expiresAtMillis = expiryOf(envelope.properties(), queues);
         List<Header> headers = MessageMapping.plainHeaders(envelope.properties());
-        byte[] stored = envelope.encode();
+        List<Header> timing = MessageMapping.timingHeaders(envelope.properties());
+        headers.addAll(timing);
+        byte[] stored = timing.isEmpty()
+                ? envelope.encode()
+                : envelope.with(MessageMapping.withoutTiming(envelope.properties())).encode();
         Confirms.InFlight message = confirms.begin();
         if (topic.isPresent()) {
             String station = topic.get().station();

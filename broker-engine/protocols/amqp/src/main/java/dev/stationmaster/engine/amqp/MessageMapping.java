@@ -3,6 +3,7 @@ package dev.stationmaster.engine.amqp;
 import dev.stationmaster.engine.amqp.MessageProperties.Property;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.StationMessage;
+import dev.stationmaster.engine.stationclient.TimingProperties;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +30,26 @@ final class MessageMapping {
 
     private MessageMapping() {}
 
-    /// The properties and header fields that are text.
+    /// The header fields that ask for a schedule or TTL. One that is not text is passed on too, to be read or refused.
+    static List<Header> timingHeaders(MessageProperties properties) {
+        List<Header> headers = new ArrayList<>(0);
+        properties.headers().fields().forEach((name, value) -> {
+            if (TimingProperties.isTiming(name)) {
+                headers.add(new Header(name, value.text().orElseGet(value::toString)));
+            }
+        });
+        return headers;
+    }
+
+    static MessageProperties withoutTiming(MessageProperties properties) {
+        FieldTable kept = properties.headers();
+        for (Header header : timingHeaders(properties)) {
+            kept = kept.without(header.name());
+        }
+        return properties.withHeaders(kept);
+    }
+
+    /// The properties and header fields that are text, without [#timingHeaders].
     static List<Header> plainHeaders(MessageProperties properties) {
         List<Header> headers = new ArrayList<>(0);
         for (Mapped mapped : MAPPED) {
@@ -37,10 +57,11 @@ final class MessageMapping {
                 properties.text(mapped.property()).ifPresent(text -> headers.add(new Header(mapped.header(), text)));
             }
         }
-        properties
-                .headers()
-                .fields()
-                .forEach((name, value) -> value.text().ifPresent(text -> headers.add(new Header(name, text))));
+        properties.headers().fields().forEach((name, value) -> {
+            if (!TimingProperties.isTiming(name)) {
+                value.text().ifPresent(text -> headers.add(new Header(name, text)));
+            }
+        });
         return headers;
     }
 

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.stationclient.Publication;
 import dev.stationmaster.engine.stationclient.PublishResult;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationMessage;
+import dev.stationmaster.engine.stationclient.TimingProperties;
 import dev.stationmaster.grpc.v1.Delivery;
 import dev.stationmaster.grpc.v1.Header;
 import dev.stationmaster.grpc.v1.Message;
@@ -36,6 +37,9 @@ final class GrpcMessages {
         for (int i = 0; i < message.getHeadersCount(); i++) {
             Header header = message.getHeaders(i);
             String name = header.getName();
+            if (TimingProperties.isTiming(name)) {
+                continue;
+            }
             if (!MessageHeaders.isAllowed(name, "")) {
                 return "header name " + Statuses.quote(name) + " must be printable ASCII without spaces and colons,"
                         + " and must not begin with Nats-, $memphis or sm-";

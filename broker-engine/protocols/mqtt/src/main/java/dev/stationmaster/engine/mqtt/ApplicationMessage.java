@@ -4,6 +4,7 @@ import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.MessageHeaders;
 import dev.stationmaster.engine.stationclient.Publication;
 import dev.stationmaster.engine.stationclient.StationMessage;
+import dev.stationmaster.engine.stationclient.TimingProperties;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -71,7 +72,8 @@ record ApplicationMessage(
         boolean headersSuffice = true;
         boolean hasOwnId = false;
         for (Header header : headers) {
-            headersSuffice &= MessageHeaders.isAllowed(header.name(), header.value());
+            headersSuffice &=
+                    MessageHeaders.isAllowed(header.name(), header.value()) || TimingProperties.isTiming(header.name());
             hasOwnId |= header.name().equals(ID_HEADER);
         }
         String contentType = properties.contentType();
@@ -93,8 +95,11 @@ record ApplicationMessage(
     }
 
     private byte[] encode(boolean headersSuffice) {
-        MessageProperties typed =
-                headersSuffice && !properties.user().isEmpty() ? properties.withUser(List.of()) : properties;
+        MessageProperties typed = properties.user().isEmpty()
+                ? properties
+                : properties.withUser(properties.user().stream()
+                        .filter(pair -> !headersSuffice && !TimingProperties.isTiming(pair.name()))
+                        .toList());
         int flags = qos | (retain ? RETAIN_BIT : 0) | (headersSuffice ? 0 : USER_PROPERTIES_BIT);
         int size = typed.size();
         if (flags == 1 && size == 0) {
@@ -106,6 +111,10 @@ record ApplicationMessage(
                 .writeByte(FORMAT_VERSION)
                 .writeByte(flags));
         return encoded;
+    }
+
+    boolean hasTimingProperty() {
+        return TimingProperties.isAnyIn(properties.user());
     }
 
     ApplicationMessage withExpiry(long timeMillis) {

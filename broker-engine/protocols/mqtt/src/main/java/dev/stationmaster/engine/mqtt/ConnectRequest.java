@@ -84,7 +84,7 @@ record ConnectRequest(
             throw new MqttException(ReasonCode.TOPIC_NAME_INVALID, problem);
         }
         MqttProperties properties = payload.willProperties();
-        return new Will(
+        Will will = new Will(
                 new ApplicationMessage(
                         topic,
                         header.willQos(),
@@ -94,6 +94,12 @@ record ConnectRequest(
                         payload.willMessageInBytes()),
                 PropertyIds.number(properties, PropertyIds.WILL_DELAY, 0),
                 PropertyIds.number(properties, PropertyIds.MESSAGE_EXPIRY, 0));
+        if (will.message().hasTimingProperty()) {
+            throw new MqttException(
+                    ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                    "a will cannot have Nats-Schedule or Nats-TTL; set its will delay or message expiry interval");
+        }
+        return will;
     }
 
     long expirySeconds() {

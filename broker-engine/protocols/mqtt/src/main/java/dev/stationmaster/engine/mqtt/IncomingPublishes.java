@@ -77,6 +77,11 @@ final class IncomingPublishes {
         String problem = TopicNames.problem(message.topic());
         if (!problem.isEmpty()) {
             refuse(entry, ReasonCode.TOPIC_NAME_INVALID, problem);
+        } else if (message.retain() && message.hasTimingProperty()) {
+            refuse(
+                    entry,
+                    ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                    "a retained message cannot have Nats-Schedule or Nats-TTL; to expire it, set its message expiry interval");
         } else if (message.qos() == 2 && qos2.isDuplicate(packetId)) {
             completeAfter(entry, qos2.save());
         } else {
