@@ -334,7 +334,8 @@ public final class FakeBrokers implements Brokers {
                     stream.schedules.size(),
                     stream.schedules.values().stream()
                             .skip(request.offset())
-                            .limit(request.limit())
+                            // A broker may end a page early.
+                            .limit(Math.min(request.limit(), 150))
                             .map(stored -> new ScheduleList.Entry(
                                     stored.sequence,
                                     name + ".scheduled",

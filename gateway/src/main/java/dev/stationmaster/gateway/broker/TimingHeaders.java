@@ -30,6 +30,9 @@ public record TimingHeaders(ZoneId defaultZone, UnaryOperator<String> label) {
     public static final String SCHEDULE_TTL = "Nats-Schedule-TTL";
     public static final String TIME_ZONE = "Nats-Schedule-Time-Zone";
 
+    /// The user for whom the gateway creates a schedule; it stops publishing when that user is deleted.
+    public static final String AUTHOR = "Nats-Schedule-Author";
+
     /// Set by the brokers on a message that a schedule published.
     public static final String SCHEDULER = "Nats-Scheduler";
 

@@ -52,17 +52,17 @@ final class MessageSender {
         int partition = partition(station, request);
         Outgoing message = StationsReply.isStream(station.name())
                 ? toStream(station, request, rights)
-                : toStation(station, partition, request, options);
+                : toStation(station, partition, request, rights, options);
         PubAck ack = Retry.whileNothingHappened(FAILOVER_TIME, () -> publish(message));
         return new ProduceRequest.Produced(partition, ack.sequence(), ack.duplicate());
     }
 
     private Outgoing toStation(
-            StationsReply.Station station, int partition, ProduceRequest request, SendOptions options) {
+            StationsReply.Station station, int partition, ProduceRequest request, Rights rights, SendOptions options) {
         if (!orEmpty(request.subject()).isEmpty()) {
             throw Refusal.invalid("'subject' applies only to NATS streams, and " + station.name() + " is a station");
         }
-        List<Map.Entry<String, String>> headers = headers(request, "msg-id");
+        List<Map.Entry<String, String>> headers = headers(request, "msg-id", rights.user());
         headers.add(Map.entry("$memphis_producedBy", options.producer()));
         headers.add(Map.entry("$memphis_connectionId", link.connectionId()));
         Outgoing message = new Outgoing(Name.ofStation(station.name()).subject(partition), headers, payload(request));
@@ -84,7 +84,7 @@ final class MessageSender {
         }
         String subject =
                 new StreamSubjects(name, stations.subjects(stream)).resolve(orEmpty(request.subject()), rights);
-        return new Outgoing(subject, headers(request, "Nats-Msg-Id"), payload(request));
+        return new Outgoing(subject, headers(request, "Nats-Msg-Id", rights.user()), payload(request));
     }
 
     private int partition(StationsReply.Station station, ProduceRequest request) {
@@ -121,7 +121,7 @@ final class MessageSender {
         }
     }
 
-    private static List<Map.Entry<String, String>> headers(ProduceRequest request, String idHeader) {
+    private static List<Map.Entry<String, String>> headers(ProduceRequest request, String idHeader, String user) {
         String id = orEmpty(request.messageId());
         List<Map.Entry<String, String>> headers = new ArrayList<>();
         Map<String, String> given = request.headers() == null ? Map.of() : request.headers();
@@ -137,6 +137,10 @@ final class MessageSender {
         });
         if (!id.isEmpty()) {
             headers.add(Map.entry(idHeader, id));
+        }
+        headers.removeIf(header -> header.getKey().equalsIgnoreCase(TimingHeaders.AUTHOR));
+        if (timing(request).schedules() || given.containsKey(TimingHeaders.SCHEDULE)) {
+            headers.add(Map.entry(TimingHeaders.AUTHOR, user));
         }
         try {
             return TIMING.append(headers, timing(request), Instant.now());

@@ -75,7 +75,7 @@ final class ScheduleCursor {
             }
         }
         total = page.total();
-        offset += limit;
+        offset += page.schedules().isEmpty() ? limit : page.schedules().size();
         isExhausted = offset >= Math.min(depth, total);
     }
 }

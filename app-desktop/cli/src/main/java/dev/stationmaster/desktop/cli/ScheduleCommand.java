@@ -113,6 +113,10 @@ final class ScheduleCommand extends CommandGroup {
             lines.add("No pending schedules.");
         }
         view.schedules().forEach(schedule -> lines.add(row(schedule)));
+        view.schedules().stream()
+                .filter(schedule -> !schedule.holdReason().isEmpty())
+                .forEach(schedule -> lines.add(
+                        "Schedule " + schedule.place().written() + " is held: " + schedule.holdReason()));
         if (view.schedules().size() < view.total()) {
             lines.add(String.format(
                     Locale.ROOT,
@@ -130,9 +134,10 @@ final class ScheduleCommand extends CommandGroup {
 
     private static String row(SchedulesView.Schedule schedule) {
         Long next = schedule.nextMillis();
+        String time = next == null ? "-" : TypedValues.formatTime(next);
         return ROW.formatted(
                 schedule.place().written(),
-                next == null ? "-" : TypedValues.formatTime(next),
+                schedule.holdReason().isEmpty() ? time : "held",
                 TypedValues.formatTime(schedule.createdMillis()),
                 schedule.payloadBytes(),
                 schedule.describe() + (schedule.target().isEmpty() ? "" : " to " + schedule.target()));

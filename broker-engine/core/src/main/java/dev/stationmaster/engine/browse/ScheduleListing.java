@@ -7,19 +7,24 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.Partitions;
+import dev.stationmaster.engine.partition.ScheduleCheck;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.DueQueue.Due;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Responds to a [ScheduleListRequest] at the leader of the stream's group. Confined to the group loop.
-public record ScheduleListing(Partitions streams, Router router) {
+public record ScheduleListing(Partitions streams, Router router, ScheduleCheck check) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /// A page ends early after this much payload was validated, to keep the turn short.
+    private static final int VALIDATED_BYTES_MAX = 256 * 1024;
 
     public void handle(Message request) {
         router.deliver(request.reply(), Message.of(request.reply(), JSON.writeValueAsBytes(list(request))));
@@ -32,12 +37,14 @@ public record ScheduleListing(Partitions streams, Router router) {
             return ScheduleList.without(stream == null ? Result.UNKNOWN_STREAM : Result.INVALID);
         }
         List<Due> earliest = stream.timers().schedulesDue(request.offset() + request.limit(), Long.MAX_VALUE);
-        return new ScheduleList(
-                stream.timers().scheduleCount(),
-                earliest.stream()
-                        .skip(request.offset())
-                        .map(due -> entry(stream, due))
-                        .toList());
+        boolean readsPayloads = check.readsPayloads(stream);
+        List<ScheduleList.Entry> page = new ArrayList<>();
+        long bytes = 0;
+        for (int i = request.offset(); i < earliest.size() && bytes < VALIDATED_BYTES_MAX; i++) {
+            page.add(entry(stream, earliest.get(i)));
+            bytes += readsPayloads ? page.getLast().payloadBytes() : 0;
+        }
+        return new ScheduleList(stream.timers().scheduleCount(), page);
     }
 
     private static @Nullable ScheduleListRequest parse(byte[] json) {
@@ -48,29 +55,25 @@ public record ScheduleListing(Partitions streams, Router router) {
         }
     }
 
-    private static ScheduleList.Entry entry(PartitionView stream, Due due) {
-        MessageHead head = headUnlessDamaged(stream, due.sequence());
-        if (head == null) {
-            return new ScheduleList.Entry(due.sequence(), "", "", "", "", due.timeNanos(), 0, 0);
-        }
-        StoredMessage message = head.message();
-        ScheduleHeaders headers = ScheduleHeaders.of(message.headers());
-        return new ScheduleList.Entry(
-                due.sequence(),
-                message.subject(),
-                headers.targetOf(message.subject()),
-                headers.pattern(),
-                headers.timeZone(),
-                due.timeNanos(),
-                message.timeNanos(),
-                head.payloadBytes());
-    }
-
-    private static @Nullable MessageHead headUnlessDamaged(PartitionView stream, long sequence) {
+    private ScheduleList.Entry entry(PartitionView stream, Due due) {
+        ScheduleList.Entry.Builder entry = ScheduleList.Entry.builder().sequence(due.sequence()).nextNanos(due.timeNanos());
         try {
-            return stream.loadHead(sequence, 0);
+            MessageHead head = stream.loadHead(due.sequence(), 0);
+            if (head == null) {
+                return entry.build();
+            }
+            StoredMessage message = head.message();
+            ScheduleHeaders headers = ScheduleHeaders.of(message.headers());
+            return entry.holdReason(check.holdReason(stream, head))
+                    .subject(message.subject())
+                    .target(headers.targetOf(message.subject()))
+                    .schedule(headers.pattern())
+                    .timeZone(headers.timeZone())
+                    .createdNanos(message.timeNanos())
+                    .payloadBytes(head.payloadBytes())
+                    .build();
         } catch (DamagedRecordException _) {
-            return null;
+            return entry.build();
         }
     }
 }

@@ -40,6 +40,7 @@ public final class Ingest implements StreamSink {
     private final AccountUsage usage;
     private final Publishers publishers;
     private final SchemaCheck schemas;
+    private final ScheduleAuthors authors;
     private final PendingAcks acks;
     private final RejectionCounters rejections;
     private final AtomicBatches batches;
@@ -82,6 +83,7 @@ public final class Ingest implements StreamSink {
         this.usage = usage;
         this.publishers = publishers;
         this.schemas = schemas;
+        this.authors = new ScheduleAuthors(directory);
         this.acks = acks;
         this.rejections = new RejectionCounters(groups.metrics());
         this.silent = rejections::onOutcome;
@@ -149,7 +151,7 @@ public final class Ingest implements StreamSink {
                 && FeatureHeaders.isAnyIn(HeaderBlock.headersOf(message.headers(), "Nats-"))) {
             FeatureHeaders headers = new FeatureHeaders(stream, FeatureHeaders.OF_STATIONS, groups.features());
             problem = headers.problem(message, from);
-            stored = headers.stored(message);
+            stored = authors.stamp(headers.stored(message), from);
             rules = HeaderRules.TIMED_STATION;
         }
         if (problem != null) {
@@ -186,7 +188,7 @@ public final class Ingest implements StreamSink {
         StreamFeatures features = isStation ? FeatureHeaders.OF_STATIONS : directory.featuresOf(stream);
         FeatureHeaders headers = new FeatureHeaders(stream, features, groups.features());
         JetStreamError problem = headers.problem(known, from);
-        Message stored = headers.stored(known);
+        Message stored = authors.stamp(headers.stored(known), from);
         String batch = HeaderBlock.value(known.headers(), AtomicBatches.ID);
         if (batch != null && !batch.isEmpty()) {
             onBatchStep(

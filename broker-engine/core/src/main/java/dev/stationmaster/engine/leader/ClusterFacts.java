@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.leader;
 
+import dev.stationmaster.engine.partition.ScheduleCheck;
 import dev.stationmaster.engine.replication.GroupId;
 import java.util.List;
 
@@ -17,6 +18,11 @@ public interface ClusterFacts {
     /// The number of replicas that a stream has once its move, if any, has ended.
     default int plannedReplicas(long streamId, int current) {
         return current;
+    }
+
+    /// Applies the cluster's users and schemas to schedules.
+    default ScheduleCheck scheduleCheck() {
+        return ScheduleCheck.NONE;
     }
 
     /// @param current whether it has all that is committed

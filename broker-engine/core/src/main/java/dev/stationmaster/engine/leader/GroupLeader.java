@@ -20,6 +20,7 @@ import dev.stationmaster.engine.partition.LeaderSide;
 import dev.stationmaster.engine.partition.Partition.ExhaustedMessage;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.Partitions;
+import dev.stationmaster.engine.partition.ScheduleCheck;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.stream.StreamConfig.Republish;
 import java.util.ArrayDeque;
@@ -52,6 +53,7 @@ public final class GroupLeader implements LeaderSide {
     private final Republisher republisher;
     private final Advisories advisories;
     private final AccountUsage usage;
+    private final ClusterFacts cluster;
     private final TreeMap<String, StreamScope> streams = new TreeMap<>();
     private final ArrayDeque<GroupRequest> backlog = new ArrayDeque<>();
     private final StreamGuards guards;
@@ -98,6 +100,7 @@ public final class GroupLeader implements LeaderSide {
         this.partitions = partitions;
         this.node = node;
         this.usage = usage;
+        this.cluster = cluster;
         this.serverName = serverName;
         this.router = router;
         this.deadLetters = deadLetters;
@@ -135,6 +138,10 @@ public final class GroupLeader implements LeaderSide {
 
     AccountUsage usage() {
         return usage;
+    }
+
+    ScheduleCheck scheduleCheck() {
+        return cluster.scheduleCheck();
     }
 
     AccountLimits limits() {

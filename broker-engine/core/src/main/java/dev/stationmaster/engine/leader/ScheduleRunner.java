@@ -4,6 +4,7 @@ import dev.stationmaster.engine.account.AccountUsage;
 import dev.stationmaster.engine.group.GroupScope;
 import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
+import dev.stationmaster.engine.partition.ScheduleCheck;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.FireSchedules;
 import dev.stationmaster.engine.replication.PartitionCommand.Firing;
@@ -35,9 +36,21 @@ final class ScheduleRunner {
     /// The longest sleep, so that a jump of the wall clock is noticed; also the pause after a refusal.
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /// How soon a held schedule is checked again, unless its next occurrence is earlier.
+    private static final long HOLD_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /// A node that has just started may lead before it has loaded the users and schemas, so it checks again sooner.
+    private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long STARTING_HOLD_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
+
     private final GroupScope group;
     private final PartitionView stream;
     private final AccountUsage usage;
+    private final ScheduleCheck check;
+    private final long startTicks;
+    private long nextWarningTicks;
     private GroupScope.@Nullable Timer timer;
 
     /// The due time that [#timer] was set for.
@@ -45,10 +58,13 @@ final class ScheduleRunner {
 
     private boolean busy;
 
-    ScheduleRunner(GroupScope group, PartitionView stream, AccountUsage usage) {
+    ScheduleRunner(GroupScope group, PartitionView stream, AccountUsage usage, ScheduleCheck check) {
         this.group = group;
         this.stream = stream;
         this.usage = usage;
+        this.check = check;
+        this.startTicks = group.ticker();
+        this.nextWarningTicks = startTicks + STARTING_NANOS;
     }
 
     /// The stream's schedules may have changed.
@@ -107,8 +123,10 @@ final class ScheduleRunner {
                 MessageHead head = stream.loadHead(due.sequence(), 0);
                 if (head != null) {
                     bytes += head.message().headers().length + head.payloadBytes();
-                    firings.add(firing(
-                            due, ScheduleHeaders.of(head.message().headers()).schedule(dialect), now));
+                    Schedule schedule = ScheduleHeaders.of(head.message().headers()).schedule(dialect);
+                    Firing firing = firing(due, schedule, now);
+                    String reason = due.timeNanos() == MessageTimers.UNRESOLVED ? "" : check.holdReason(stream, head);
+                    firings.add(reason.isEmpty() ? firing : hold(firing, reason, now));
                 }
             } catch (DamagedRecordException e) {
                 if (!e.isAwaitingRepair()) {
@@ -130,6 +148,21 @@ final class ScheduleRunner {
         }
         Schedule.Following following = schedule.following(due.timeNanos(), now);
         return new Firing(due.sequence(), due.timeNanos(), following.nextNanos(), following.missed());
+    }
+
+    /// Postpones the occurrence instead of dropping it: this node may only be behind with the users or the schemas.
+    private Firing hold(Firing firing, String reason, long now) {
+        if (group.ticker() - nextWarningTicks >= 0) {
+            nextWarningTicks = group.ticker() + WARNING_INTERVAL_NANOS;
+            LOG.warn(
+                    "[stream {}] Holding the schedule at sequence {}, because {}; the list of schedules shows all that are held",
+                    stream.config().name(),
+                    firing.sequence(),
+                    reason);
+        }
+        long retry = now + (group.ticker() - startTicks < STARTING_NANOS ? STARTING_HOLD_NANOS : HOLD_NANOS);
+        long next = firing.nextNanos() == Schedule.NONE ? retry : Math.min(retry, firing.nextNanos());
+        return new Firing(firing.sequence(), firing.dueNanos(), next, 0, true);
     }
 
     private Firing removal(Due due, RuntimeException cause) {

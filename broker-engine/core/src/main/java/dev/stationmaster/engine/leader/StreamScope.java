@@ -35,7 +35,7 @@ final class StreamScope implements GroupScope, DeliveryHost {
         this.group = leader.context();
         this.partition = partition;
         this.deliveries = new StreamDelivery(this, partition);
-        this.schedules = new ScheduleRunner(this, partition, leader.usage());
+        this.schedules = new ScheduleRunner(this, partition, leader.usage(), leader.scheduleCheck());
     }
 
     ScheduleRunner schedules() {

@@ -17,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -105,6 +106,24 @@ class TimedPartitionTest {
         assertThat(partition.nextDueNanos()).isEqualTo(6 * SECOND);
         partition.expire(1000 * SECOND);
         assertThat(LongStream.rangeClosed(1, 5).filter(partition::has)).containsExactly(1L, 2L, 4L);
+        partition.close();
+    }
+
+    @Test
+    void aHeldFiringKeepsItsBytesAndPublishesNothing() {
+        Partition partition = Partition.create(1, StreamConfig.of("s$1", List.of("s$1.>")), SECOND, directory);
+        append(partition, "s$1.scheduled", "Nats-Schedule", "@at 1970-01-01T00:01:00Z");
+        String bytes = "1b06" + "0000000000000007" + "02" + "0102030401" + "0506070800";
+        PartitionCommand command = new PartitionCommand.FireSchedules(
+                7, List.of(new Firing(1, 2, 3, 4, true), new Firing(5, 6, 7, 8)));
+
+        appender(partition).fire(List.of(new Firing(1, 60 * SECOND, 120 * SECOND, 0, true)), 60 * SECOND);
+
+        assertThat(partition.lastSequence()).isOne();
+        assertThat(partition.timers().scheduleNanos(1)).isEqualTo(120 * SECOND);
+        assertThat(hex(command)).isEqualTo(bytes);
+        assertThat(CommandCodec.read(ByteBuffer.wrap(HexFormat.of().parseHex(bytes)), ByteBuffer.allocate(0)))
+                .isEqualTo(command);
         partition.close();
     }
 

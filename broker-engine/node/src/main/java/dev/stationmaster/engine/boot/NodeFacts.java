@@ -2,9 +2,11 @@ package dev.stationmaster.engine.boot;
 
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.group.NodeGroups;
+import dev.stationmaster.engine.ingest.OccurrenceCheck;
 import dev.stationmaster.engine.leader.ClusterFacts;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.nodeapi.FollowerReports;
+import dev.stationmaster.engine.partition.ScheduleCheck;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.replication.ReplicatedLog.Follower;
 import dev.stationmaster.engine.replication.ReplicatedLog.Status;
@@ -53,6 +55,11 @@ record NodeFacts(
     @Override
     public List<String> alternates(String stream) {
         return isAlone() ? List.of() : directory.alternates(stream);
+    }
+
+    @Override
+    public ScheduleCheck scheduleCheck() {
+        return new OccurrenceCheck(directory, groups.get().features());
     }
 
     @Override

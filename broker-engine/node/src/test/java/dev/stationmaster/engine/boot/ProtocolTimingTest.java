@@ -106,14 +106,90 @@ class ProtocolTimingTest {
 
             GetResponse received = eventually().until(() -> channel.basicGet("jobs", true), Objects::nonNull);
             assertThat(received.getProps().getHeaders()).containsOnly(Map.entry("attempt", 7));
-            assertThat(cluster.nats()
-                            .jetStreamManagement()
-                            .getStreamInfo("jobs$1")
-                            .getStreamState()
-                            .getLastSequence())
+            assertThat(lastSequence("jobs"))
                     .as("the schedule and its occurrence")
                     .isEqualTo(2);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aScheduleIsHeldWhileItsAuthorDoesNotExist(TestProtocol protocol) throws Exception {
+        String station = createStation("authored", protocol);
+        String author = station + "-user";
+        cluster.addUser(author, List.of(), List.of(station));
+        try (StationTestClient client = protocol.connect(cluster.config(1), author)) {
+            Map<String, String> headers = protocol == TestProtocol.NATS
+                    ? Map.of(SCHEDULE, "@every 1s", "Nats-Schedule-Author", ROOT)
+                    : Map.of(SCHEDULE, "@every 1s");
+            assertThat(client.publish(station, bytes("tick"), headers)).isEqualTo(Outcome.ACKNOWLEDGED);
+        }
+
+        cluster.stores().users().remove(author);
+        long last = awaitHeld(station, "user " + author + ", does not exist");
+
+        cluster.addUser(author, List.of(), List.of(station));
+        eventually().until(() -> lastSequence(station) > last);
+        assertThat(schedules(station).getFirst().holdReason()).isEmpty();
+    }
+
+    @Test
+    void aDelayedMessageWaitsForItsAuthorAndIsNotLost() throws Exception {
+        String station = createStation("waiting", TestProtocol.NATS);
+        cluster.addUser("leaver", List.of(), List.of(station));
+        Instant due = Instant.now().plusSeconds(3);
+        try (StationTestClient client = TestProtocol.NATS.connect(cluster.config(1), "leaver")) {
+            client.publish(station, bytes("late"), Map.of(SCHEDULE, "@at " + due));
+        }
+        cluster.stores().users().remove("leaver");
+        // On a slow machine it is published before the user is gone.
+        eventually().until(() -> schedules(station).stream().allMatch(held -> Instant.ofEpochSecond(0, held.nextNanos()).isAfter(due)));
+
+        cluster.addUser("leaver", List.of(), List.of(station));
+
+        try (StationTestClient client = TestProtocol.NATS.connect(cluster.config(1), ROOT)) {
+            client.join(station, "readers");
+            assertThat(receive(client)).isEqualTo("late");
+        }
+    }
+
+    @Test
+    void aScheduleIsHeldWhileAnEnforcedSchemaRejectsItsPayload() throws Exception {
+        cluster.createStation("numbers", 1, "message_age_sec", "{\"type\":\"integer\"}");
+        try (StationTestClient client = TestProtocol.NATS.connect(cluster.config(1), ROOT)) {
+            client.publish("numbers", bytes("\"text\""), Map.of(SCHEDULE, "@every 1s"));
+            client.publish("numbers", bytes("7"), Map.of(SCHEDULE, "@at 2200-01-01T00:00:00Z"));
+        }
+
+        cluster.request("$SM.API.STATION.UPDATE", Map.of("name", "numbers", "enforced", true));
+        long last = awaitHeld("numbers", "does not match schema numbers");
+        assertThat(schedules("numbers").getLast().holdReason()).isEmpty();
+
+        cluster.request("$SM.API.STATION.UPDATE", Map.of("name", "numbers", "enforced", false));
+        eventually().until(() -> lastSequence("numbers") > last);
+    }
+
+    /// Waits until the first schedule is listed as held, and checks that it then publishes nothing.
+    ///
+    /// @return the last sequence of the station
+    private static long awaitHeld(String station, String reason) throws Exception {
+        eventually().until(() -> schedules(station).getFirst().holdReason().contains(reason));
+        // An occurrence may have been proposed already.
+        awaitNextDueTime(station);
+        long last = lastSequence(station);
+        awaitNextDueTime(station);
+        awaitNextDueTime(station);
+        assertThat(lastSequence(station)).isEqualTo(last);
+        return last;
+    }
+
+    private static void awaitNextDueTime(String station) throws Exception {
+        long due = schedules(station).getFirst().nextNanos();
+        eventually().until(() -> schedules(station).getFirst().nextNanos() > due);
+    }
+
+    private static long lastSequence(String station) throws Exception {
+        return cluster.nats().jetStreamManagement().getStreamInfo(station + "$1").getStreamState().getLastSequence();
     }
 
     private static String createStation(String prefix, TestProtocol protocol) throws Exception {

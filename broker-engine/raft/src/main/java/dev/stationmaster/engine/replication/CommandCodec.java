@@ -69,6 +69,9 @@ public final class CommandCodec {
     /// For [HeaderRules#TIMED_STATION], with or without a copy.
     private static final int TIMED_VERSION = 5;
 
+    /// For `FireSchedules` with a held schedule.
+    private static final int HELD_VERSION = 6;
+
     private static final int APPEND_FIXED = 2 + 8 + 2 + 4;
 
     private static final int APPEND = 1;
@@ -109,6 +112,7 @@ public final class CommandCodec {
             case VERSION -> (kind >= APPEND && kind <= FIRE_SCHEDULES) || kind == RESET_CONSUMER || kind == SKIP_LOST;
             case PLAIN_VERSION, TIMED_VERSION ->
                 kind == APPEND || kind == APPEND_COPY || kind == UPLOAD_COMMIT || kind == UPLOAD_COMMIT_COPY;
+            case HELD_VERSION -> kind == FIRE_SCHEDULES;
             case VERSION + LATER, PLAIN_VERSION + LATER -> kind == APPEND_COPY || kind == UPLOAD_COMMIT_COPY;
             default -> false;
         };
@@ -334,7 +338,7 @@ public final class CommandCodec {
             case CREATE_STREAM -> new CreateStream(streamId, StreamConfigCodec.read(in));
             case UPDATE_STREAM -> new UpdateStream(streamId, StreamConfigCodec.read(in));
             case APPEND_BATCH -> new AppendBatch(streamId, CommandLists.readMessages(in));
-            case FIRE_SCHEDULES -> new FireSchedules(streamId, CommandLists.readFirings(in));
+            case FIRE_SCHEDULES -> new FireSchedules(streamId, CommandLists.readFirings(in, version == HELD_VERSION));
             case DELETE_STREAM -> new DeleteStream(streamId);
             case PURGE_STREAM -> new PurgeStream(streamId, Fields.readText(in), in.readLong(), in.readLong());
             case DELETE_MESSAGE -> new DeleteMessage(streamId, in.readLong(), in.readBoolean());
@@ -405,6 +409,9 @@ public final class CommandCodec {
     }
 
     private static int version(PartitionCommand command) {
+        if (command instanceof FireSchedules fire && CommandLists.holdsAny(fire.firings())) {
+            return HELD_VERSION;
+        }
         HeaderRules rules = switch (command) {
             case Append append -> append.rules();
             case AppendCopy copy -> copy.rules();

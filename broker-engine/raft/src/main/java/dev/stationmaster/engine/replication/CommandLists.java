@@ -32,21 +32,30 @@ final class CommandLists {
         return messages;
     }
 
+    /// Whether the firings need the version in which each has a flag.
+    static boolean holdsAny(List<Firing> firings) {
+        return firings.stream().anyMatch(Firing::isHeld);
+    }
+
     static void writeFirings(DataOutput out, List<Firing> firings) throws IOException {
+        boolean hasFlags = holdsAny(firings);
         Fields.writeCount(out, firings.size());
         for (Firing firing : firings) {
             Fields.writeCount(out, firing.sequence());
             Fields.writeCount(out, firing.dueNanos());
             Fields.writeCount(out, firing.nextNanos());
             Fields.writeCount(out, firing.missed());
+            if (hasFlags) {
+                out.writeBoolean(firing.isHeld());
+            }
         }
     }
 
-    static List<Firing> readFirings(DataInput in) throws IOException {
+    static List<Firing> readFirings(DataInput in, boolean hasFlags) throws IOException {
         List<Firing> firings = new ArrayList<>();
         for (int left = Fields.readSize(in, ELEMENTS_MAX); left > 0; left--) {
             firings.add(
-                    new Firing(Fields.readCount(in), Fields.readCount(in), Fields.readCount(in), Fields.readCount(in)));
+                    new Firing(Fields.readCount(in), Fields.readCount(in), Fields.readCount(in), Fields.readCount(in), hasFlags && in.readBoolean()));
         }
         return firings;
     }

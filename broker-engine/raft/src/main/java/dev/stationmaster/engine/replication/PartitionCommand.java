@@ -37,7 +37,12 @@ public sealed interface PartitionCommand {
     /// @param dueNanos 0 to set the first time of a repeating schedule without publishing
     /// @param nextNanos 0 to remove the schedule
     /// @param missed occurrences that are skipped
-    record Firing(long sequence, long dueNanos, long nextNanos, long missed) {}
+    /// @param isHeld whether the schedule only moves to `nextNanos`, without publishing; from feature level 6
+    record Firing(long sequence, long dueNanos, long nextNanos, long missed, boolean isHeld) {
+        public Firing(long sequence, long dueNanos, long nextNanos, long missed) {
+            this(sequence, dueNanos, nextNanos, missed, false);
+        }
+    }
 
     /// Creates the stream; the same id again with an equal configuration is done already.
     record CreateStream(long streamId, StreamConfig config) implements PartitionCommand {}

@@ -20,6 +20,10 @@ public record ScheduleHeaders(
     public static final String TTL = "Nats-Schedule-TTL";
     public static final String ROLLUP = "Nats-Schedule-Rollup";
 
+    /// The user of the cluster who created the schedule. The broker sets it. Its prefix keeps it off the occurrences in
+    /// every release.
+    public static final String AUTHOR = "Nats-Schedule-Author";
+
     /// On an occurrence: the subject of its schedule.
     public static final String SCHEDULER = "Nats-Scheduler";
 
@@ -49,7 +53,7 @@ public record ScheduleHeaders(
             "stationmaster-schedule-missed");
 
     /// The headers whose names begin with [#PATTERN], in any case, that have a meaning.
-    private static final Set<String> KNOWN = Set.of(PATTERN, TIME_ZONE, TARGET, SOURCE, TTL, ROLLUP, SCHEDULER, NEXT);
+    private static final Set<String> KNOWN = Set.of(PATTERN, TIME_ZONE, TARGET, SOURCE, TTL, ROLLUP, AUTHOR, SCHEDULER, NEXT);
 
     /// The first name that looks like that of a schedule's header but is not, such as `Nats-Schedule-Timezone`.
     public static Optional<String> misspelled(byte[] headers) {

@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.LinkedSchemas;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
+import dev.stationmaster.gateway.contract.SchedulesView.Schedule;
 import java.util.Base64;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -31,6 +32,7 @@ final class ScheduleInspector {
     private final Label title = Labels.text("", "mono-medium");
     private final Label created = Labels.text("", "key-value");
     private final HBox head = Labels.row(10, title, Labels.spring(), created);
+    private final Label held = Labels.paragraph("", "tone-text-warn");
     private final StackPane body = new StackPane();
     private final TabStrip tabs = new TabStrip(body);
     private final PayloadView payload;
@@ -46,6 +48,8 @@ final class ScheduleInspector {
         tabs.add("inspect-value", t("messages.value"), payload);
         tabs.add("inspect-headers", t("messages.headers"), new PlainScroll(headers));
         tabs.select(0);
+        held.setPadding(new Insets(8, 16, 8, 16));
+        held.managedProperty().bind(held.visibleProperty());
         VBox.setVgrow(body, Priority.ALWAYS);
         card.setId("inspector");
         card.setMinWidth(330);
@@ -56,7 +60,11 @@ final class ScheduleInspector {
         return card;
     }
 
-    void select(@Nullable MessagePlace place) {
+    void select(@Nullable Schedule row) {
+        MessagePlace place = row == null ? null : row.place();
+        String reason = row == null ? "" : row.holdReason();
+        held.setText(reason.isEmpty() ? "" : t("schedules.held.reason", reason));
+        held.setVisible(!reason.isEmpty());
         if (place == null) {
             selected = null;
             showNote(t("schedules.choose"));
@@ -96,7 +104,7 @@ final class ScheduleInspector {
                 .setAll(message.headers().stream()
                         .map(header -> MessageInspector.pair(header.name(), header.value()))
                         .toList());
-        card.getChildren().setAll(head, tabs, body);
+        card.getChildren().setAll(head, held, tabs, body);
     }
 
     private void showNote(String text, Node... actions) {

@@ -177,8 +177,7 @@ final class SchedulesScreen implements TabScreen {
 
     private void inspect() {
         if (!isUpdating) {
-            Schedule selected = table.getSelectionModel().getSelectedItem();
-            inspector.select(selected == null ? null : selected.place());
+            inspector.select(table.getSelectionModel().getSelectedItem());
         }
     }
 
@@ -204,6 +203,9 @@ final class SchedulesScreen implements TabScreen {
     }
 
     private static String nextTime(Schedule row) {
+        if (!row.holdReason().isEmpty()) {
+            return t("schedules.held");
+        }
         Long millis = row.nextMillis();
         return millis == null ? Figures.UNKNOWN : Figures.time(millis);
     }

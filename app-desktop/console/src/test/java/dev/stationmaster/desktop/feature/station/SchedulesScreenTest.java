@@ -67,6 +67,18 @@ class SchedulesScreenTest {
     }
 
     @Test
+    void aHeldScheduleShowsWhyInPlaceOfItsNextTime() throws Exception {
+        link.schedules.pending.add(Schedule.builder().partition(1).sequence(5).schedule("@daily").nextMillis(PreviewLink.NOW)
+                .holdReason("its author, user ann, does not exist").build());
+        go(new Place.Scheduled("orders"));
+        keyboard.tabTo("schedules");
+        keyboard.press(KeyCode.END);
+
+        assertThat(texts(SCREEN)).containsSequence("1/5", "held");
+        assertThat(texts("#inspector")).contains("This schedule does not publish: its author, user ann, does not exist");
+    }
+
+    @Test
     void aPageWhoseSchedulesAreGoneFallsBackToTheLastOne() throws Exception {
         link.schedules.pending.addAll(IntStream.range(0, 197)
                 .mapToObj(sequence -> PreviewSchedules.schedule(4, sequence, "@daily", "", PreviewLink.NOW))

@@ -1,0 +1,26 @@
+package dev.stationmaster.engine.partition;
+
+/// Decides at the leader whether a schedule may still publish. Apply cannot, because users and schemas are state of
+/// the meta group. Thread-safe; does not block.
+public interface ScheduleCheck {
+    /// The feature level from which a schedule can be held.
+    int FEATURE_LEVEL = 6;
+
+    ScheduleCheck NONE = new ScheduleCheck() {
+        @Override
+        public String holdReason(PartitionView stream, MessageHead schedule) {
+            return "";
+        }
+
+        @Override
+        public boolean readsPayloads(PartitionView stream) {
+            return false;
+        }
+    };
+
+    /// Why the schedule must not publish now; `""` if it may.
+    String holdReason(PartitionView stream, MessageHead schedule);
+
+    /// Whether [#holdReason] takes time in proportion to the payload.
+    boolean readsPayloads(PartitionView stream);
+}
