@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.ingest.BinaryMessageIds;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.meta.StreamRef;
@@ -52,6 +53,7 @@ public record StationMessage(
     public List<Header> headers() {
         List<Header> headers = HeaderBlock.headers(headerBlock);
         headers.removeIf(header -> MessageHeaders.isReserved(header.name()));
+        BinaryMessageIds.replaceByCopies(headers);
         return headers;
     }
 

@@ -176,6 +176,19 @@ class MqttMessagingTest extends MqttClusterSupport {
         }
     }
 
+    @Test
+    void anIdThatWasNotValidUtf8IsRefusedInsteadOfMatchingAnother() throws Exception {
+        MqttTestClient client = connect(v5(""));
+        MqttProperties sent = new MqttProperties();
+        sent.add(new MqttProperties.UserProperty("msg-id", "a~"));
+        byte[] packet = client.encode(message("ids", "", 0).properties(sent).build());
+        packet[packet.length - 1] = (byte) 0xff;
+
+        client.send(packet);
+
+        assertThat(client.awaitClose()).isEqualTo(ReasonCode.MALFORMED_PACKET.value());
+    }
+
     private static MqttProperties contentType() {
         MqttProperties properties = new MqttProperties();
         properties.add(new MqttProperties.StringProperty(PropertyIds.CONTENT_TYPE, "text/csv"));

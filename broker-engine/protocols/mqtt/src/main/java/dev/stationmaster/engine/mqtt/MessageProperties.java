@@ -20,6 +20,8 @@ record MessageProperties(
         @Nullable String responseTopic,
         byte @Nullable [] correlationData,
         List<Header> user) {
+    private static final String ID_PROPERTY = "msg-id";
+
     static final MessageProperties NONE = new MessageProperties(false, null, null, null, List.of());
 
     /// @throws MqttException if a value is not allowed
@@ -45,6 +47,12 @@ record MessageProperties(
                 user);
         if (!properties.isValid()) {
             throw MqttException.protocolError("a property contains U+0000, or the response topic is not a topic name");
+        }
+        for (Header pair : user) {
+            if (pair.name().equalsIgnoreCase(ID_PROPERTY)) {
+                // The decoder replaces invalid bytes, which would make different IDs equal.
+                TopicNames.requireText("the user property " + ID_PROPERTY, pair.value());
+            }
         }
         return properties;
     }
