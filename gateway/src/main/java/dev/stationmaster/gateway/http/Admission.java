@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class Admission {
     private final Limits limits;
     private final TrustedProxies proxies;
+    private final RequestMemory memory;
     private final Set<Connection> strangers = new LinkedHashSet<>();
     private final Set<Connection> known = new LinkedHashSet<>();
     private final AtomicLong heldBodyBytes = new AtomicLong();
@@ -28,7 +29,8 @@ final class Admission {
     private final Semaphore logins;
     private final Map<InetAddress, Integer> loginsByAddress = new ConcurrentHashMap<>();
 
-    Admission(Limits limits, TrustedProxies proxies) {
+    Admission(Limits limits, TrustedProxies proxies, RequestMemory memory) {
+        this.memory = memory;
         this.proxies = proxies;
         this.limits = limits;
         this.requests = new Semaphore(limits.requestsMax());
@@ -37,6 +39,10 @@ final class Admission {
 
     Limits limits() {
         return limits;
+    }
+
+    RequestMemory memory() {
+        return memory;
     }
 
     TrustedProxies proxies() {
@@ -92,15 +98,19 @@ final class Admission {
         Stream.concat(strangers.stream(), known.stream()).toList().forEach(Connection::stop);
     }
 
-    boolean tryHold(long bytes) {
-        if (heldBodyBytes.addAndGet(bytes) > limits.heldBodyBytesMax()) {
+    /// Small bodies may exceed the limit by an eighth, so that large ones cannot keep them out.
+    boolean tryHold(long bytes, boolean isLarge) {
+        long bytesMax = limits.heldBodyBytesMax() + (isLarge ? 0 : limits.heldBodyBytesMax() / 8);
+        if (heldBodyBytes.addAndGet(bytes) > bytesMax || (isLarge && !memory.tryHoldLarge(bytes))) {
             heldBodyBytes.addAndGet(-bytes);
             return false;
         }
         return true;
     }
 
-    void release(long bytes) {
+    /// @param largeBytes those of `bytes` that were held as large
+    void release(long bytes, long largeBytes) {
+        memory.releaseLarge(largeBytes);
         heldBodyBytes.addAndGet(-bytes);
     }
 

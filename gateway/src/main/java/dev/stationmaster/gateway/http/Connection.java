@@ -66,8 +66,8 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     /// The answer is out and the rest of the request's body still comes.
     private boolean isDiscarding;
     private long discardedBytes;
-    /// Many clients read the response only after sending the whole body. For an authenticated one, an oversized body is
-    /// discarded until the linger timeout, so that it gets the 413 instead of a connection reset.
+    /// Many clients read the response only after sending the whole body. For an authenticated one, a refused body is
+    /// discarded until the linger timeout, so that it gets the response instead of a connection reset.
     private boolean drainsBody;
     /// What we sent waits for the caller to read it; until then he gets no further answer.
     private boolean isUnread;
@@ -297,7 +297,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
             body.offer(content.content());
         } catch (BodyException e) {
             body.fail(e);
-            drainsBody = e.status() == 413 && exchange.admitted.caller().isPresent();
+            drainsBody = exchange.admitted.caller().isPresent();
             refuse(e.status(), e.text());
             return;
         }
@@ -437,7 +437,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
                 return;
             }
         }
-        end(writeWhole(site.refusal(status, text), false, exchange != null && exchange.isHead()));
+        end(writeWhole(worker.refusal(status, text), false, exchange != null && exchange.isHead()));
     }
 
     /// Nobody waits for its answer any longer.

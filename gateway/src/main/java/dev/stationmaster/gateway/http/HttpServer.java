@@ -43,6 +43,7 @@ public final class HttpServer implements AutoCloseable {
     private final List<Admission> admissions = new ArrayList<>();
 
     private final TrustedProxies proxies;
+    private final RequestMemory memory;
 
     /// A server that ignores forwarding headers.
     public HttpServer() {
@@ -50,7 +51,12 @@ public final class HttpServer implements AutoCloseable {
     }
 
     public HttpServer(TrustedProxies proxies) {
+        this(proxies, RequestMemory.ofHeap());
+    }
+
+    public HttpServer(TrustedProxies proxies, RequestMemory memory) {
         this.proxies = proxies;
+        this.memory = memory;
     }
 
     /// Has Netty do what it does once in a process: look at the machine and its addresses. Nothing stays open.
@@ -70,7 +76,7 @@ public final class HttpServer implements AutoCloseable {
     /// The same for callers who must speak TLS, where it is given.
     public synchronized Port open(String host, int port, Limits limits, Site site, Optional<Tls> tls)
             throws IOException {
-        Admission admission = new Admission(limits, proxies);
+        Admission admission = new Admission(limits, proxies, memory);
         admissions.add(admission);
         ServerBootstrap bootstrap = bootstrap(admission, site, tls);
         Channel channel = bind(bootstrap, host, port);

@@ -17,7 +17,8 @@ import java.util.function.LongSupplier;
 /// @param strangersPerAddressMax the same for each address
 /// @param connectionsMax open connections of all kinds; further ones are closed at once
 /// @param requestsMax requests at work at one time, logins apart; further ones get 503
-/// @param heldBodyBytesMax bytes of bodies held at one time over all connections; further ones get 503
+/// @param heldBodyBytesMax bytes of bodies held at one time over all connections; further ones get 503.
+///     [RequestMemory] bounds those of all listeners together
 public record Limits(
         LongSupplier bodyBytesMax,
         int lineBytesMax,

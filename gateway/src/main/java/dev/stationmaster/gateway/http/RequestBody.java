@@ -27,6 +27,7 @@ final class RequestBody extends InputStream {
     private int to;
     private long total;
     private long held;
+    private long heldLarge;
     private boolean isFull;
     private boolean isComplete;
     private boolean isReleased;
@@ -93,10 +94,12 @@ final class RequestBody extends InputStream {
     ///
     /// @throws BodyException 503 when all bodies together hold too much
     synchronized void hold(long bytes) throws BodyException {
-        if (!admission.tryHold(bytes)) {
-            throw new BodyException(503, "Too many concurrent requests with large bodies; try again later");
+        boolean isLarge = !isStreamed && held + bytes > RequestMemory.SMALL_BODY_BYTES_MAX;
+        if (!admission.tryHold(bytes, isLarge)) {
+            throw RequestMemory.busy();
         }
         held += bytes;
+        heldLarge += isLarge ? bytes : 0;
     }
 
     synchronized void complete() {
@@ -132,7 +135,10 @@ final class RequestBody extends InputStream {
 
     /// All of a complete body.
     synchronized byte[] whole() {
-        return to == waiting.length ? waiting : Arrays.copyOf(waiting, to);
+        if (to < waiting.length) {
+            waiting = Arrays.copyOf(waiting, to);
+        }
+        return waiting;
     }
 
     @Override
@@ -187,7 +193,8 @@ final class RequestBody extends InputStream {
         waiting = new byte[0];
         from = 0;
         to = 0;
-        admission.release(held);
+        admission.release(held, heldLarge);
         held = 0;
+        heldLarge = 0;
     }
 }

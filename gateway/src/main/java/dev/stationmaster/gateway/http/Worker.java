@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 final class Worker {
     private static final Logger log = LoggerFactory.getLogger(Worker.class);
     private static final byte[] NONE = {};
+    private static final long RETRY_SECONDS = 1;
 
     private final Admission admission;
     private final Site site;
@@ -25,23 +26,40 @@ final class Worker {
         Route route = exchange.admitted.route();
         try {
             byte[] body = route.streamsBody() ? NONE : whole(exchange);
-            if (!admission.tryStart(exchange.head, route.access())) {
-                return site.refusal(503, "Too many concurrent requests; try again later");
-            }
+            RequestMemory.Reservation memory = admission.memory().reserve(body);
             try {
-                if (exchange.presence.isGone()) {
-                    return site.refusal(503, "The caller disconnected while the login was queued");
-                }
-                return site.answer(
-                        new Request(exchange.head, exchange.admitted, body, exchange.body, exchange.presence));
+                return handle(exchange, body);
             } finally {
-                admission.finish(exchange.head, route.access());
+                memory.release();
             }
         } catch (BodyException e) {
-            return site.refusal(e.status(), e.text());
+            return refusal(e.status(), e.text());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return refusal(503, "The gateway is stopping");
         } catch (Throwable e) {
             return failed(exchange, e);
         }
+    }
+
+    private Response handle(Exchange exchange, byte[] body) {
+        Route.Access access = exchange.admitted.route().access();
+        if (!admission.tryStart(exchange.head, access)) {
+            return refusal(503, "Too many concurrent requests; try again later");
+        }
+        try {
+            if (exchange.presence.isGone()) {
+                return refusal(503, "The caller disconnected while the request was queued");
+            }
+            return site.answer(new Request(exchange.head, exchange.admitted, body, exchange.body, exchange.presence));
+        } finally {
+            admission.finish(exchange.head, access);
+        }
+    }
+
+    /// The site's refusal, with `Retry-After` if the request may succeed later.
+    Response refusal(int status, String text) {
+        return site.refusal(status, text).retryAfter(status == 503 ? RETRY_SECONDS : 0);
     }
 
     private byte[] whole(Exchange exchange) throws BodyException {

@@ -14,7 +14,7 @@ class RequestBodyTest {
 
     @Test
     void aBodyInSmallChunksIsNotCopiedForEachChunk() throws BodyException {
-        Admission admission = new Admission(Limits.ofBody(BODY_BYTES), TrustedProxies.NONE);
+        Admission admission = new Admission(Limits.ofBody(BODY_BYTES), TrustedProxies.NONE, RequestMemory.ofHeap());
         RequestBody body = new RequestBody(admission, 0, BODY_BYTES, false, () -> {});
         ByteBuf chunk = Unpooled.wrappedBuffer(new byte[1024]);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
