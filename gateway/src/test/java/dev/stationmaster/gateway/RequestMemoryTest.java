@@ -3,7 +3,6 @@ package dev.stationmaster.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stationmaster.gateway.TrustedProxies;
 import dev.stationmaster.gateway.http.HttpServer;
 import dev.stationmaster.gateway.http.Limits;
 import dev.stationmaster.gateway.http.RequestMemory;

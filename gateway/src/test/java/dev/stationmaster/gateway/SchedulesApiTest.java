@@ -80,12 +80,18 @@ class SchedulesApiTest {
     void onlyAPendingScheduleCanBeReadAndCanceled() {
         gateway.brokers.station("mixed", 1);
         call("POST", "mixed/messages", "{\"text\":\"now\"}");
-        call("POST", "mixed/messages", "{\"text\":\"later\",\"headers\":{\"Nats-Schedule-Author\":\"ann\"},\"timing\":{\"every\":\"1h\"}}");
+        call(
+                "POST",
+                "mixed/messages",
+                "{\"text\":\"later\",\"headers\":{\"Nats-Schedule-Author\":\"ann\"},\"timing\":{\"every\":\"1h\"}}");
 
         MessagesView.Message message =
                 Json.mapper().readValue(call("GET", "mixed/schedules/1/2", "").body(), MessagesView.Message.class);
         assertThat(new String(message.readable(), StandardCharsets.UTF_8)).isEqualTo("later");
-        assertThat(message.headers()).containsExactlyInAnyOrder(new MessagesView.Header("Nats-Schedule", "@every 3600s"), new MessagesView.Header("Nats-Schedule-Author", "root"));
+        assertThat(message.headers())
+                .containsExactlyInAnyOrder(
+                        new MessagesView.Header("Nats-Schedule", "@every 3600s"),
+                        new MessagesView.Header("Nats-Schedule-Author", "root"));
 
         assertThat(call("GET", "mixed/schedules/1/1", "").body()).contains("SM-SCHEDULE-UNKNOWN");
         assertThat(call("DELETE", "mixed/schedules/1/1", "").body()).contains("SM-SCHEDULE-UNKNOWN");

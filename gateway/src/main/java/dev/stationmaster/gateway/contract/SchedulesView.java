@@ -31,15 +31,24 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
             long payloadBytes,
             String subject,
             String target,
-String holdReason) {
-public Schedule {
-// Absent in the JSON of earlier releases.
-holdReason = Objects.requireNonNullElse(holdReason, "");
-}
+            String holdReason) {
+        public Schedule {
+            // Absent in the JSON of earlier releases.
+            holdReason = Objects.requireNonNullElse(holdReason, "");
+        }
 
-public Schedule(int partition, long sequence, String schedule, String timeZone, @Nullable Long nextMillis, long createdMillis, long payloadBytes, String subject, String target) {
-this(partition, sequence, schedule, timeZone, nextMillis, createdMillis, payloadBytes, subject, target, "");
-}
+        public Schedule(
+                int partition,
+                long sequence,
+                String schedule,
+                String timeZone,
+                @Nullable Long nextMillis,
+                long createdMillis,
+                long payloadBytes,
+                String subject,
+                String target) {
+            this(partition, sequence, schedule, timeZone, nextMillis, createdMillis, payloadBytes, subject, target, "");
+        }
 
         public MessagePlace place() {
             return new MessagePlace(partition, sequence);
@@ -53,80 +62,90 @@ this(partition, sequence, schedule, timeZone, nextMillis, createdMillis, payload
             return timeZone.isEmpty() ? schedule : schedule + " (" + timeZone + ")";
         }
 
-/// Starts with empty texts and zeros.
-public static Builder builder() {
-return new Builder();
-}
+        /// Starts with empty texts and zeros.
+        public static Builder builder() {
+            return new Builder();
+        }
 
-/// Builds a value of [Schedule].
-public static final class Builder {
-private int partition;
-private long sequence;
-private String schedule = "";
-private String timeZone = "";
-private @Nullable Long nextMillis;
-private long createdMillis;
-private long payloadBytes;
-private String subject = "";
-private String target = "";
-private String holdReason = "";
+        /// Builds a value of [Schedule].
+        public static final class Builder {
+            private int partition;
+            private long sequence;
+            private String schedule = "";
+            private String timeZone = "";
+            private @Nullable Long nextMillis;
+            private long createdMillis;
+            private long payloadBytes;
+            private String subject = "";
+            private String target = "";
+            private String holdReason = "";
 
-private Builder() {}
+            private Builder() {}
 
-public Builder partition(int value) {
-partition = value;
-return this;
-}
+            public Builder partition(int value) {
+                partition = value;
+                return this;
+            }
 
-public Builder sequence(long value) {
-sequence = value;
-return this;
-}
+            public Builder sequence(long value) {
+                sequence = value;
+                return this;
+            }
 
-public Builder schedule(String value) {
-schedule = value;
-return this;
-}
+            public Builder schedule(String value) {
+                schedule = value;
+                return this;
+            }
 
-public Builder timeZone(String value) {
-timeZone = value;
-return this;
-}
+            public Builder timeZone(String value) {
+                timeZone = value;
+                return this;
+            }
 
-public Builder nextMillis(@Nullable Long value) {
-nextMillis = value;
-return this;
-}
+            public Builder nextMillis(@Nullable Long value) {
+                nextMillis = value;
+                return this;
+            }
 
-public Builder createdMillis(long value) {
-createdMillis = value;
-return this;
-}
+            public Builder createdMillis(long value) {
+                createdMillis = value;
+                return this;
+            }
 
-public Builder payloadBytes(long value) {
-payloadBytes = value;
-return this;
-}
+            public Builder payloadBytes(long value) {
+                payloadBytes = value;
+                return this;
+            }
 
-public Builder subject(String value) {
-subject = value;
-return this;
-}
+            public Builder subject(String value) {
+                subject = value;
+                return this;
+            }
 
-public Builder target(String value) {
-target = value;
-return this;
-}
+            public Builder target(String value) {
+                target = value;
+                return this;
+            }
 
-public Builder holdReason(String value) {
-holdReason = value;
-return this;
-}
+            public Builder holdReason(String value) {
+                holdReason = value;
+                return this;
+            }
 
-public Schedule build() {
-return new Schedule(partition, sequence, schedule, timeZone, nextMillis, createdMillis, payloadBytes, subject, target, holdReason);
-}
-}
+            public Schedule build() {
+                return new Schedule(
+                        partition,
+                        sequence,
+                        schedule,
+                        timeZone,
+                        nextMillis,
+                        createdMillis,
+                        payloadBytes,
+                        subject,
+                        target,
+                        holdReason);
+            }
+        }
     }
 
     public SchedulesView {

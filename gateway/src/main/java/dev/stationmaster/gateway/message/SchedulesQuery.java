@@ -80,7 +80,17 @@ public final class SchedulesQuery {
     }
 
     private static SchedulesView.Schedule view(int partition, ScheduleList.Entry entry, boolean isStream) {
-        return SchedulesView.Schedule.builder().partition(partition).sequence(entry.sequence()).schedule(entry.schedule()).timeZone(entry.timeZone())
-.nextMillis(entry.nextNanos() == 0 ? null : (Long) TimeUnit.NANOSECONDS.toMillis(entry.nextNanos())).createdMillis(TimeUnit.NANOSECONDS.toMillis(entry.createdNanos())).payloadBytes(entry.payloadBytes()).subject(isStream ? entry.subject() : "").target(isStream ? entry.target() : "").holdReason(entry.holdReason()).build();
+        return SchedulesView.Schedule.builder()
+                .partition(partition)
+                .sequence(entry.sequence())
+                .schedule(entry.schedule())
+                .timeZone(entry.timeZone())
+                .nextMillis(entry.nextNanos() == 0 ? null : (Long) TimeUnit.NANOSECONDS.toMillis(entry.nextNanos()))
+                .createdMillis(TimeUnit.NANOSECONDS.toMillis(entry.createdNanos()))
+                .payloadBytes(entry.payloadBytes())
+                .subject(isStream ? entry.subject() : "")
+                .target(isStream ? entry.target() : "")
+                .holdReason(entry.holdReason())
+                .build();
     }
 }

@@ -41,8 +41,8 @@ final class TimingQuery {
             if (!NAMES.contains(name)
                     && !OTHER_NAMES.contains(name)
                     && (!timing.equals(MessageTiming.NONE) || LETTERS_OF_NAMES.contains(sortedLetters(name)))) {
-                throw Refusal.invalid(
-                        "Unknown query parameter '" + name + "'; the timing parameters are " + String.join(", ", NAMES));
+                throw Refusal.invalid("Unknown query parameter '" + name + "'; the timing parameters are "
+                        + String.join(", ", NAMES));
             }
         }
         if (query.containsKey("time_zone")

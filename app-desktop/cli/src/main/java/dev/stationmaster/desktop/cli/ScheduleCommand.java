@@ -115,8 +115,8 @@ final class ScheduleCommand extends CommandGroup {
         view.schedules().forEach(schedule -> lines.add(row(schedule)));
         view.schedules().stream()
                 .filter(schedule -> !schedule.holdReason().isEmpty())
-                .forEach(schedule -> lines.add(
-                        "Schedule " + schedule.place().written() + " is held: " + schedule.holdReason()));
+                .forEach(schedule ->
+                        lines.add("Schedule " + schedule.place().written() + " is held: " + schedule.holdReason()));
         if (view.schedules().size() < view.total()) {
             lines.add(String.format(
                     Locale.ROOT,

@@ -25,85 +25,102 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
             long nextNanos,
             long createdNanos,
             long payloadBytes,
-String holdReason) {
-public Entry {
-// Absent in the JSON of earlier releases.
-holdReason = Objects.requireNonNullElse(holdReason, "");
-}
+            String holdReason) {
+        public Entry {
+            // Absent in the JSON of earlier releases.
+            holdReason = Objects.requireNonNullElse(holdReason, "");
+        }
 
-public Entry(long sequence, String subject, String target, String schedule, String timeZone, long nextNanos, long createdNanos, long payloadBytes) {
-this(sequence, subject, target, schedule, timeZone, nextNanos, createdNanos, payloadBytes, "");
-}
+        public Entry(
+                long sequence,
+                String subject,
+                String target,
+                String schedule,
+                String timeZone,
+                long nextNanos,
+                long createdNanos,
+                long payloadBytes) {
+            this(sequence, subject, target, schedule, timeZone, nextNanos, createdNanos, payloadBytes, "");
+        }
 
-/// Starts with empty texts and zeros.
-public static Builder builder() {
-return new Builder();
-}
+        /// Starts with empty texts and zeros.
+        public static Builder builder() {
+            return new Builder();
+        }
 
-/// Builds a value of [Entry].
-public static final class Builder {
-private long sequence;
-private String subject = "";
-private String target = "";
-private String schedule = "";
-private String timeZone = "";
-private long nextNanos;
-private long createdNanos;
-private long payloadBytes;
-private String holdReason = "";
+        /// Builds a value of [Entry].
+        public static final class Builder {
+            private long sequence;
+            private String subject = "";
+            private String target = "";
+            private String schedule = "";
+            private String timeZone = "";
+            private long nextNanos;
+            private long createdNanos;
+            private long payloadBytes;
+            private String holdReason = "";
 
-private Builder() {}
+            private Builder() {}
 
-public Builder sequence(long value) {
-sequence = value;
-return this;
-}
+            public Builder sequence(long value) {
+                sequence = value;
+                return this;
+            }
 
-public Builder subject(String value) {
-subject = value;
-return this;
-}
+            public Builder subject(String value) {
+                subject = value;
+                return this;
+            }
 
-public Builder target(String value) {
-target = value;
-return this;
-}
+            public Builder target(String value) {
+                target = value;
+                return this;
+            }
 
-public Builder schedule(String value) {
-schedule = value;
-return this;
-}
+            public Builder schedule(String value) {
+                schedule = value;
+                return this;
+            }
 
-public Builder timeZone(String value) {
-timeZone = value;
-return this;
-}
+            public Builder timeZone(String value) {
+                timeZone = value;
+                return this;
+            }
 
-public Builder nextNanos(long value) {
-nextNanos = value;
-return this;
-}
+            public Builder nextNanos(long value) {
+                nextNanos = value;
+                return this;
+            }
 
-public Builder createdNanos(long value) {
-createdNanos = value;
-return this;
-}
+            public Builder createdNanos(long value) {
+                createdNanos = value;
+                return this;
+            }
 
-public Builder payloadBytes(long value) {
-payloadBytes = value;
-return this;
-}
+            public Builder payloadBytes(long value) {
+                payloadBytes = value;
+                return this;
+            }
 
-public Builder holdReason(String value) {
-holdReason = value;
-return this;
-}
+            public Builder holdReason(String value) {
+                holdReason = value;
+                return this;
+            }
 
-public Entry build() {
-return new Entry(sequence, subject, target, schedule, timeZone, nextNanos, createdNanos, payloadBytes, holdReason);
-}
-}
-}
+            public Entry build() {
+                return new Entry(
+                        sequence,
+                        subject,
+                        target,
+                        schedule,
+                        timeZone,
+                        nextNanos,
+                        createdNanos,
+                        payloadBytes,
+                        holdReason);
+            }
+        }
+    }
 
     public ScheduleList {
         schedules = List.copyOf(schedules);

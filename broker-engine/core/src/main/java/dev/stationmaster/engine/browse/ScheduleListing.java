@@ -56,7 +56,8 @@ public record ScheduleListing(Partitions streams, Router router, ScheduleCheck c
     }
 
     private ScheduleList.Entry entry(PartitionView stream, Due due) {
-        ScheduleList.Entry.Builder entry = ScheduleList.Entry.builder().sequence(due.sequence()).nextNanos(due.timeNanos());
+        ScheduleList.Entry.Builder entry =
+                ScheduleList.Entry.builder().sequence(due.sequence()).nextNanos(due.timeNanos());
         try {
             MessageHead head = stream.loadHead(due.sequence(), 0);
             if (head == null) {

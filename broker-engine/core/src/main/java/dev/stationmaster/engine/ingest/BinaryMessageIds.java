@@ -27,7 +27,9 @@ public final class BinaryMessageIds {
         List<Header> changed = new ArrayList<>();
         for (Header header : HeaderBlock.exactHeaders(headers)) {
             if (isId(header.name()) && !isPlain(header.value())) {
-                String name = header.name().equals(EXPECTED) ? EXPECTED : header.name().toUpperCase(Locale.ROOT);
+                String name = header.name().equals(EXPECTED)
+                        ? EXPECTED
+                        : header.name().toUpperCase(Locale.ROOT);
                 changed.add(new Header(
                         name, PREFIX + Base64.getEncoder().encodeToString(HeaderText.encode(header.value()))));
             }

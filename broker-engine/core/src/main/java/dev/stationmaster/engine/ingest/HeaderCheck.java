@@ -56,7 +56,8 @@ final class HeaderCheck {
     /// Whole headers as apply knows them: without a status, and the words of a roll-up, which clients write in any case
     /// of letters, in lower case. Apply ends a line at any LF, so none may remain but those of a CR LF.
     static byte[] known(byte[] headers, List<Header> said) {
-        byte[] plain = HeaderBlock.withoutStatus(HeaderBlock.withoutBareLineEnds(BinaryMessageIds.withEncodedCopies(headers, said)));
+        byte[] plain = HeaderBlock.withoutStatus(
+                HeaderBlock.withoutBareLineEnds(BinaryMessageIds.withEncodedCopies(headers, said)));
         return !said.isEmpty() && said.stream().anyMatch(HeaderCheck::isOtherwiseWritten)
                 ? HeaderBlock.of(HeaderBlock.exactHeaders(plain).stream()
                         .map(header -> isOtherwiseWritten(header) ? new Header(ROLL_UP, lower(header)) : header)

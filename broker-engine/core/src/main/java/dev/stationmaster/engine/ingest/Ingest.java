@@ -162,8 +162,7 @@ public final class Ingest implements StreamSink {
         acks.onProposed();
         routes.publish(
                 stream,
-                new PartitionCommand.Append(
-                        stream.id(), stored.subject(), stored.headers(), stored.payload(), rules),
+                new PartitionCommand.Append(stream.id(), stored.subject(), stored.headers(), stored.payload(), rules),
                 !directory.isInMemory(stream),
                 counted(publishers.of(stream.id(), message, from), outcome -> {
                     rejections.onOutcome(outcome);

@@ -26,8 +26,9 @@ public record OccurrenceCheck(Directory directory, FeatureLevel level) implement
             return "its author, user " + author + ", does not exist";
         }
         ActiveSchema enforced = enforcedSchema(stream);
-        StoredMessage message =
-                enforced == null ? null : stream.loadUnlessLost(schedule.message().sequence());
+        StoredMessage message = enforced == null
+                ? null
+                : stream.loadUnlessLost(schedule.message().sequence());
         if (enforced == null || message == null) {
             return "";
         }

@@ -88,7 +88,8 @@ final class LeaderApi {
         } else if (subject.startsWith(BrowseRequest.SUBJECTS)) {
             pages.handle(request.message());
         } else if (subject.startsWith(ScheduleListRequest.SUBJECTS)) {
-            new ScheduleListing(leader.partitions(), leader.router(), cluster.scheduleCheck()).handle(request.message());
+            new ScheduleListing(leader.partitions(), leader.router(), cluster.scheduleCheck())
+                    .handle(request.message());
         } else if (subject.startsWith(ConsumerAdmin.SUBJECTS)) {
             admin.handle(request.message());
         } else if (subject.startsWith(LeaderSubjects.PREFIX)) {

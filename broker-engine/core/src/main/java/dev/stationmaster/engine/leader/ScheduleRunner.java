@@ -123,7 +123,8 @@ final class ScheduleRunner {
                 MessageHead head = stream.loadHead(due.sequence(), 0);
                 if (head != null) {
                     bytes += head.message().headers().length + head.payloadBytes();
-                    Schedule schedule = ScheduleHeaders.of(head.message().headers()).schedule(dialect);
+                    Schedule schedule =
+                            ScheduleHeaders.of(head.message().headers()).schedule(dialect);
                     Firing firing = firing(due, schedule, now);
                     String reason = due.timeNanos() == MessageTimers.UNRESOLVED ? "" : check.holdReason(stream, head);
                     firings.add(reason.isEmpty() ? firing : hold(firing, reason, now));

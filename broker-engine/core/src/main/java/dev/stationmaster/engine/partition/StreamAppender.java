@@ -138,8 +138,9 @@ final class StreamAppender {
 
     private void fire(Firing firing, long timeNanos) {
         // A lost message has nothing to publish; the loss is reported.
-        StoredMessage schedule =
-                firing.dueNanos() == MessageTimers.UNRESOLVED || firing.isHeld() ? null : partition.loadUnlessLost(firing.sequence());
+        StoredMessage schedule = firing.dueNanos() == MessageTimers.UNRESOLVED || firing.isHeld()
+                ? null
+                : partition.loadUnlessLost(firing.sequence());
         Message occurrence = schedule == null ? null : occurrence(schedule, firing);
         if (firing.nextNanos() == Schedule.NONE) {
             stream.remove(firing.sequence(), RemovalCause.DELETE);

@@ -59,7 +59,8 @@ public final class TimingProperties {
 
     private static boolean has(List<Header> headers, String name) {
         return headers.stream()
-                .anyMatch(header -> header.name().equals(name) && !header.value().isBlank());
+                .anyMatch(
+                        header -> header.name().equals(name) && !header.value().isBlank());
     }
 
     /// A bridge may forward these from a NATS consumer.

@@ -114,8 +114,8 @@ class TimedPartitionTest {
         Partition partition = Partition.create(1, StreamConfig.of("s$1", List.of("s$1.>")), SECOND, directory);
         append(partition, "s$1.scheduled", "Nats-Schedule", "@at 1970-01-01T00:01:00Z");
         String bytes = "1b06" + "0000000000000007" + "02" + "0102030401" + "0506070800";
-        PartitionCommand command = new PartitionCommand.FireSchedules(
-                7, List.of(new Firing(1, 2, 3, 4, true), new Firing(5, 6, 7, 8)));
+        PartitionCommand command =
+                new PartitionCommand.FireSchedules(7, List.of(new Firing(1, 2, 3, 4, true), new Firing(5, 6, 7, 8)));
 
         appender(partition).fire(List.of(new Firing(1, 60 * SECOND, 120 * SECOND, 0, true)), 60 * SECOND);
 

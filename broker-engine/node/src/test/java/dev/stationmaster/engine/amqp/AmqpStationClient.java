@@ -53,7 +53,9 @@ public final class AmqpStationClient implements StationTestClient {
         try {
             AMQP.BasicProperties properties = headers.isEmpty()
                     ? null
-                    : new AMQP.BasicProperties.Builder().headers(Map.copyOf(headers)).build();
+                    : new AMQP.BasicProperties.Builder()
+                            .headers(Map.copyOf(headers))
+                            .build();
             publisher.basicPublish("", station, true, properties, payload);
             return publisher.waitForConfirms(TIMEOUT_MILLIS) && !isReturned.get()
                     ? Outcome.ACKNOWLEDGED

@@ -67,14 +67,17 @@ class ProtocolTimingTest {
             client.join(station, "readers");
 
             assertThat(receive(client)).isEqualTo("soon");
-            assertThat(schedules(station)).extracting(ScheduleList.Entry::sequence).containsExactly(1L);
+            assertThat(schedules(station))
+                    .extracting(ScheduleList.Entry::sequence)
+                    .containsExactly(1L);
         }
     }
 
     @Test
     void anExpiredMqttOrAmqpMessageReachesNoNatsConsumer() throws Exception {
         String station = createStation("expiring", TestProtocol.NATS);
-        try (MqttTestClient mqtt = new MqttTestClient(cluster.config(1).protocols().mqtt());
+        try (MqttTestClient mqtt =
+                        new MqttTestClient(cluster.config(1).protocols().mqtt());
                 Connection amqp = connectAmqp();
                 StationTestClient nats = TestProtocol.NATS.connect(cluster.config(1), ROOT)) {
             nats.join(station, "readers");
@@ -84,7 +87,10 @@ class ProtocolTimingTest {
             Channel channel = amqp.createChannel();
             channel.confirmSelect();
             channel.basicPublish(
-                    "", station, new AMQP.BasicProperties.Builder().expiration("200").build(), bytes("amqp"));
+                    "",
+                    station,
+                    new AMQP.BasicProperties.Builder().expiration("200").build(),
+                    bytes("amqp"));
             channel.waitForConfirmsOrDie(TIMEOUT.toMillis());
             mqtt.publish(MqttTestClient.message(station, "kept", 1)
                     .properties(MqttTestClient.numbers(MQTT_MESSAGE_EXPIRY, 3600)));
@@ -143,7 +149,10 @@ class ProtocolTimingTest {
         }
         cluster.stores().users().remove("leaver");
         // On a slow machine it is published before the user is gone.
-        eventually().until(() -> schedules(station).stream().allMatch(held -> Instant.ofEpochSecond(0, held.nextNanos()).isAfter(due)));
+        eventually()
+                .until(() -> schedules(station).stream()
+                        .allMatch(held ->
+                                Instant.ofEpochSecond(0, held.nextNanos()).isAfter(due)));
 
         cluster.addUser("leaver", List.of(), List.of(station));
 
@@ -189,7 +198,11 @@ class ProtocolTimingTest {
     }
 
     private static long lastSequence(String station) throws Exception {
-        return cluster.nats().jetStreamManagement().getStreamInfo(station + "$1").getStreamState().getLastSequence();
+        return cluster.nats()
+                .jetStreamManagement()
+                .getStreamInfo(station + "$1")
+                .getStreamState()
+                .getLastSequence();
     }
 
     private static String createStation(String prefix, TestProtocol protocol) throws Exception {

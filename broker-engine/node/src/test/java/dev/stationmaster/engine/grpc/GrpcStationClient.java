@@ -28,7 +28,8 @@ public final class GrpcStationClient implements StationTestClient {
     @Override
     public Outcome publish(String station, byte[] payload, Map<String, String> headers) {
         Message.Builder message = Message.newBuilder().setPayload(ByteString.copyFrom(payload));
-        headers.forEach((name, value) -> message.addHeadersBuilder().setName(name).setValue(value));
+        headers.forEach(
+                (name, value) -> message.addHeadersBuilder().setName(name).setValue(value));
         try {
             PublishResult result = channel.publish(station, message.build()).getFirst();
             return result.hasStored() ? Outcome.ACKNOWLEDGED : Outcome.FAILED;

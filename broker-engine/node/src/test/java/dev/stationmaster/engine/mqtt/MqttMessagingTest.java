@@ -163,9 +163,12 @@ class MqttMessagingTest extends MqttClusterSupport {
         sent.add(new MqttProperties.UserProperty("Nats-Schedule", "@at 2000-01-01T00:00:00Z"));
         sent.add(new MqttProperties.UserProperty("unit", "lux"));
 
-        assertThat(listener.publish(message("lamps/room 1/set", "retained", 1).retained(true).properties(sent)))
+        assertThat(listener.publish(message("lamps/room 1/set", "retained", 1)
+                        .retained(true)
+                        .properties(sent)))
                 .isEqualTo(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR.value());
-        assertThat(listener.publish(message("lamps/room 1/set", "on", 1).properties(sent))).isZero();
+        assertThat(listener.publish(message("lamps/room 1/set", "on", 1).properties(sent)))
+                .isZero();
 
         for (MqttTestClient client : List.of(listener, member)) {
             Received received = client.receive();

@@ -32,7 +32,8 @@ public final class MqttStationClient implements StationTestClient {
     public Outcome publish(String station, byte[] payload, Map<String, String> headers) throws IOException {
         MqttProperties properties = new MqttProperties();
         headers.forEach((name, value) -> properties.add(new MqttProperties.UserProperty(name, value)));
-        int code = client.publish(MqttTestClient.message(station, "", 1).properties(properties).payload(Unpooled.wrappedBuffer(payload)));
+        int code = client.publish(
+                MqttTestClient.message(station, "", 1).properties(properties).payload(Unpooled.wrappedBuffer(payload)));
         if (code == ReasonCode.NOT_AUTHORIZED.value()) {
             return Outcome.NOT_ALLOWED;
         }

@@ -54,8 +54,12 @@ final class CommandLists {
     static List<Firing> readFirings(DataInput in, boolean hasFlags) throws IOException {
         List<Firing> firings = new ArrayList<>();
         for (int left = Fields.readSize(in, ELEMENTS_MAX); left > 0; left--) {
-            firings.add(
-                    new Firing(Fields.readCount(in), Fields.readCount(in), Fields.readCount(in), Fields.readCount(in), hasFlags && in.readBoolean()));
+            firings.add(new Firing(
+                    Fields.readCount(in),
+                    Fields.readCount(in),
+                    Fields.readCount(in),
+                    Fields.readCount(in),
+                    hasFlags && in.readBoolean()));
         }
         return firings;
     }

@@ -72,7 +72,8 @@ record CronExpression(
             return nextOnClock(after, zone);
         }
         // UTC stands in for a calendar on which every local time exists once.
-        Optional<Instant> local = Optional.of(after.atZone(zone).toLocalDateTime().toInstant(ZoneOffset.UTC));
+        Optional<Instant> local =
+                Optional.of(after.atZone(zone).toLocalDateTime().toInstant(ZoneOffset.UTC));
         Optional<Instant> next;
         do {
             local = local.flatMap(time -> nextOnClock(time, ZoneOffset.UTC));

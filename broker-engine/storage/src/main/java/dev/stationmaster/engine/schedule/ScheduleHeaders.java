@@ -53,7 +53,8 @@ public record ScheduleHeaders(
             "stationmaster-schedule-missed");
 
     /// The headers whose names begin with [#PATTERN], in any case, that have a meaning.
-    private static final Set<String> KNOWN = Set.of(PATTERN, TIME_ZONE, TARGET, SOURCE, TTL, ROLLUP, AUTHOR, SCHEDULER, NEXT);
+    private static final Set<String> KNOWN =
+            Set.of(PATTERN, TIME_ZONE, TARGET, SOURCE, TTL, ROLLUP, AUTHOR, SCHEDULER, NEXT);
 
     /// The first name that looks like that of a schedule's header but is not, such as `Nats-Schedule-Timezone`.
     public static Optional<String> misspelled(byte[] headers) {

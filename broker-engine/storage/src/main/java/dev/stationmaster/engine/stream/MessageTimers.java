@@ -151,7 +151,8 @@ public final class MessageTimers {
             schedules.add(
                     sequence,
                     Schedule.isOnce(pattern)
-                            ? Schedule.parse(pattern, Optional.empty(), CronDialect.NATS).first(0)
+                            ? Schedule.parse(pattern, Optional.empty(), CronDialect.NATS)
+                                    .first(0)
                             : UNRESOLVED);
             return true;
         } catch (IllegalArgumentException _) {

@@ -23,7 +23,8 @@ class ScheduleTest {
             """)
     void theNextOccurrenceIsInTheFutureAndSkippedOnesAreCounted(
             String pattern, String zone, Instant due, Instant now, Instant next, long missed) {
-        Schedule schedule = Schedule.parse(pattern, Optional.ofNullable(zone).flatMap(Schedule::zone), CronDialect.NATS);
+        Schedule schedule =
+                Schedule.parse(pattern, Optional.ofNullable(zone).flatMap(Schedule::zone), CronDialect.NATS);
 
         assertThat(schedule.following(nanos(due), nanos(now))).isEqualTo(new Schedule.Following(nanos(next), missed));
     }

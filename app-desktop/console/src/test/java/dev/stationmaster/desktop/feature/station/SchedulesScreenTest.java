@@ -68,14 +68,20 @@ class SchedulesScreenTest {
 
     @Test
     void aHeldScheduleShowsWhyInPlaceOfItsNextTime() throws Exception {
-        link.schedules.pending.add(Schedule.builder().partition(1).sequence(5).schedule("@daily").nextMillis(PreviewLink.NOW)
-                .holdReason("its author, user ann, does not exist").build());
+        link.schedules.pending.add(Schedule.builder()
+                .partition(1)
+                .sequence(5)
+                .schedule("@daily")
+                .nextMillis(PreviewLink.NOW)
+                .holdReason("its author, user ann, does not exist")
+                .build());
         go(new Place.Scheduled("orders"));
         keyboard.tabTo("schedules");
         keyboard.press(KeyCode.END);
 
         assertThat(texts(SCREEN)).containsSequence("1/5", "held");
-        assertThat(texts("#inspector")).contains("This schedule does not publish: its author, user ann, does not exist");
+        assertThat(texts("#inspector"))
+                .contains("This schedule does not publish: its author, user ann, does not exist");
     }
 
     @Test

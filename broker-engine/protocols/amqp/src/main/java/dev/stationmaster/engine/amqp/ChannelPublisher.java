@@ -163,7 +163,8 @@ final class ChannelPublisher {
         headers.addAll(timing);
         byte[] stored = timing.isEmpty()
                 ? envelope.encode()
-                : envelope.with(MessageMapping.withoutTiming(envelope.properties())).encode();
+                : envelope.with(MessageMapping.withoutTiming(envelope.properties()))
+                        .encode();
         Confirms.InFlight message = confirms.begin();
         if (topic.isPresent()) {
             String station = topic.get().station();
