@@ -50,7 +50,7 @@ class MovesApiTest {
         FakeBrokers brokers = new FakeBrokers();
         brokers.moves = new MovesReply(List.of(ORDERS, move("billing$1", "billing"), move("EVENTS", "")), "", "");
         Role role = new Role(List.of("orders"), List.of(), List.of(), List.of());
-        assertThat(new Moves(brokers.internal()).list(new Rights("ana", UserKind.MANAGEMENT, role)))
+        assertThat(new Moves(brokers.internal()).list(new Rights("ana", UserKind.MANAGEMENT, role), false))
                 .containsExactly(ORDERS);
     }
 

@@ -10,6 +10,7 @@ import dev.stationmaster.gateway.contract.ScalePlan;
 import dev.stationmaster.gateway.contract.ScaleView;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
+import dev.stationmaster.gateway.endpoint.Parameter;
 
 /// The number of nodes, and moves of partitions between them.
 public final class ScaleEndpoints {
@@ -27,8 +28,12 @@ public final class ScaleEndpoints {
             .returns(ScalePlan.class)
             .errors(400, 406, 501);
 
+    public static final Parameter.Text FAILED = Parameter.oneOf("failed", "true", "false")
+            .means("Whether to list abandoned moves too, with their problems");
+
     public static final ApiEndpoint<Void, MovesView> LIST_MOVES = ApiEndpoint.get("/api/console/moves", AUTHENTICATED)
             .summary("List the partitions and streams that are moving")
+            .parameters(FAILED)
             .returns(MovesView.class);
 
     public static final ApiEndpoint<RebalanceOptions, MovesView> REBALANCE = ApiEndpoint.post(

@@ -20,7 +20,10 @@ public final class ScaleRoutes {
     public void addTo(ApiRouter router) {
         router.add(ScaleEndpoints.GET, _ -> view());
         router.add(ScaleEndpoints.SCALE, request -> supervisor.scale(request.body()));
-        router.add(ScaleEndpoints.LIST_MOVES, request -> new MovesView(moves.list(request.rights())));
+        router.add(
+                ScaleEndpoints.LIST_MOVES,
+                request -> new MovesView(moves.list(
+                        request.rights(), ScaleEndpoints.FAILED.of(request).equals("true"))));
         router.add(ScaleEndpoints.REBALANCE, this::rebalance);
     }
 

@@ -26,8 +26,10 @@ public final class Moves {
     }
 
     /// The moves in progress of the stations and streams that the user may read.
-    public List<StreamMove> list(Rights rights) {
-        return request(MovesReply.SUBJECT, Map.of(), LIST_TIMEOUT).stream()
+    ///
+    /// @param withFailed whether those that recently failed follow
+    public List<StreamMove> list(Rights rights, boolean withFailed) {
+        return request(MovesReply.SUBJECT, Map.of("failed", withFailed), LIST_TIMEOUT).stream()
                 .filter(move -> rights.mayRead(
                         move.station().isEmpty() ? StationsReply.STREAM + move.stream() : move.station()))
                 .toList();

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "moves",
         mixinStandardHelpOptions = true,
-        description = "List the partitions and streams that are moving between Raft groups.")
+        description = "List the partitions and streams that are moving between Raft groups, and moves that failed.")
 final class MovesCommand implements Callable<Integer> {
     private static final String ROW = "%-32s %-6s %-6s %-10s %s";
 
@@ -26,7 +26,7 @@ final class MovesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ApiClient api = remote.connect()) {
-            MovesView view = api.send(ScaleEndpoints.LIST_MOVES.call());
+            MovesView view = api.send(ScaleEndpoints.LIST_MOVES.call().queryIfSet(ScaleEndpoints.FAILED, "true"));
             remote.report(view, view.moves().isEmpty() ? List.of("No moves are in progress.") : table(view.moves()));
         }
         return 0;

@@ -92,7 +92,7 @@ final class ScaleCommand implements Callable<Integer> {
                     "SM-SCALE",
                     "the cluster has " + remaining.to() + " nodes, but these stations still have 1 replica: "
                             + String.join(", ", names)
-                            + ". Run `station edit NAME --replicas 3` to retry or to see the reason");
+                            + ". Run `station edit NAME --replicas 3` to retry, and `moves` to see the reason");
         }
     }
 

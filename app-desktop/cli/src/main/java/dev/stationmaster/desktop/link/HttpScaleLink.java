@@ -22,7 +22,8 @@ record HttpScaleLink(ApiClient api) implements ScaleLink {
 
     @Override
     public List<StreamMove> moves() {
-        return api.send(ScaleEndpoints.LIST_MOVES.call()).moves();
+        return api.send(ScaleEndpoints.LIST_MOVES.call().queryIfSet(ScaleEndpoints.FAILED, "true"))
+                .moves();
     }
 
     @Override

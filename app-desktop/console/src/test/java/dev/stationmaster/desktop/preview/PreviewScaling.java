@@ -41,6 +41,23 @@ public final class PreviewScaling implements ScaleLink {
                 3, change.nodes(), Boolean.TRUE.equals(change.raiseReplicas()) ? List.of(raised) : List.of(), 0, 1);
     }
 
+    public void abandonMoves(String problem) {
+        moves = moves.stream()
+                .map(move -> new StreamMove(
+                        move.stream(),
+                        move.station(),
+                        move.partition(),
+                        move.from(),
+                        move.to(),
+                        move.replicasFrom(),
+                        move.replicasTo(),
+                        StreamMove.FAILED,
+                        0,
+                        -1,
+                        problem))
+                .toList();
+    }
+
     @Override
     public List<StreamMove> moves() {
         return moves;

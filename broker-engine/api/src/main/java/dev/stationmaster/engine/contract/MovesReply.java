@@ -7,7 +7,7 @@ import java.util.List;
 /// @param error `""` on success
 /// @param code a [StationError#code()], `""` on success
 public record MovesReply(List<StreamMove> moves, String error, String code) {
-    /// Lists the moves in progress. The request is an empty object. A finished move is not listed.
+    /// Lists the moves in progress. With `{"failed": true}`, those that recently failed follow.
     public static final String SUBJECT = "$SM.API.MOVES";
 
     public MovesReply {

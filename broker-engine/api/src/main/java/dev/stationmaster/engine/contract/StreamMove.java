@@ -31,4 +31,7 @@ public record StreamMove(
 
     /// The target serves the stream; the source has yet to delete its files.
     public static final String FINISHING = "finishing";
+
+    /// Abandoned because of its `problem`; the stream stays in the source group. Listed only on request.
+    public static final String FAILED = "failed";
 }

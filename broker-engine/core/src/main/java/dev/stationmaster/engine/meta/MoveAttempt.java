@@ -27,9 +27,21 @@ final class MoveAttempt {
         /// Whether only a new copy can succeed.
         final boolean needsRestart;
 
+        /// Whether a group did not respond. It could not undo the move either.
+        final boolean isUnreachable;
+
         Failure(String message, boolean needsRestart) {
+            this(message, needsRestart, false);
+        }
+
+        private Failure(String message, boolean needsRestart, boolean isUnreachable) {
             super(message, null, false, false);
             this.needsRestart = needsRestart;
+            this.isUnreachable = isUnreachable;
+        }
+
+        static Failure unreachable(String message) {
+            return new Failure(message, false, true);
         }
     }
 
@@ -241,18 +253,18 @@ final class MoveAttempt {
     private static byte[] replyOf(GroupId group, Outcome outcome) {
         return switch (outcome) {
             case Outcome.Done(byte[] reply) -> reply;
+            case Outcome.Refused(JetStreamError error)
+            when error.equals(ChangeSteps.UNAVAILABLE) -> throw Failure.unreachable("group " + group + ": no leader");
             case Outcome.Refused(JetStreamError error) ->
                 throw new Failure("group " + group + ": " + describe(error), error.equals(MoveProtocol.BROKEN_COPY));
-            case Outcome.Unknown unknown -> throw new Failure("group " + group + ": " + unknown.reason(), false);
+            case Outcome.Unknown unknown -> throw Failure.unreachable("group " + group + ": " + unknown.reason());
             case Outcome.Stored _, Outcome.Duplicate _ ->
                 throw new IllegalStateException("a step of a move stored a message");
         };
     }
 
     private static String describe(JetStreamError error) {
-        if (error.equals(ChangeSteps.UNAVAILABLE)) {
-            return "no leader";
-        }
+
         return error.equals(JetStreamErrors.INSUFFICIENT_RESOURCES)
                 ? "insufficient disk space or memory"
                 : error.description();

@@ -16,6 +16,7 @@ import tools.jackson.core.type.TypeReference;
 /// Thread-safe; nothing blocks.
 public final class MoveList {
     private static final String PROBLEMS = "moves/problems";
+    private static final String FAILED = "moves/failed";
 
     private final MetaDirectory directory;
     private final GroupHost groups;
@@ -33,6 +34,10 @@ public final class MoveList {
 
     /// Serves the problems of moves to the other nodes.
     public void serve() {
+        groups.peers()
+                .register(
+                        FAILED,
+                        (_, _) -> CompletableFuture.completedFuture(MetaCodec.JSON.writeValueAsBytes(failedHere())));
         groups.peers()
                 .register(
                         PROBLEMS,
@@ -59,6 +64,30 @@ public final class MoveList {
             }
             return described;
         });
+    }
+
+    /// Empty if the meta group's leader does not respond.
+    CompletableFuture<List<StreamMove>> failed() {
+        int leader = groups.leader(GroupId.META);
+        return leader == node || leader == 0
+                ? CompletableFuture.completedFuture(failedHere())
+                : groups.peers()
+                        .call(leader, FAILED, new byte[0])
+                        .orTimeout(2, TimeUnit.SECONDS)
+                        .thenApply(json -> MetaCodec.JSON.readValue(json, new TypeReference<List<StreamMove>>() {}))
+                        .exceptionally(_ -> List.of());
+    }
+
+    private List<StreamMove> failedHere() {
+        List<StreamMove> described = new ArrayList<>();
+        for (StreamMover.Abandoned failed : mover.abandoned()) {
+            Move move = failed.move();
+            StreamRef stream = directory.stream(move.streamId());
+            if (stream != null) {
+                described.add(describe(stream, move.from(), move.to(), StreamMove.FAILED, 0, -1, failed.problem()));
+            }
+        }
+        return described;
     }
 
     private CompletableFuture<LongFunction<String>> problems() {

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Plans moves on the node that was asked, and has the meta group record them. Thread-safe.
@@ -144,6 +145,15 @@ public final class MoveRequests implements StreamMoves {
     @Override
     public CompletableFuture<Result<List<StreamMove>>> list() {
         return list.inProgress().thenApply(Result.Done::new);
+    }
+
+    @Override
+    public CompletableFuture<Result<List<StreamMove>>> listWithFailed() {
+        return list.inProgress()
+                .thenCombine(
+                        list.failed(),
+                        (running, failed) -> new Result.Done<>(
+                                Stream.concat(running.stream(), failed.stream()).toList()));
     }
 
     private static List<GroupId> ofSize(List<GroupId> all, int replicas) {

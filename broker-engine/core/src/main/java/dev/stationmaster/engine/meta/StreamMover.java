@@ -1,7 +1,10 @@
 package dev.stationmaster.engine.meta;
 
+import dev.stationmaster.engine.group.Topology;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +31,16 @@ public final class StreamMover {
     /// How often a waiting move checks whether a deposed leader has frozen its source.
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /// A move that its groups refuse for this long is abandoned.
+    private static final long REFUSED_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
+
+    /// Before a move is abandoned: how often it is at least retried, and how often its copy may be discarded.
+    private static final int RETRIES_MAX = 5;
+
+    private static final int ABANDONED_MAX = 1000;
+
+    record Abandoned(Move move, String problem) {}
+
     /// What this leader has tried for one stream.
     private static final class Progress {
         boolean running;
@@ -39,6 +52,10 @@ public final class StreamMover {
         long probeTicks;
         long restartTicks;
         String problem = "";
+        int refusals;
+        long refusedTicks;
+        int restarts;
+        long restartedEpoch;
 
         Progress(long now) {
             retryTicks = now;
@@ -53,6 +70,9 @@ public final class StreamMover {
 
     /// By stream ID.
     private final Map<Long, Progress> progress = new HashMap<>();
+
+    /// By stream ID, until the stream is moved again.
+    private final LinkedHashMap<Long, Abandoned> abandoned = new LinkedHashMap<>();
 
     private volatile boolean leading;
     private boolean turnScheduled;
@@ -89,6 +109,13 @@ public final class StreamMover {
         return problems;
     }
 
+    /// The moves that this node has abandoned and that are undone.
+    synchronized List<Abandoned> abandoned() {
+        return abandoned.values().stream()
+                .filter(one -> directory.move(one.move().streamId()) == null)
+                .toList();
+    }
+
     private synchronized void turn() {
         turnScheduled = false;
         progress.entrySet().removeIf(one -> !one.getValue().running && directory.move(one.getKey()) == null);
@@ -96,6 +123,11 @@ public final class StreamMover {
         long free = COPYING_MAX
                 - progress.values().stream().filter(one -> one.copying).count();
         for (Move move : directory.moves()) {
+            abandoned.computeIfPresent(
+                    move.streamId(),
+                    (_, failed) -> failed.move().epoch() == move.epoch() && move.phase() != Move.Phase.SWITCHED
+                            ? failed
+                            : null);
             Progress one = progress.computeIfAbsent(move.streamId(), _ -> new Progress(now));
             if (!leading || one.running || now - one.retryTicks < 0) {
                 continue;
@@ -129,6 +161,7 @@ public final class StreamMover {
     private synchronized void clearProblem(Progress one, int failures) {
         if (one.running && one.failures == failures) {
             one.problem = "";
+            one.refusals = 0;
         }
     }
 
@@ -168,8 +201,12 @@ public final class StreamMover {
             one.frozenFailureTicks = now;
         }
         boolean broken = failure instanceof MoveAttempt.Failure step && step.needsRestart;
-        if (move.phase() == Move.Phase.COPYING
-                && (broken || (one.frozen && now - one.frozenFailureTicks >= FROZEN_NANOS_MAX))) {
+        boolean restarts = broken || (one.frozen && now - one.frozenFailureTicks >= FROZEN_NANOS_MAX);
+        if (move.phase() == Move.Phase.COPYING && isHopeless(move, one, failure, restarts)) {
+            one.refusals = 0;
+            one.restarts = 0;
+            abandon(move, problem);
+        } else if (move.phase() == Move.Phase.COPYING && restarts) {
             host.proposeMeta(MetaCodec.encode(new MetaCommand.RestartMove(move.streamId(), move.epoch())), _ -> {});
             one.restartTicks = now + RESTART_NANOS;
             host.schedule(RESTART_NANOS, this::wake);
@@ -179,5 +216,43 @@ public final class StreamMover {
         one.retryTicks = now + backoff;
         one.probeTicks = one.retryTicks;
         host.schedule(backoff, this::wake);
+    }
+
+    /// Counts the failure. A move never gives up while a group is unreachable, or if scaling drops its source.
+    private boolean isHopeless(Move move, Progress one, Throwable failure, boolean restarts) {
+        if (failure instanceof MoveAttempt.Failure step && step.isUnreachable) {
+            one.refusals = 0;
+            return false;
+        }
+        if (one.refusals++ == 0) {
+            one.refusedTicks = host.nanos();
+        }
+        if (restarts && one.restartedEpoch != move.epoch()) {
+            one.restartedEpoch = move.epoch();
+            one.restarts++;
+        }
+        Topology topology = directory.topology();
+        boolean canStay =
+                topology == null || topology.layout().acceptingStreams().contains(move.from());
+        return canStay
+                && (one.restarts > RETRIES_MAX
+                        || (one.refusals > RETRIES_MAX && host.nanos() - one.refusedTicks >= REFUSED_NANOS_MAX));
+    }
+
+    /// A move back to the source undoes the copy and ends.
+    private void abandon(Move move, String problem) {
+        if (abandoned.put(move.streamId(), new Abandoned(move, problem)) == null) {
+            LOG.error(
+                    "Abandoned the move of stream {} to group {}; it stays in group {}: {}",
+                    move.stream(),
+                    move.to(),
+                    move.from(),
+                    problem);
+        }
+        if (abandoned.size() > ABANDONED_MAX) {
+            abandoned.pollFirstEntry();
+        }
+        Move.Goal back = new Move.Goal(move.streamId(), move.stream(), move.from());
+        host.proposeMeta(MetaCodec.encode(new MetaCommand.BeginMoves(List.of(back))), _ -> {});
     }
 }

@@ -35,4 +35,9 @@ public interface StreamMoves {
 
     /// The moves in progress.
     CompletableFuture<Result<List<StreamMove>>> list();
+
+    /// The same, followed by the moves that the meta group's leader has abandoned.
+    default CompletableFuture<Result<List<StreamMove>>> listWithFailed() {
+        return list();
+    }
 }

@@ -25,7 +25,7 @@ public record MovesApi(Router router, StreamMoves moves) {
 
     /// Registers the subjects; before clients connect.
     public void start() {
-        serve(MovesReply.SUBJECT, _ -> moves.list());
+        serve(MovesReply.SUBJECT, body -> body.flag("failed") ? moves.listWithFailed() : moves.list());
         serve(RebalanceRequest.SUBJECT, body -> moves.rebalance(body.flag("dryRun")));
         serve(
                 ReplicasRequest.SUBJECT,

@@ -85,7 +85,7 @@ final class MovesDialog {
         return bytes < 0 ? Figures.UNKNOWN : Figures.bytes(bytes);
     }
 
-    private static String name(StreamMove move) {
+    static String name(StreamMove move) {
         return move.station().isEmpty() ? move.stream() : move.station() + " / " + move.partition();
     }
 

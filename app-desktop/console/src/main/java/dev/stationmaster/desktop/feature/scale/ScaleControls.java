@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.engine.contract.StreamMove;
 import dev.stationmaster.gateway.contract.ScaleProgress;
 import dev.stationmaster.gateway.contract.ScaleView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -89,7 +90,14 @@ public final class ScaleControls implements ClusterPageExtension {
     }
 
     private void show(ScaleModel.Status status) {
-        List<StreamMove> current = Objects.requireNonNullElse(status.moves(), List.copyOf(moves));
+        List<StreamMove> current = new ArrayList<>();
+        for (StreamMove move : Objects.requireNonNullElse(status.moves(), moves)) {
+            if (!move.state().equals(StreamMove.FAILED)) {
+                current.add(move);
+            } else if (moves.stream().anyMatch(shown -> shown.stream().equals(move.stream()))) {
+                desk.notices().warn(t("scale.move.failed", MovesDialog.name(move), move.problem()));
+            }
+        }
         if (!current.equals(moves)) {
             moves.setAll(current);
         }
