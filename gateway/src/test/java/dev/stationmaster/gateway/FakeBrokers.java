@@ -1,5 +1,9 @@
 package dev.stationmaster.gateway;
 
+import static org.awaitility.Awaitility.await;
+
+import dev.stationmaster.engine.contract.AmqpDefinitions;
+import dev.stationmaster.engine.contract.AmqpRequests;
 import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.ConsumerDetails;
@@ -287,6 +291,7 @@ public final class FakeBrokers implements Brokers {
                     }
                     yield stationsReply(name, body.path("streams").asBoolean(false));
                 }
+                case AmqpRequests.EXPORT -> AmqpDefinitions.NONE;
                 case "$SM.API.GROUP.STATS.r1-1" -> statsReply();
                 case "$SM.API.STATION.CREATE" -> {
                     int partitions = body.path("partitions_number").asInt();

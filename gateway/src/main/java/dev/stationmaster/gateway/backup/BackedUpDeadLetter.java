@@ -23,21 +23,21 @@ record BackedUpDeadLetter(DeadLetter row) {
     }
 
     /// What the store must be given, in this order, to have the same row again.
-    List<NewDeadLetter> toInserts(long streamId) {
+    List<NewDeadLetter> toInserts(String station, long streamId) {
         if (row.kind() == DeadLetter.Kind.SCHEMA) {
-            return List.of(insert(0, "", row.lastAt()));
+            return List.of(insert(station, 0, "", row.lastAt()));
         }
         List<NewDeadLetter> inserts = new ArrayList<>();
-        row.groups().forEach(group -> inserts.add(insert(streamId, group, row.firstAt())));
+        row.groups().forEach(group -> inserts.add(insert(station, streamId, group, row.firstAt())));
         if (!inserts.isEmpty() && !row.lastAt().equals(row.firstAt())) {
-            inserts.add(insert(streamId, row.groups().getFirst(), row.lastAt()));
+            inserts.add(insert(station, streamId, row.groups().getFirst(), row.lastAt()));
         }
         return inserts;
     }
 
-    private NewDeadLetter insert(long streamId, String group, Instant at) {
+    private NewDeadLetter insert(String station, long streamId, String group, Instant at) {
         return new NewDeadLetter(
-                row.station(),
+                station,
                 row.partition(),
                 streamId,
                 row.sequence(),

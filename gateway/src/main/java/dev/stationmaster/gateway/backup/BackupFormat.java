@@ -3,7 +3,9 @@ package dev.stationmaster.gateway.backup;
 import dev.stationmaster.gateway.Refusal;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// The constants and small records of a backup file.
@@ -43,11 +45,14 @@ final class BackupFormat {
     /// @param config in JetStream's JSON
     record StreamHeader(String stream, long messages, JsonNode config) {}
 
-    /// @param deleted stations of the manifest that were deleted during the backup, and are not part of it
-    record Trailer(List<String> deleted) {
-
-        Trailer {
-            deleted = List.copyOf(deleted);
+    /// @param deleted stations of the manifest that are not complete in the backup; earlier releases skip them all
+    /// @param incomplete those of them that were not deleted, each with the streams that it lacks
+    /// @param warnings sentences about what is missing
+    record Trailer(List<String> deleted, Map<String, List<String>> incomplete, List<String> warnings) {
+        Trailer(List<String> deleted, @Nullable Map<String, List<String>> incomplete, @Nullable List<String> warnings) {
+            this.deleted = List.copyOf(deleted);
+            this.incomplete = incomplete == null ? Map.of() : Map.copyOf(incomplete);
+            this.warnings = warnings == null ? List.of() : List.copyOf(warnings);
         }
     }
 

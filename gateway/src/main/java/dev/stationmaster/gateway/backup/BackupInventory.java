@@ -1,6 +1,8 @@
 package dev.stationmaster.gateway.backup;
 
+import dev.stationmaster.engine.contract.Inventory;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.engine.schema.SchemaCatalog;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
@@ -33,23 +35,27 @@ final class BackupInventory {
         this.clock = clock;
     }
 
-    /// @param names empty for all stations and plain streams
-    /// @throws Refusal `UNKNOWN`
+    /// @param names empty for everything of the kinds that are backed up
+    /// @throws Refusal `UNKNOWN`, or `INVALID` for another kind
     List<StationsReply.Station> stations(List<String> names) {
-        if (!names.isEmpty()) {
-            return names.stream()
-                    .map(StationsReply::nameOf)
-                    .distinct()
-                    .map(stations::get)
+        Inventory all = stations.inventory();
+        if (names.isEmpty()) {
+            // A list omits the schema history.
+            return all.where(StoredKind::isBackedUp).stream()
+                    .flatMap(item -> stations.find(item.station().name()).stream())
                     .toList();
         }
-        // A list omits the schema history.
-        return stations.allWithStreams().stream()
-                .flatMap(station -> stations.find(station.name()).stream())
-                .toList();
+        List<String> wanted =
+                names.stream().map(StationsReply::nameOf).distinct().toList();
+        for (Inventory.Item item : all.where(kind -> !kind.isBackedUp())) {
+            if (wanted.contains(item.station().name())) {
+                throw Refusal.invalid("Cannot back up " + item.describe() + ", which ends with its clients");
+            }
+        }
+        return wanted.stream().map(stations::get).toList();
     }
 
-    BackupManifest manifest(List<StationsReply.Station> included, BackupMetadata metadata) {
+    BackupManifest manifest(List<StationsReply.Station> included, BackupMetadata metadata, BackupGaps gaps) {
         Map<String, List<String>> subjects = new HashMap<>();
         Map<String, List<String>> dependencies = new HashMap<>();
         Map<String, String> stationsByStream = new HashMap<>();
@@ -58,7 +64,7 @@ final class BackupInventory {
         long bytes = 0;
         for (StationsReply.Station station : included) {
             List<String> needed = new ArrayList<>(List.of(station.dlsStation()));
-            for (JsonNode info : infos(station)) {
+            for (JsonNode info : infos(station, gaps)) {
                 bytes += info.at("/state/bytes").asLong(0);
                 origins(info.path("config")).forEach(origin -> needed.add(stationsByStream.getOrDefault(origin, "")));
                 if (StationsReply.isStream(station.name())) {
@@ -88,23 +94,23 @@ final class BackupInventory {
     }
 
     /// Empty for a station that was just deleted.
-    private List<JsonNode> infos(StationsReply.Station station) {
-        try {
-            return station.partitions().stream()
-                    .map(partition -> stations.info(station, partition))
-                    .toList();
-        } catch (Refusal e) {
-            if (e.kind() == Refusal.Kind.UNKNOWN) {
-                return List.of();
+    private List<JsonNode> infos(StationsReply.Station station, BackupGaps gaps) {
+        List<JsonNode> infos = new ArrayList<>();
+        for (StationsReply.Partition partition : station.partitions()) {
+            try {
+                if (!gaps.isUnreachable(partition)) {
+                    infos.add(stations.info(station, partition));
+                }
+            } catch (Refusal e) {
+                if (e.kind() == Refusal.Kind.UNKNOWN) {
+                    return List.of();
+                }
+                gaps.onUnreachable(station, partition, e.text());
+            } catch (BrokerException e) {
+                gaps.onUnreachable(station, partition, e.text());
             }
-            throw e;
-        } catch (BrokerException e) {
-            throw new Refusal(
-                    Refusal.Kind.UNAVAILABLE,
-                    "SM-BACKUP-FAILED",
-                    "Failed to back up " + RestorePlanner.describe(station) + ": a partition has no leader or is"
-                            + " not responding (" + e.text() + ")");
         }
+        return infos;
     }
 
     private static Stream<String> origins(JsonNode config) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.backup;
 
+import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.BackupManifest;
 import dev.stationmaster.gateway.contract.NotificationRequest;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tags of each kind of entity, by the entity's name
 /// @param settings those of the cluster
 /// @param stationSettings by station
+/// @param amqp the queues that own stations of the backup, with their bindings; null in backups of earlier releases
 record BackupMetadata(
         List<Schema> schemas,
         List<User> users,
@@ -27,7 +29,8 @@ record BackupMetadata(
         Map<String, String> settings,
         Map<String, Map<String, String>> stationSettings,
         List<NotificationRequest> webhooks,
-        @Nullable SlackSettings slack) {
+        @Nullable SlackSettings slack,
+        @Nullable AmqpDefinitions amqp) {
 
     BackupMetadata {
         schemas = List.copyOf(schemas);
@@ -58,7 +61,17 @@ record BackupMetadata(
                 isWhole ? settings : Map.of(),
                 only(stationSettings, stations),
                 isWhole ? webhooks : List.of(),
-                isWhole ? slack : null);
+                isWhole ? slack : null,
+                amqp == null ? null : RestoredQueues.select(amqp, stations));
+    }
+
+    /// For a copy of the only station: its tags, but neither its recording mode nor its queue.
+    BackupMetadata forCopy(String original, String copy) {
+        Map<TagStore.Kind, Map<String, List<Tag>>> renamed = new HashMap<>(tags);
+        renamed.put(
+                TagStore.Kind.STATION,
+                Map.of(copy, tagsOf(TagStore.Kind.STATION, List.of(original)).getOrDefault(original, List.of())));
+        return new BackupMetadata(schemas, users, renamed, settings, Map.of(), webhooks, slack, null);
     }
 
     private Map<String, List<Tag>> tagsOf(TagStore.Kind kind, List<String> entities) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.backup;
 
+import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
@@ -7,6 +8,7 @@ import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.cluster.ClusterSize;
 import dev.stationmaster.gateway.contract.BackupManifest;
+import dev.stationmaster.gateway.station.AmqpAdmin;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.metadata.MetadataException;
@@ -50,24 +52,40 @@ public final class ClusterBackup {
     /// Reads the definitions, so that most failures precede the first byte of the file.
     ///
     /// @param names empty for the whole cluster
+    /// @param isPartial whether to leave out what cannot be copied, instead of failing
     /// @throws Refusal `UNKNOWN` for a station that does not exist
-    public Prepared prepare(List<String> names) {
+    public Prepared prepare(List<String> names, boolean isPartial) {
+        BackupGaps gaps = new BackupGaps(isPartial);
         List<StationsReply.Station> included = inventory.stations(names);
-        BackupMetadata all = metadata.export(included);
-        BackupManifest manifest = inventory.manifest(included, all).select(names);
-        return new Prepared(manifest, all.select(manifest));
+        BackupMetadata all = metadata.export(included, queuesOf(included, gaps));
+        BackupManifest manifest = inventory.manifest(included, all, gaps).select(names);
+        return new Prepared(manifest, all.select(manifest), gaps);
+    }
+
+    /// What a restore of single stations needs, which does not include the stream of the AMQP topology.
+    private AmqpDefinitions queuesOf(List<StationsReply.Station> included, BackupGaps gaps) {
+        try {
+            return included.stream().anyMatch(RestoredQueues::mayBeQueue)
+                    ? new AmqpAdmin(link).export()
+                    : AmqpDefinitions.NONE;
+        } catch (Refusal | BrokerException e) {
+            gaps.warn("Failed to read the AMQP queues, so a restore of single stations does not declare them: "
+                    + e.getMessage() + ".");
+            return AmqpDefinitions.NONE;
+        }
     }
 
     /// One backup whose messages are still to be copied. Confined to one thread.
     public final class Prepared {
-
         private final BackupManifest manifest;
         private final BackupMetadata document;
+        private final BackupGaps gaps;
         private final Map<Long, Long> lastSequences = new HashMap<>();
 
-        private Prepared(BackupManifest manifest, BackupMetadata document) {
+        private Prepared(BackupManifest manifest, BackupMetadata document, BackupGaps gaps) {
             this.manifest = manifest;
             this.document = document;
+            this.gaps = gaps;
         }
 
         /// A failure of the cluster is recorded at the end of the file, which no reader then accepts.
@@ -92,14 +110,38 @@ public final class ClusterBackup {
             out.writeDocument(BackupFormat.METADATA, document);
             Set<String> copied = new HashSet<>();
             List<String> deleted = new ArrayList<>();
+            Map<String, List<String>> incomplete = new HashMap<>();
             for (StationsReply.Station station : manifest.stations()) {
-                (tryCopy(station, out) ? copied : deleted).add(station.name());
+                if (!tryCopy(station, out)) {
+                    deleted.add(station.name());
+                    continue;
+                }
+                List<StationsReply.Partition> missing = gaps.report(station);
+                if (missing.size() < station.partitions().size()) {
+                    copied.add(station.name());
+                }
+                if (!missing.isEmpty()) {
+                    deleted.add(station.name());
+                    incomplete.put(
+                            station.name(),
+                            missing.stream()
+                                    .map(StationsReply.Partition::stream)
+                                    .toList());
+                    // It is restored with a sequence behind all its dead letters.
+                    missing.forEach(
+                            partition -> lastSequences.put(Long.parseLong(partition.streamId()), Long.MAX_VALUE));
+                }
             }
             // Dead letters come last, so that a dead-lettered message is pending, a dead letter, or both.
-            awaitQueuedDeadLetters();
+            long queued = awaitQueuedDeadLetters();
+            if (queued > 0) {
+                gaps.warn("The backup lacks up to " + queued + (queued == 1 ? " dead letter" : " dead letters")
+                        + " that the nodes had not yet written to the database.");
+            }
             out.writeFrame(BackupFormat.DEAD_LETTERS, new byte[0]);
             deadLetters.export(copied, lastSequences, out);
-            out.writeFrame(BackupFormat.END, Json.bytes(new BackupFormat.Trailer(deleted)));
+            out.writeFrame(
+                    BackupFormat.END, Json.bytes(new BackupFormat.Trailer(deleted, incomplete, gaps.warnings())));
         }
 
         /// Returns false if the station was deleted meanwhile.
@@ -116,6 +158,10 @@ public final class ClusterBackup {
         /// Starts over after a leader change.
         private boolean tryCopy(StationsReply.Station station, StationsReply.Partition partition, BackupWriter out)
                 throws IOException, InterruptedException {
+            if (gaps.isUnreachable(partition)) {
+                gaps.onSkipped(partition);
+                return true;
+            }
             for (int attempt = 1; ; attempt++) {
                 try {
                     lastSequences.put(Long.parseLong(partition.streamId()), snapshots.copy(partition.stream(), out));
@@ -124,7 +170,8 @@ public final class ClusterBackup {
                     String problem = "failed to copy partition " + partition.partition() + " of "
                             + RestorePlanner.describe(station) + ": " + e.getMessage();
                     if (attempt == ATTEMPTS) {
-                        throw new Refusal(Refusal.Kind.UNAVAILABLE, "SM-BACKUP-FAILED", problem);
+                        gaps.onFailed(partition, problem, String.valueOf(e.getMessage()));
+                        return true;
                     }
                     log.info("Backup {}; will retry", problem);
                 }
@@ -153,16 +200,20 @@ public final class ClusterBackup {
     }
 
     /// Gives the nodes a few seconds to store the dead letters that they have queued.
-    private void awaitQueuedDeadLetters() throws InterruptedException {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            boolean isIdle = ClusterSize.nodes(link).stream()
+    ///
+    /// @return how many are still queued
+    private long awaitQueuedDeadLetters() throws InterruptedException {
+        for (int attempt = 0; ; attempt++) {
+            long queued = ClusterSize.nodes(link).stream()
                     .map(ClusterReply.Node::deadLetters)
-                    .allMatch(queue -> queue == null || queue.waiting() == 0);
-            // A batch that is being written is no longer counted.
-            Thread.sleep(isIdle ? BACKOFF_MILLIS / 2 : BACKOFF_MILLIS << attempt);
-            if (isIdle) {
-                return;
+                    .mapToLong(queue -> queue == null ? 0 : queue.waiting())
+                    .sum();
+            if (queued == 0 || attempt == ATTEMPTS) {
+                // A batch that is being written is no longer counted.
+                Thread.sleep(BACKOFF_MILLIS / 2);
+                return queued;
             }
+            Thread.sleep(BACKOFF_MILLIS << attempt);
         }
     }
 }

@@ -79,7 +79,7 @@ final class DeadLetterTransfer {
         }
     }
 
-    /// @param stations as they are in this cluster, by name; dead letters of others are skipped
+    /// @param stations as they are in this cluster, by their names in the backup; dead letters of others are skipped
     /// @param onBatch called after each batch
     void restore(InputStream entry, Map<String, StationsReply.Station> stations, Runnable onBatch) {
         Iterator<BackedUpDeadLetter> deadLetters = BackedUpDeadLetter.readAll(entry);
@@ -97,7 +97,7 @@ final class DeadLetterTransfer {
             BackedUpDeadLetter deadLetter = deadLetters.next();
             DeadLetter row = deadLetter.row();
             StationsReply.Station station = stations.get(row.station());
-            if (station != null && inserts.addAll(deadLetter.toInserts(streamId(station, row)))) {
+            if (station != null && inserts.addAll(deadLetter.toInserts(station.name(), streamId(station, row)))) {
                 bytes += row.size();
                 if (row.resent().times() > 0) {
                     resentByIndex.put(inserts.size() - 1, row.resent());

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.backup;
 
+import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.compat.ClusterSettings;
 import dev.stationmaster.gateway.compat.CompanyLogo;
@@ -43,7 +44,7 @@ public final class MetadataTransfer {
     }
 
     /// Root is left out, because its password belongs to the data directory.
-    BackupMetadata export(List<StationsReply.Station> stations) {
+    BackupMetadata export(List<StationsReply.Station> stations, AmqpDefinitions amqp) {
         Map<TagStore.Kind, Map<String, List<Tag>>> tags = new EnumMap<>(TagStore.Kind.class);
         for (TagStore.Kind kind : TagStore.Kind.values()) {
             tags.put(kind, stores.tags().ofAll(kind));
@@ -61,31 +62,48 @@ public final class MetadataTransfer {
                 only(settings, SETTINGS),
                 stationSettings,
                 notifier.exportWebhooks(),
-                notifier.slack().settings().orElse(null));
+                notifier.slack().settings().orElse(null),
+                amqp);
     }
 
     private static Map<String, String> only(Map<String, String> settings, List<String> keys) {
         return keys.stream().filter(settings::containsKey).collect(Collectors.toMap(key -> key, settings::get));
     }
 
-    /// Runs before the stations are restored. An existing schema is kept.
-    void restoreSchemasAndSettings(BackupMetadata metadata) {
+    /// An existing schema is kept.
+    void restoreSchemas(BackupMetadata metadata) {
         metadata.schemas().reversed().forEach(stores.schemas()::restore);
         SchemaCopies.pinReferences(metadata.schemas(), stores.schemas());
+        restoreTags(metadata, TagStore.Kind.SCHEMA);
+    }
+
+    void restoreSettings(BackupMetadata metadata) {
         metadata.settings().forEach(stores.settings()::put);
         metadata.stationSettings().values().forEach(settings -> settings.forEach(stores.settings()::put));
     }
 
-    /// Runs after the stations are restored, because it enables logins and notifications.
-    void restoreUsersAndWebhooks(BackupMetadata metadata) throws InterruptedException {
+    /// An existing user is kept.
+    void restoreUsers(BackupMetadata metadata) throws InterruptedException {
         users.restore(metadata.users());
-        metadata.tags()
-                .forEach((kind, byEntity) -> byEntity.forEach((entity, tags) ->
-                        tags.forEach(tag -> stores.tags().attach(kind, entity, tag.name(), tag.color()))));
-        metadata.webhooks().forEach(notifier::put);
+        restoreTags(metadata, TagStore.Kind.USER);
+    }
+
+    /// An existing webhook is kept.
+    void restoreWebhooks(BackupMetadata metadata) {
+        List<String> existing = webhookNames();
+        metadata.webhooks().stream()
+                .filter(webhook -> !existing.contains(webhook.name()))
+                .forEach(notifier::put);
         if (metadata.slack() != null) {
             notifier.slack().restore(metadata.slack());
         }
+    }
+
+    void restoreTags(BackupMetadata metadata, TagStore.Kind kind) {
+        metadata.tags()
+                .getOrDefault(kind, Map.of())
+                .forEach((entity, tags) ->
+                        tags.forEach(tag -> stores.tags().attach(kind, entity, tag.name(), tag.color())));
     }
 
     /// The users and webhooks of the manifest that this cluster has already.
@@ -94,10 +112,14 @@ public final class MetadataTransfer {
                 .map(User::name)
                 .filter(manifest.users()::contains)
                 .map(name -> "user " + name);
-        Stream<String> ofWebhooks = notifier.list().targets().stream()
-                .map(NotificationsView.Target::name)
-                .filter(manifest.webhooks()::contains)
-                .map(name -> "webhook " + name);
+        Stream<String> ofWebhooks =
+                webhookNames().stream().filter(manifest.webhooks()::contains).map(name -> "webhook " + name);
         return Stream.concat(ofUsers, ofWebhooks).toList();
+    }
+
+    private List<String> webhookNames() {
+        return notifier.list().targets().stream()
+                .map(NotificationsView.Target::name)
+                .toList();
     }
 }

@@ -50,6 +50,22 @@ final class RestoreJournal {
         return settings.get(prefix + "users").isPresent();
     }
 
+    void onRestoringDeadLetters(String station) {
+        settings.put(deadLettersKey(station), REQUESTED);
+    }
+
+    boolean wasRestoringDeadLetters(String station) {
+        return settings.get(deadLettersKey(station)).isPresent();
+    }
+
+    void onDeadLettersRestored(String station) {
+        settings.remove(deadLettersKey(station));
+    }
+
+    private String deadLettersKey(String station) {
+        return prefix + "dead-letters." + station;
+    }
+
     void onFinished(BackupManifest restored) {
         restored.stations().forEach(station -> settings.remove(key(station.name())));
         if (restored.wholeCluster()) {

@@ -1,30 +1,33 @@
 package dev.stationmaster.gateway.backup;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.cluster.ClusterSize;
 import dev.stationmaster.gateway.contract.BackupManifest;
+import dev.stationmaster.gateway.contract.RestoreOptions;
 import dev.stationmaster.gateway.contract.RestorePlan;
-import dev.stationmaster.gateway.contract.RestoreRequest;
 import dev.stationmaster.gateway.schema.SchemaCopies;
 import dev.stationmaster.gateway.station.StationAdmin;
+import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.Schema;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// Compares a backup with the cluster, and changes nothing. Thread-safe.
@@ -61,14 +64,11 @@ public final class RestorePlanner {
     }
 
     /// @throws Refusal for a missing manifest, an unknown station or an impossible replica count
-    public RestorePlan plan(RestoreRequest request) {
-        BackupManifest manifest = request.manifest();
+    public RestorePlan plan(@Nullable BackupManifest manifest, RestoreOptions options) {
         if (manifest == null) {
             throw Refusal.invalid("Missing required field: manifest");
         }
-        return plan(
-                manifest.select(Objects.requireNonNullElse(request.stations(), List.of())),
-                replicas(Objects.requireNonNullElse(request.replicas(), 0)));
+        return plan(new RestoreScope(manifest, options), replicas(options.replicas()));
     }
 
     Replicas replicas(int requested) {
@@ -82,7 +82,8 @@ public final class RestorePlanner {
         return new Replicas(requested, max);
     }
 
-    RestorePlan plan(BackupManifest manifest, Replicas replicas) {
+    RestorePlan plan(RestoreScope scope, Replicas replicas) {
+        BackupManifest manifest = scope.manifest();
         RestoreJournal journal = new RestoreJournal(stores.settings(), manifest);
         Map<String, StationsReply.Station> existing = new HashMap<>();
         stations.allWithStreams().forEach(station -> existing.put(station.name(), station));
@@ -99,10 +100,14 @@ public final class RestorePlanner {
             }
         }
         List<String> keptSchemas = compareSchemas(manifest, conflicts);
-        if (!journal.wasCreatingUsers()) {
+        List<String> notes = new ArrayList<>();
+        if (!scope.options().only().isEmpty()) {
+            note(notes, "These exist and are kept as they are: ", metadata.existing(manifest));
+            noteSkippedDeadLetters(notes, scope, journal);
+        } else if (!journal.wasCreatingUsers()) {
             conflicts.addAll(metadata.existing(manifest));
         }
-        List<String> notes = new ArrayList<>();
+        noteTargets(notes, scope);
         note(notes, "An interrupted restore of this backup is continued: ", resumed);
         note(notes, "Schemas that exist with the same versions are kept: ", keptSchemas);
         noteAdaptations(notes, manifest, replicas, existing.keySet());
@@ -115,6 +120,73 @@ public final class RestorePlanner {
                 manifest.users().size(),
                 conflicts,
                 notes);
+    }
+
+    private static void noteTargets(List<String> notes, RestoreScope scope) {
+        List<String> keptLonger = new ArrayList<>();
+        for (RestoreScope.Target target : scope.targets()) {
+            if (target.wanted().retentionValue() != target.original().retentionValue()) {
+                keptLonger.add(target.wanted().name());
+            }
+            if (target.isRenamed()) {
+                notes.add("The " + describe(target.original()) + " is restored as " + describe(target.wanted())
+                        + (StationsReply.isStream(target.wanted().name())
+                                ? ", without its subjects, sources, republishing and push consumers."
+                                : "."));
+            }
+        }
+        note(
+                notes,
+                "Retention rises to " + scope.options().retentionSeconds() + " s: ",
+                keptLonger.stream().sorted().toList());
+    }
+
+    private void noteSkippedDeadLetters(List<String> notes, RestoreScope scope, RestoreJournal journal) {
+        if (scope.options().includes(StoredKind.DEAD_LETTER)) {
+            DeadLetterTargets found = deadLetterTargets(scope, journal);
+            note(
+                    notes,
+                    "Dead letters are not restored for stations that were deleted since the backup: ",
+                    found.deleted());
+            note(
+                    notes,
+                    "Dead letters are not restored for stations that still have some from before the backup: ",
+                    found.intact());
+        }
+    }
+
+    /// Which existing stations get the dead letters of a backup.
+    ///
+    /// @param stations as they are in this cluster, by name
+    /// @param deleted also those whose name another station has now
+    /// @param intact a restore would repeat their dead letters, or bring back those that were resent
+    record DeadLetterTargets(Map<String, StationsReply.Station> stations, List<String> deleted, List<String> intact) {}
+
+    DeadLetterTargets deadLetterTargets(RestoreScope scope, RestoreJournal journal) {
+        Map<String, StationsReply.Station> existing = new HashMap<>();
+        stations.all().forEach(station -> existing.put(station.name(), station));
+        Instant backedUp = Instant.ofEpochMilli(scope.selected().createdAtMillis());
+        DeadLetterTargets found = new DeadLetterTargets(new HashMap<>(), new ArrayList<>(), new ArrayList<>());
+        for (StationsReply.Station original : scope.selected().stations().reversed()) {
+            String name = original.name();
+            StationsReply.Station present = existing.get(name);
+            if (StationsReply.isStream(name)) {
+                continue;
+            }
+            if (present == null
+                    || !present.createdAt().equals(original.createdAt())
+                    || present.partitions().size() != original.partitions().size()) {
+                found.deleted().add(name);
+            } else if (journal.wasRestoringDeadLetters(name)
+                    || stores.deadLetters()
+                            .ids(DeadLetterChoice.ofStation(name), backedUp, 0, 1)
+                            .isEmpty()) {
+                found.stations().put(name, present);
+            } else {
+                found.intact().add(name);
+            }
+        }
+        return found;
     }
 
     private boolean isUnused(StationsReply.Station station) {
@@ -170,7 +242,7 @@ public final class RestorePlanner {
         long ageSeconds = TimeUnit.MILLISECONDS.toSeconds(clock.millis() - manifest.createdAtMillis());
         note(
                 notes,
-                "The backup is older than the retention of these, so their messages expire immediately: ",
+                RestorePlan.EXPIRY_WARNING,
                 names(
                         manifest,
                         station -> station.retentionType().equals("message_age_sec")

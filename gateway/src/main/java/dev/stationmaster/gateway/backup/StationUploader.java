@@ -9,7 +9,6 @@ import dev.stationmaster.gateway.station.StationAdmin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.Map;
 import java.util.function.LongConsumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,33 +31,37 @@ final class StationUploader {
 
     /// Returns the sealed station as it is in this cluster.
     ///
-    /// @param header of its first partition
-    StationsReply.Station create(
-            StationsReply.Station original, BackupFormat.StreamHeader header, int replicas, String dlsStation)
+    /// @param config of one of its partitions
+    StationsReply.Station create(StationsReply.Station wanted, ObjectNode config, int replicas, String dlsStation)
             throws InterruptedException {
-        if (StationsReply.isStream(original.name())) {
-            request(RestoreSubjects.CREATE_STREAM, streamRequest(header, replicas));
+        if (StationsReply.isStream(wanted.name())) {
+            request(RestoreSubjects.CREATE_STREAM, Json.bytes(streamRequest(wanted.internalName(), config, replicas)));
         } else {
-            ObjectNode station = Json.mapper().valueToTree(original);
-            request(
-                    RestoreSubjects.CREATE_STATION,
-                    Json.bytes(station.put("replicas", replicas).put("dlsStation", dlsStation)));
+            ObjectNode station = Json.mapper().valueToTree(wanted);
+            station.put("replicas", replicas).put("dlsStation", dlsStation).set("config", config);
+            request(RestoreSubjects.CREATE_STATION, Json.bytes(station));
         }
         // The node that was asked may apply the change a moment after the meta group's leader.
         for (int lookup = 0;
-                lookup < LOOKUPS_MAX && stations.find(original.name()).isEmpty();
+                lookup < LOOKUPS_MAX && stations.find(wanted.name()).isEmpty();
                 lookup++) {
             Thread.sleep(LOOKUP_INTERVAL_MILLIS);
         }
-        return stations.get(original.name());
+        return stations.get(wanted.name());
     }
 
     /// Loads and unseals one partition.
     ///
+    /// @param request a [#streamRequest]
     /// @param onChunk receives the number of bytes of each chunk
-    void load(BackupFormat.StreamHeader header, int replicas, InputStream archive, LongConsumer onChunk)
+    void load(RestoreScope.Target target, ObjectNode request, InputStream archive, LongConsumer onChunk)
             throws IOException {
-        String subject = request(RestoreSubjects.LOAD, streamRequest(header, replicas))
+        if (target.isRenamed()) {
+            request.put("from", RestoreScope.subjectPrefix(target.original()))
+                    .put("to", RestoreScope.subjectPrefix(target.wanted()));
+        }
+        String subject = request(
+                        target.isRenamed() ? RestoreSubjects.LOAD_RENAMED : RestoreSubjects.LOAD, Json.bytes(request))
                 .path("subject")
                 .asString();
         byte[] chunk;
@@ -69,9 +72,16 @@ final class StationUploader {
         } while (chunk.length > 0);
     }
 
-    private static byte[] streamRequest(BackupFormat.StreamHeader header, int replicas) {
-        ObjectNode config = header.config().deepCopy().asObject().put("num_replicas", replicas);
-        return Json.bytes(Map.of("stream", header.stream(), "config", config));
+    /// Unseals a partition that the backup lacks.
+    void loadNothing(ObjectNode request, long lastSequence) {
+        request(RestoreSubjects.LOAD_NOTHING, Json.bytes(request.put("lastSequence", lastSequence)));
+    }
+
+    static ObjectNode streamRequest(String stream, ObjectNode config, int replicas) {
+        return Json.mapper()
+                .createObjectNode()
+                .put("stream", stream)
+                .set("config", config.put("num_replicas", replicas));
     }
 
     private JsonNode request(String subject, byte[] payload) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /// A backup that was read to its end and found complete, with the positions of its entries. Its size does not depend
@@ -28,7 +29,11 @@ public final class VerifiedBackup {
     private final Map<String, Long> deadLetterCounts = new HashMap<>();
     private final BackupManifest manifest;
     private final BackupMetadata metadata;
-    private List<String> deleted = List.of();
+    private BackupFormat.Trailer trailer = new BackupFormat.Trailer(List.of(), null, null);
+
+    /// The highest sequence of a dead letter, by station and partition.
+    private final Map<Map.Entry<String, Integer>, Long> deadLetterSequences = new HashMap<>();
+
     private long deadLettersPosition;
     private Instant newestDeadLetter = Instant.EPOCH;
     private long bytes;
@@ -76,11 +81,14 @@ public final class VerifiedBackup {
         while (deadLetters.hasNext()) {
             BackedUpDeadLetter deadLetter = deadLetters.next();
             deadLetterCounts.merge(deadLetter.row().station(), 1L, Long::sum);
+            deadLetterSequences.merge(
+                    Map.entry(deadLetter.row().station(), deadLetter.row().partition()),
+                    deadLetter.row().sequence(),
+                    Math::max);
             newestDeadLetter =
                     Collections.max(List.of(newestDeadLetter, deadLetter.row().lastAt()));
         }
-        deleted = Json.read(require(reader.next(), BackupFormat.END).body(), BackupFormat.Trailer.class)
-                .deleted();
+        trailer = Json.read(require(reader.next(), BackupFormat.END).body(), BackupFormat.Trailer.class);
         reader.requireEndOfFile();
         bytes = reader.position();
     }
@@ -98,17 +106,45 @@ public final class VerifiedBackup {
     }
 
     private void requireAllStreams() {
-        manifest().stations().forEach(station -> station.partitions().forEach(this::entryOf));
+        manifest().stations().forEach(this::entriesOf);
     }
 
-    /// Without the stations that were [#deleted].
+    /// Without the stations that were [#deleted], or of which no partition could be copied.
     public BackupManifest manifest() {
-        return manifest.without(deleted);
+        Stream<String> unreachable = manifest.stations().stream()
+                .filter(station ->
+                        missingStreams(station).size() == station.partitions().size())
+                .map(StationsReply.Station::name);
+        return manifest.without(Stream.concat(deleted().stream(), unreachable).toList());
     }
 
     /// Stations that were deleted while the backup was taken.
     public List<String> deleted() {
-        return deleted;
+        return trailer.deleted().stream()
+                .filter(name -> !trailer.incomplete().containsKey(name))
+                .toList();
+    }
+
+    /// Sentences about what existed but could not be copied.
+    public List<String> warnings() {
+        return trailer.warnings();
+    }
+
+    List<String> missingStreams(StationsReply.Station station) {
+        return trailer.incomplete().getOrDefault(station.name(), List.of());
+    }
+
+    /// Of the partitions that were copied.
+    List<StreamEntry> entriesOf(StationsReply.Station station) {
+        List<String> missing = missingStreams(station);
+        return station.partitions().stream()
+                .filter(partition -> !missing.contains(partition.stream()))
+                .map(this::entryOf)
+                .toList();
+    }
+
+    long lastDeadLetterSequence(StationsReply.Station station, int partition) {
+        return deadLetterSequences.getOrDefault(Map.entry(station.name(), partition), 0L);
     }
 
     /// The size of the file.
@@ -118,8 +154,8 @@ public final class VerifiedBackup {
 
     /// How many messages the station's partitions had when their copies began.
     public long messages(StationsReply.Station station) {
-        return station.partitions().stream()
-                .mapToLong(partition -> entryOf(partition).header().messages())
+        return entriesOf(station).stream()
+                .mapToLong(entry -> entry.header().messages())
                 .sum();
     }
 

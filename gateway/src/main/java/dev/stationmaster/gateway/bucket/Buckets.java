@@ -87,24 +87,10 @@ public final class Buckets {
     /// Creates the stream with the settings that NATS clients use.
     public BucketsView.Bucket create(BucketKind kind, BucketRequest request) {
         String name = requireValid(Objects.requireNonNullElse(request.name(), ""));
-        Map<String, Object> config = new HashMap<>(Map.of(
-                "name",
-                kind.stream(name),
-                "subjects",
-                BucketStream.subjects(kind, name),
-                "storage",
-                "file",
-                "discard",
-                "new",
-                "allow_rollup_hdrs",
-                true,
-                "allow_direct",
-                true,
-                "num_replicas",
-                replicas(request)));
+        Map<String, Object> config = defaultConfig(kind, name);
+        config.put("num_replicas", replicas(request));
         if (kind == BucketKind.KEY_VALUE) {
             config.put("max_msgs_per_subject", history(request));
-            config.put("deny_delete", true);
             if (request.markerTtl() != null) {
                 config.put("allow_msg_ttl", true);
                 config.put(
@@ -117,6 +103,24 @@ public final class Buckets {
         }
         api.write("STREAM.CREATE." + kind.stream(name), config);
         return open(kind, name).view();
+    }
+
+    /// The JetStream configuration of a new bucket, as a mutable map.
+    ///
+    /// @throws Refusal `INVALID` for a name that no bucket can have
+    public static Map<String, Object> defaultConfig(BucketKind kind, String name) {
+        Map<String, Object> config = new HashMap<>();
+        config.put("name", kind.stream(requireValid(name)));
+        config.put("subjects", BucketStream.subjects(kind, name));
+        config.put("storage", "file");
+        config.put("discard", "new");
+        config.put("allow_rollup_hdrs", true);
+        config.put("allow_direct", true);
+        if (kind == BucketKind.KEY_VALUE) {
+            config.put("max_msgs_per_subject", 1);
+            config.put("deny_delete", true);
+        }
+        return config;
     }
 
     private static int replicas(BucketRequest request) {

@@ -14,7 +14,7 @@ public record DefinitionsRequest(
     public record Changes(List<Change> changes, List<String> notes) {}
 
     /// @param action `create` or `update`
-    /// @param kind `station`, `schema` or `user`
+    /// @param kind such as `station`, `bucket` or `user`
     /// @param details such as `retentionValue: 3600 -> 7200`
     public record Change(String action, String kind, String name, List<String> details) {}
 }

@@ -10,6 +10,10 @@ import java.util.List;
 public record RestorePlan(
         int stations, int streams, int schemas, int users, List<String> conflicts, List<String> notes) {
 
+    /// Starts the note that names the stations whose messages would expire on arrival.
+    public static final String EXPIRY_WARNING =
+            "The backup is older than the retention of these, so their messages expire immediately: ";
+
     private static final int NAMES_MAX = 20;
 
     public RestorePlan {

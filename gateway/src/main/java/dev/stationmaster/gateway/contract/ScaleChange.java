@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param nodes 1, 3 or 5
 /// @param shrink confirms the removal of nodes, and of the replicas that the remaining nodes cannot hold
-/// @param raiseReplicas whether stations with one replica get three
+/// @param raiseReplicas whether stations, streams, buckets and object stores with one replica get three
 /// @param dryRun whether to return the plan without starting it
 public record ScaleChange(
         int nodes,

@@ -5,7 +5,7 @@ import java.util.List;
 /// What a [ScaleChange] does.
 ///
 /// @param moves the stations and streams that move, those that lose replicas first; `more` are not listed
-/// @param singleReplicaStations the number of stations that `raiseReplicas` would change
+/// @param singleReplicaStations the number of stations and streams that `raiseReplicas` would change
 public record ScalePlan(int from, int to, List<Move> moves, int more, int singleReplicaStations) {
     public ScalePlan {
         moves = List.copyOf(moves);

@@ -1,5 +1,7 @@
 package dev.stationmaster.gateway.definitions;
 
+import dev.stationmaster.engine.contract.Inventory;
+import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.cluster.ClusterSize;
@@ -7,6 +9,7 @@ import dev.stationmaster.gateway.contract.ClusterDefinitions;
 import dev.stationmaster.gateway.contract.DefinitionsRequest;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.schema.SchemaAdmin;
+import dev.stationmaster.gateway.station.AmqpAdmin;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.user.UserAdmin;
 import dev.stationmaster.metadata.MetadataStores;
@@ -35,24 +38,48 @@ public final class DefinitionsApplier {
             throw Refusal.invalid("Missing required field: definitions");
         }
         int version = Objects.requireNonNullElse(definitions.formatVersion(), ClusterDefinitions.FORMAT_VERSION);
-        if (version != ClusterDefinitions.FORMAT_VERSION) {
+        if (version < ClusterDefinitions.FORMAT_VERSION || version > ClusterDefinitions.FORMAT_VERSION_MAX) {
             throw DefinitionsPlan.invalid("The definitions have format version " + version
-                    + ", but this release supports version " + ClusterDefinitions.FORMAT_VERSION);
+                    + ", but this release supports versions 1 to " + ClusterDefinitions.FORMAT_VERSION_MAX);
         }
-        DefinitionsPlan plan = new DefinitionsPlan();
-        SchemaDefinitions schemas = new SchemaDefinitions(schemaAdmin, stores.schemas(), rights);
-        schemas.plan(definitions.schemas(), plan);
-        new StationDefinitions(
-                        new StationAdmin(link),
-                        stores.tags(),
-                        schemas::willExist,
-                        ClusterSize.replicasMax(link),
-                        rights.user())
-                .plan(definitions.stations(), plan);
-        new UserDefinitions(userAdmin, stores.users(), rights.user()).plan(definitions.users(), plan);
+        DefinitionsPlan plan = plan(definitions, rights);
         if (!Boolean.TRUE.equals(request.dryRun())) {
             plan.execute();
         }
         return plan.changes();
+    }
+
+    private DefinitionsPlan plan(ClusterDefinitions definitions, Rights rights) throws InterruptedException {
+        StationAdmin stations = new StationAdmin(link);
+        Inventory inventory = stations.inventory();
+        int replicasMax = ClusterSize.replicasMax(link);
+        SchemaDefinitions schemas = new SchemaDefinitions(schemaAdmin, stores.schemas(), rights);
+        TopologyDefinitions topology = new TopologyDefinitions(new AmqpAdmin(link), inventory, definitions.stations());
+        StreamDefinitions streams = new StreamDefinitions(new StreamConfigs(link), inventory, replicasMax);
+        DefinitionsPlan plan = new DefinitionsPlan();
+        for (StoredKind kind : StoredKind.inDefinitions()) {
+            switch (kind) {
+                case SCHEMA -> schemas.plan(definitions.schemas(), plan);
+                case EXCHANGE -> topology.planExchanges(definitions.exchanges(), plan);
+                case QUEUE -> topology.planQueues(definitions.queues(), plan);
+                case STATION ->
+                    new StationDefinitions(
+                                    stations,
+                                    stores.tags(),
+                                    schemas::willExist,
+                                    topology::creates,
+                                    replicasMax,
+                                    rights.user())
+                            .plan(definitions.stations(), plan);
+                case STREAM -> streams.plan(kind, definitions.streams(), plan);
+                case BUCKET -> streams.plan(kind, definitions.buckets(), plan);
+                case OBJECT_STORE -> streams.plan(kind, definitions.objectStores(), plan);
+                case BINDING -> topology.planBindings(definitions.bindings(), plan);
+                case USER ->
+                    new UserDefinitions(userAdmin, stores.users(), rights.user()).plan(definitions.users(), plan);
+                default -> throw new IllegalStateException("No step applies " + kind.plural());
+            }
+        }
+        return plan;
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,13 +74,24 @@ final class DefinitionsPlan {
 
     /// The entries by their lower-case names, in order.
     static <T> Map<String, T> byName(String kind, @Nullable List<T> entries, Function<T, @Nullable String> nameOf) {
+        return byKey(kind, entries, nameOf, name -> name.toLowerCase(Locale.ROOT));
+    }
+
+    /// The same for kinds whose names are case-sensitive.
+    static <T> Map<String, T> byExactName(
+            String kind, @Nullable List<T> entries, Function<T, @Nullable String> nameOf) {
+        return byKey(kind, entries, nameOf, name -> name);
+    }
+
+    private static <T> Map<String, T> byKey(
+            String kind, @Nullable List<T> entries, Function<T, @Nullable String> nameOf, UnaryOperator<String> keyOf) {
         Map<String, T> named = new LinkedHashMap<>();
         for (T entry : entries == null ? List.<T>of() : entries) {
             String name = entry == null ? null : nameOf.apply(entry);
             if (entry == null || name == null || name.isBlank()) {
                 throw invalid(kind, "number " + (named.size() + 1), "the field 'name' is missing");
             }
-            if (named.put(name.toLowerCase(Locale.ROOT), entry) != null) {
+            if (named.put(keyOf.apply(name), entry) != null) {
                 throw invalid(kind, name, "it is defined twice");
             }
         }

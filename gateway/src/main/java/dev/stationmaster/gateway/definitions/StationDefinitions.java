@@ -23,15 +23,23 @@ final class StationDefinitions {
 
     private static final String KIND = "station";
     private static final String ACK_BASED = "ack_based";
+    private static final int QUEUE_REPLICAS = 3;
 
     private final StationAdmin stations;
     private final TagStore tags;
     private final Predicate<String> schemaExists;
+    private final Predicate<String> isCreatedByQueue;
     private final int replicasMax;
     private final String user;
 
     StationDefinitions(
-            StationAdmin stations, TagStore tags, Predicate<String> schemaExists, int replicasMax, String user) {
+            StationAdmin stations,
+            TagStore tags,
+            Predicate<String> schemaExists,
+            Predicate<String> isCreatedByQueue,
+            int replicasMax,
+            String user) {
+        this.isCreatedByQueue = isCreatedByQueue;
         this.stations = stations;
         this.tags = tags;
         this.schemaExists = schemaExists;
@@ -49,7 +57,10 @@ final class StationDefinitions {
             if (target.equals(name)) {
                 throw Refusal.invalid("a station cannot be its own dead-letter station");
             }
-            if (!target.isEmpty() && !wanted.containsKey(target) && !existing.containsKey(target)) {
+            if (!target.isEmpty()
+                    && !wanted.containsKey(target)
+                    && !existing.containsKey(target)
+                    && !isCreatedByQueue.test(target)) {
                 throw Refusal.invalid("dead-letter station " + target + " not found");
             }
             StationsReply.Station current = existing.get(name);
@@ -85,7 +96,9 @@ final class StationDefinitions {
 
     private void planCreation(String name, StationDefinition wanted, DefinitionsPlan plan) {
         requireRetentionValue(wanted);
-        int requested = Objects.requireNonNullElse(wanted.replicas(), 1);
+        boolean isQueue = isCreatedByQueue.test(name);
+        int requested =
+                isQueue ? Math.min(QUEUE_REPLICAS, replicasMax) : Objects.requireNonNullElse(wanted.replicas(), 1);
         int replicas = Math.min(requested, replicasMax);
         StationRequest request = new StationRequest(
                 name,
@@ -109,7 +122,16 @@ final class StationDefinitions {
         details.add("partitions: " + Objects.requireNonNullElse(wanted.partitions(), 1));
         details.add("replicas: " + replicas);
         planLinks(name, Links.NONE, wanted, new ArrayList<>(), plan);
-        plan.create(KIND, name, details, () -> stations.create(request, user));
+        plan.create(KIND, name, details, isQueue ? () -> adjust(name, wanted) : () -> stations.create(request, user));
+    }
+
+    /// Gives the station that a queue has just created the rest of its settings.
+    private void adjust(String name, StationDefinition wanted) {
+        StationsReply.Station created = stations.get(name);
+        StationChange change = settingsChange(created, wanted, new ArrayList<>());
+        if (!change.changesNothing()) {
+            stations.update(created, change);
+        }
     }
 
     private static void requireRetentionValue(StationDefinition wanted) {

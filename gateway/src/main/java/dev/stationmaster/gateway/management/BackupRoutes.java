@@ -9,7 +9,10 @@ import dev.stationmaster.gateway.backup.ClusterRestore;
 import dev.stationmaster.gateway.backup.RestorePlanner;
 import dev.stationmaster.gateway.backup.UploadedBackup;
 import dev.stationmaster.gateway.contract.BackupRequest;
+import dev.stationmaster.gateway.contract.RestoreOptions;
+import dev.stationmaster.gateway.contract.RestorePlan;
 import dev.stationmaster.gateway.contract.RestoreProgress;
+import dev.stationmaster.gateway.contract.RestoreRequest;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.http.Response;
 import java.io.IOException;
@@ -46,7 +49,7 @@ public final class BackupRoutes {
 
     public void addTo(ApiRouter router) {
         router.addRaw(BackupEndpoints.BACK_UP, this::backUp);
-        router.add(BackupEndpoints.PLAN_RESTORE, request -> planner.plan(request.body()));
+        router.add(BackupEndpoints.PLAN_RESTORE, this::plan);
         router.addUpload(BackupEndpoints.RESTORE, this::restore);
     }
 
@@ -55,7 +58,8 @@ public final class BackupRoutes {
         if (names.stream().anyMatch(name -> name == null || name.isBlank())) {
             throw Refusal.invalid("Field 'stations' must not contain an empty name");
         }
-        ClusterBackup.Prepared backup = backups.prepare(names);
+        ClusterBackup.Prepared backup =
+                backups.prepare(names, BackupEndpoints.PARTIAL.of(request).equals("true"));
         return Response.stream(200, BackupEndpoints.ARCHIVE, out -> {
             boolean isComplete = false;
             try {
@@ -67,15 +71,36 @@ public final class BackupRoutes {
         });
     }
 
+    private RestorePlan plan(ApiRequest<RestoreRequest> request) {
+        RestoreRequest body = request.body();
+        return planner.plan(
+                body.manifest(),
+                options(
+                        request,
+                        Objects.requireNonNullElse(body.stations(), List.of()),
+                        Objects.requireNonNullElse(body.replicas(), 0)));
+    }
+
+    private static RestoreOptions options(ApiRequest<?> request, List<String> stations, int replicas) {
+        return new RestoreOptions(
+                stations,
+                replicas,
+                BackupEndpoints.NAME.of(request),
+                BackupEndpoints.RETENTION.of(request),
+                RestoreOptions.kinds(words(BackupEndpoints.ONLY.of(request))));
+    }
+
+    private static List<String> words(String text) {
+        return Stream.of(text.split(" ")).filter(word -> !word.isEmpty()).toList();
+    }
+
     private Response restore(ApiRequest<String> request) throws IOException {
-        List<String> names = Stream.of(BackupEndpoints.STATIONS.of(request).split(" "))
-                .filter(name -> !name.isEmpty())
-                .toList();
-        int replicas = BackupEndpoints.REPLICAS.countOf(request);
+        List<String> names = words(BackupEndpoints.STATIONS.of(request));
+        RestoreOptions options = options(request, names, BackupEndpoints.REPLICAS.countOf(request));
         UploadedBackup upload = UploadedBackup.receive(request.http().stream(), uploadDirectory);
         ClusterRestore.Run run;
         try {
-            run = restores.prepare(upload, names, replicas);
+            run = restores.prepare(upload, options);
         } catch (RuntimeException e) {
             upload.close();
             throw e;

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.station;
 
+import dev.stationmaster.engine.contract.Inventory;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StationsRequest;
@@ -32,6 +33,10 @@ public final class StationAdmin {
         this.link = link;
     }
 
+    public BrokerLink link() {
+        return link;
+    }
+
     /// All stations as the meta group has them now, by name.
     public List<StationsReply.Station> all() {
         return list(false);
@@ -40,6 +45,15 @@ public final class StationAdmin {
     /// The same, followed by the plain streams.
     public List<StationsReply.Station> allWithStreams() {
         return list(true);
+    }
+
+    /// The stations and streams with their kinds.
+    public Inventory inventory() {
+        return Inventory.read(this::request);
+    }
+
+    private <T> T request(String subject, Object body, Class<T> type) {
+        return Json.read(link.request(subject, Json.bytes(body), Duration.ofSeconds(5)), type);
     }
 
     private List<StationsReply.Station> list(boolean withStreams) {

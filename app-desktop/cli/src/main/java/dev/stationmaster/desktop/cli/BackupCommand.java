@@ -38,6 +38,9 @@ final class BackupCommand implements Callable<Integer> {
             description = "Back up only these stations and their schemas. Name a plain stream as stream:NAME.")
     private List<String> stations = new ArrayList<>();
 
+    @Option(names = "--partial", description = "Save what is reachable and name the rest, instead of failing.")
+    private boolean partial;
+
     @Option(names = "--yes", description = "Overwrite FILE if it exists.")
     private boolean yes;
 
@@ -53,6 +56,7 @@ final class BackupCommand implements Callable<Integer> {
                     BackupFile.save(
                             new HttpBackupLink(api),
                             stations,
+                            partial,
                             file,
                             fraction -> BackupSummary.printProgress("backing up", fraction)),
                     List.of());
@@ -66,6 +70,7 @@ final class BackupCommand implements Callable<Integer> {
             lines.add(
                     "Deleted during the backup and not included: " + String.join(", ", summary.deletedDuringBackup()));
         }
+        lines.addAll(summary.warnings());
         remote.report(summary, lines);
         return 0;
     }

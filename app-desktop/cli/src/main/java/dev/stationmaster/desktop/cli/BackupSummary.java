@@ -11,6 +11,7 @@ import java.util.Locale;
 /// What `backup` and `restore` print about a backup, or about the selected part of one.
 ///
 /// @param deletedDuringBackup stations that the backup therefore lacks
+/// @param warnings sentences about what else it lacks
 record BackupSummary(
         String file,
         long bytes,
@@ -22,7 +23,8 @@ record BackupSummary(
         long deadLetters,
         int schemas,
         int users,
-        List<String> deletedDuringBackup) {
+        List<String> deletedDuringBackup,
+        List<String> warnings) {
 
     static BackupSummary of(Path file, VerifiedBackup backup, List<String> stations) {
         BackupManifest manifest = backup.manifest().select(stations);
@@ -40,7 +42,8 @@ record BackupSummary(
                 manifest.stations().stream().mapToLong(backup::deadLetters).sum(),
                 manifest.schemas().size(),
                 manifest.users().size(),
-                backup.deleted());
+                backup.deleted(),
+                backup.warnings());
     }
 
     String contents() {

@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "definitions",
         mixinStandardHelpOptions = true,
-        description = "Export and apply stations, schemas and users as a JSON file, without messages or secrets.")
+        description =
+                "Export and apply stations, streams, buckets, AMQP topology, schemas and users as a JSON file, without messages or secrets.")
 final class DefinitionsCommand extends CommandGroup {
 
     @Command(name = "export", mixinStandardHelpOptions = true, description = "Print the cluster's definitions.")

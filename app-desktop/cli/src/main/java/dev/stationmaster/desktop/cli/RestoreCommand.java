@@ -1,18 +1,23 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.export.BackupFile;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.BackupLink;
 import dev.stationmaster.desktop.link.HttpBackupLink;
+import dev.stationmaster.engine.contract.StoredKind;
+import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.backup.VerifiedBackup;
+import dev.stationmaster.gateway.contract.RestoreOptions;
 import dev.stationmaster.gateway.contract.RestorePlan;
-import dev.stationmaster.gateway.contract.RestoreRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,6 +55,26 @@ final class RestoreCommand implements Callable<Integer> {
                     + " number of nodes).")
     private int replicas;
 
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "Restore the one station or stream of --station under this name, beside the original.")
+    private String name = "";
+
+    @Option(
+            names = "--retention",
+            paramLabel = "AGE",
+            description = "Keep messages at least this long, such as 7d, in stations and streams that expire by age.")
+    private String retention = "";
+
+    @Option(
+            names = "--only",
+            paramLabel = "KIND",
+            split = ",",
+            description =
+                    "Restore only these, beside the existing stations: users, schemas, dead-letters, webhooks, settings.")
+    private List<String> only = new ArrayList<>();
+
     @Option(names = "--verify-only", description = "Only verify the file and list its contents. Needs no cluster.")
     private boolean verifyOnly;
 
@@ -58,6 +83,7 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        RestoreOptions options = options();
         VerifiedBackup backup;
         try {
             backup = BackupFile.verify(file, fraction -> BackupSummary.printProgress("verifying", fraction));
@@ -66,35 +92,60 @@ final class RestoreCommand implements Callable<Integer> {
         }
         BackupSummary summary = BackupSummary.of(file, backup, stations);
         if (verifyOnly) {
-            return report(false, file + " is valid. It contains ", summary, List.of());
+            return report(false, file + " is valid. It contains " + summary.contents(), summary, List.of());
         }
         try (ApiClient api = remote.connect()) {
             BackupLink link = new HttpBackupLink(api);
-            RestorePlan plan = link.plan(new RestoreRequest(backup.manifest(), stations, replicas));
+            RestorePlan plan = link.plan(backup.manifest(), options);
             plan.requireNoConflicts();
+            String contents = only.isEmpty()
+                    ? summary.contents()
+                    : options.only().stream()
+                            .sorted()
+                            .map(StoredKind::plural)
+                            .collect(Collectors.joining(", ", "the backup's ", ""));
             return dryRun
-                    ? report(false, "Would restore ", summary, plan.notes())
-                    : report(true, "Restored ", summary, restore(link).notes());
+                    ? report(false, "Would restore " + contents, summary, plan.notes())
+                    : report(
+                            true,
+                            "Restored " + contents,
+                            summary,
+                            restore(link, options).notes());
         }
     }
 
-    private RestorePlan restore(BackupLink link) throws IOException {
+    private RestoreOptions options() {
+        long seconds = retention.isEmpty() ? 0 : TypedValues.duration("--retention", retention, ChronoUnit.SECONDS);
+        try {
+            return new RestoreOptions(stations, replicas, name, seconds, RestoreOptions.kinds(only));
+        } catch (Refusal e) {
+            throw ClusterException.wrongUsage(e.text());
+        }
+    }
+
+    private RestorePlan restore(BackupLink link, RestoreOptions options) throws IOException {
         try {
             BackupSummary.printProgress("uploading", 0);
             return link.restore(
-                    file,
-                    stations,
-                    replicas,
-                    progress -> BackupSummary.printProgress(progress.step(), progress.fraction()));
+                    file, options, progress -> BackupSummary.printProgress(progress.step(), progress.fraction()));
         } finally {
             Output.stderr().printProgress("");
         }
     }
 
     private int report(boolean isRestored, String lead, BackupSummary summary, List<String> notes) {
-        List<String> lines = new ArrayList<>(notes);
         String time = TypedValues.formatTime(Instant.parse(summary.createdAt()).toEpochMilli());
-        lines.addFirst(lead + summary.contents() + ", as of " + time + ".");
+        List<String> lines = new ArrayList<>(List.of(lead + ", as of " + time + "."));
+        lines.addAll(summary.warnings());
+        for (String note : notes) {
+            lines.add(note);
+            if (note.startsWith(RestorePlan.EXPIRY_WARNING)) {
+                lines.add(
+                        isRestored
+                                ? "To get those messages, delete these and restore them with a longer --retention."
+                                : "To keep those messages, add a longer --retention.");
+            }
+        }
         remote.report(new Report(isRestored, summary, notes), lines);
         return 0;
     }

@@ -32,7 +32,9 @@ final class ScaleCommand implements Callable<Integer> {
     @Option(names = "--nodes", required = true, paramLabel = "N", description = "Number of nodes: 1, 3 or 5.")
     private int nodes;
 
-    @Option(names = "--raise-replicas", description = "Also raise all stations that have one replica to three.")
+    @Option(
+            names = "--raise-replicas",
+            description = "Also raise all stations, streams, buckets and object stores from one replica to three.")
     private boolean raiseReplicas;
 
     @Option(
@@ -90,7 +92,7 @@ final class ScaleCommand implements Callable<Integer> {
         if (!names.isEmpty()) {
             throw ClusterException.failed(
                     "SM-SCALE",
-                    "the cluster has " + remaining.to() + " nodes, but these stations still have 1 replica: "
+                    "the cluster has " + remaining.to() + " nodes, but these still have 1 replica: "
                             + String.join(", ", names)
                             + ". Run `station edit NAME --replicas 3` to retry, and `moves` to see the reason");
         }
@@ -135,7 +137,8 @@ final class ScaleCommand implements Callable<Integer> {
         }
         return List.of(
                 result,
-                "To raise " + TypedValues.formatCount(plan.singleReplicaStations(), "station")
+                "To raise " + plan.singleReplicaStations()
+                        + (plan.singleReplicaStations() == 1 ? " station or stream" : " stations and streams")
                         + " from 1 to 3 replicas, run: "
                         + common.shellCommand(List.of("scale", "--nodes", String.valueOf(nodes), "--raise-replicas")));
     }

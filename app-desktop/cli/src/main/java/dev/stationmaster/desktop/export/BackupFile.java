@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Supplier;
 
 /// Writes and verifies backup files, for the console and the command line. Failures throw [LinkException].
 public final class BackupFile {
@@ -37,7 +38,8 @@ public final class BackupFile {
     /// replaced only by a complete, fsynced file.
     ///
     /// @param onProgress receives an estimated fraction
-    public static VerifiedBackup save(BackupLink link, List<String> stations, Path target, DoubleConsumer onProgress) {
+    public static VerifiedBackup save(
+            BackupLink link, List<String> stations, boolean isPartial, Path target, DoubleConsumer onProgress) {
         Path directory = Objects.requireNonNullElse(target.toAbsolutePath().getParent(), target);
         if (Files.isDirectory(target) || !Files.isDirectory(directory)) {
             throw failure("write " + target, Files.isDirectory(target) ? "it is a directory" : "no such directory");
@@ -50,7 +52,7 @@ public final class BackupFile {
             // For Ctrl-C.
             temporary.toFile().deleteOnExit();
             try {
-                VerifiedBackup backup = download(link, stations, temporary, onProgress);
+                VerifiedBackup backup = download(() -> link.download(stations, isPartial), temporary, onProgress);
                 FileReplacement.replace(temporary, target);
                 fsyncDirectory(directory);
                 return backup;
@@ -62,10 +64,10 @@ public final class BackupFile {
         }
     }
 
-    private static VerifiedBackup download(BackupLink link, List<String> stations, Path file, DoubleConsumer onProgress)
+    private static VerifiedBackup download(Supplier<InputStream> source, Path file, DoubleConsumer onProgress)
             throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-                InputStream in = link.download(stations)) {
+                InputStream in = source.get()) {
             OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
             AtomicLong total = new AtomicLong(Long.MAX_VALUE);
             VerifiedBackup backup = read(

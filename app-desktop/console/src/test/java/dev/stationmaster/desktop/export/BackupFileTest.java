@@ -45,10 +45,10 @@ class BackupFileTest {
     void aBackupThatBreaksOffKeepsThePreviousFile(@TempDir Path folder) throws IOException {
         Path target = folder.resolve("backup");
         PreviewBackups link = new PreviewBackups();
-        BackupFile.save(link, List.of(), target, _ -> {});
+        BackupFile.save(link, List.of(), false, target, _ -> {});
         link.bytesMax = 3_000;
 
-        assertThatThrownBy(() -> BackupFile.save(link, List.of(), target, _ -> {}))
+        assertThatThrownBy(() -> BackupFile.save(link, List.of(), false, target, _ -> {}))
                 .hasMessageContaining("truncated");
 
         assertThat(target).hasSameBinaryContentAs(PreviewBackups.FIXTURE);

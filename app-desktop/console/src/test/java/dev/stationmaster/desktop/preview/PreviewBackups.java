@@ -1,9 +1,10 @@
 package dev.stationmaster.desktop.preview;
 
 import dev.stationmaster.desktop.link.BackupLink;
+import dev.stationmaster.gateway.contract.BackupManifest;
+import dev.stationmaster.gateway.contract.RestoreOptions;
 import dev.stationmaster.gateway.contract.RestorePlan;
 import dev.stationmaster.gateway.contract.RestoreProgress;
-import dev.stationmaster.gateway.contract.RestoreRequest;
 import dev.stationmaster.testing.Checkout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,11 +24,13 @@ public final class PreviewBackups implements BackupLink {
 
     public final List<Path> restored = new CopyOnWriteArrayList<>();
 
+    public volatile RestoreOptions lastOptions;
+
     /// Where a download breaks off.
     public volatile int bytesMax = Integer.MAX_VALUE;
 
     @Override
-    public InputStream download(List<String> stations) {
+    public InputStream download(List<String> stations, boolean isPartial) {
         try {
             byte[] whole = Files.readAllBytes(FIXTURE);
             return new ByteArrayInputStream(whole, 0, Math.min(whole.length, bytesMax));
@@ -37,14 +40,15 @@ public final class PreviewBackups implements BackupLink {
     }
 
     @Override
-    public RestorePlan plan(RestoreRequest request) {
+    public RestorePlan plan(BackupManifest manifest, RestoreOptions options) {
         return new RestorePlan(
                 2, 3, 1, 1, List.of(), List.of("Replicas change to 1, the limit of this cluster: orders."));
     }
 
     @Override
-    public RestorePlan restore(Path file, List<String> stations, int replicas, Consumer<RestoreProgress> onProgress) {
+    public RestorePlan restore(Path file, RestoreOptions options, Consumer<RestoreProgress> onProgress) {
         restored.add(file);
-        return plan(new RestoreRequest(null, stations, replicas));
+        lastOptions = options;
+        return plan(null, options);
     }
 }

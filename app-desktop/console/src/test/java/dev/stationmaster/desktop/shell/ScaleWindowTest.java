@@ -46,6 +46,36 @@ class ScaleWindowTest extends WindowTest {
         robot.interact(() -> assertThat(scale().refusal()).isEqualTo("Scaling is already in progress."));
     }
 
+    @Test
+    void growingRaisesReplicasByDefault(FxRobot robot) {
+        awaitOnFx(() -> {
+            rooms.shell().tick();
+            return scale().isPossible();
+        });
+        robot.interact(() -> rooms.desk().actions().run(scale()));
+
+        assertThat(text(robot, "#scale-command")).contains("scale --nodes=5 --raise-replicas");
+    }
+
+    @Test
+    void anAbandonedMoveEndsTheProgressWithANotice(FxRobot robot) {
+        link.scaling().rebalance(false);
+        awaitOnFx(() -> {
+            rooms.shell().tick();
+            return robot.lookup("#scale-strip").query().isVisible();
+        });
+
+        link.scaling().abandonMoves("group r3-2: insufficient disk space or memory");
+
+        awaitOnFx(() -> {
+            rooms.shell().tick();
+            return !robot.lookup("#scale-strip").query().isVisible();
+        });
+        robot.interact(() -> assertThat(rooms.desk().notices().node().lookupAll(".label"))
+                .map(label -> ((Label) label).getText())
+                .anyMatch(text -> text.contains("orders / 2 was abandoned") && text.contains("disk space")));
+    }
+
     private Deed scale() {
         return rooms.shell().screen().deeds().stream()
                 .filter(deed -> deed.action() == Action.CLUSTER_SCALE)

@@ -1,9 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
-import dev.stationmaster.engine.contract.StationsReply;
-import dev.stationmaster.engine.contract.StationsRequest;
-import java.io.IOException;
-import java.util.ArrayList;
+import dev.stationmaster.engine.contract.Inventory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +8,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 
 /// Replaces the disk of a node in a running cluster, one node at a time: the node gets a new disk ID and empty
 /// replicas, which the other nodes fill. Thread-safe; it blocks, so it must not run on the supervisor's loop.
@@ -142,37 +138,34 @@ final class NodeReplacement {
         for (int other : nodes.ready()) {
             if (other != node) {
                 try {
-                    return Optional.of(namesInGroup(other, "r1-" + node));
-                } catch (IOException | JacksonException failure) {
-                    LOG.info("Failed to list the stations of node-{}: {}", other, failure.getMessage());
+                    return Optional.of(onlyOn(node, inventoryOf(other)));
+                } catch (ClusterException failure) {
+                    LOG.info("Failed to list the stations of node-{}: {}", other, String.valueOf(failure.getCause()));
                 }
             }
         }
         return Optional.empty();
     }
 
-    private List<String> namesInGroup(int asked, String group) throws IOException {
+    private Inventory inventoryOf(int asked) {
         ClusterPlan plan = currentPlan.get();
         BrokerProbe probe = new BrokerProbe(
                 plan.reachableHost(),
                 plan.ports().of(PortKey.CLIENT, asked),
                 plan.tls().map(files -> files.ofOwnClients().clientContext()));
-        List<String> names = new ArrayList<>();
-        String after = null;
-        do {
-            String reply = probe.request(
-                    plan.secrets().internalUser(),
-                    plan.secrets().internalPassword(),
-                    StationsRequest.SUBJECT,
-                    JsonFile.JSON.writeValueAsString(StationsRequest.after(after)));
-            StationsReply page = JsonFile.JSON.readValue(reply, StationsReply.class);
-            page.stations().stream()
-                    .filter(station -> station.partitions().stream()
-                            .anyMatch(partition -> partition.group().equals(group)))
-                    .forEach(station -> names.add(station.name()));
-            after = page.next();
-        } while (after != null);
-        return names;
+        Secrets secrets = plan.secrets();
+        return new ScaleClient((subject, body) ->
+                        probe.request(secrets.internalUser(), secrets.internalPassword(), subject, body))
+                .inventory();
+    }
+
+    /// What has a partition whose only replica is on the node, such as `bucket prices`.
+    static List<String> onlyOn(int node, Inventory inventory) {
+        return inventory.items().stream()
+                .filter(item -> item.station().partitions().stream()
+                        .anyMatch(partition -> partition.group().equals("r1-" + node)))
+                .map(Inventory.Item::describe)
+                .toList();
     }
 
     private static String abbreviate(List<String> names) {

@@ -1,15 +1,15 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.contract.Inventory;
 import dev.stationmaster.engine.contract.MovesReply;
 import dev.stationmaster.engine.contract.ReplicasRequest;
 import dev.stationmaster.engine.contract.ScaleReply;
 import dev.stationmaster.engine.contract.ScaleRequest;
 import dev.stationmaster.engine.contract.StationsReply;
-import dev.stationmaster.engine.contract.StationsRequest;
+import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.gateway.Json;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -51,16 +51,16 @@ final class ScaleClient {
         return request(MovesReply.SUBJECT, Map.of(), MovesReply.class);
     }
 
+    /// The stations, streams, buckets and object stores that have one replica.
     List<StationsReply.Station> singleReplicaStations() {
-        List<StationsReply.Station> found = new ArrayList<>();
-        String after = null;
-        do {
-            StationsReply page =
-                    request(StationsRequest.SUBJECT, new StationsRequest(null, after, null, null), StationsReply.class);
-            page.stations().stream().filter(station -> station.replicas() == 1).forEach(found::add);
-            after = page.next();
-        } while (after != null);
-        return found;
+        return inventory().where(StoredKind::hasChosenReplicas).stream()
+                .map(Inventory.Item::station)
+                .filter(station -> station.replicas() == 1)
+                .toList();
+    }
+
+    Inventory inventory() {
+        return Inventory.read(this::request);
     }
 
     private <T> T request(String subject, Object body, Class<T> type) {

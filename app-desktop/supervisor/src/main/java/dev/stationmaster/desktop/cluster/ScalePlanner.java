@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cluster;
 import dev.stationmaster.engine.contract.ScaleReply;
 import dev.stationmaster.engine.contract.ScaleRequest;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.engine.contract.StreamMove;
 import dev.stationmaster.gateway.contract.ScalePlan;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class ScalePlanner {
         Map<String, ScalePlan.Move> byName = new TreeMap<>();
         reply.moves().stream()
                 .map(ScalePlanner::move)
-                .filter(move -> !StationsReply.isInternal(move.name()))
+                .filter(move -> StoredKind.ofName(move.name()).hasChosenReplicas())
                 .forEach(move -> byName.merge(move.name(), move, ScalePlanner::sum));
         List<StationsReply.Station> single = to < RAISED_REPLICAS ? List.of() : client.singleReplicaStations();
         if (raiseReplicas) {

@@ -175,7 +175,7 @@ final class ScaleRun {
 
     private void raiseReplicas() {
         if (!raised) {
-            report(0, 0, "Raising stations to 3 replicas");
+            report(0, 0, "Raising stations and streams to 3 replicas");
             client.singleReplicaStations().forEach(this::raise);
             raised = true;
         }
@@ -189,7 +189,8 @@ final class ScaleRun {
             report(
                     0,
                     0,
-                    "Raising stations to 3 replicas: " + left + (left == 1 ? " partition" : " partitions") + " left");
+                    "Raising stations and streams to 3 replicas: " + left + (left == 1 ? " partition" : " partitions")
+                            + " left");
         }
     }
 

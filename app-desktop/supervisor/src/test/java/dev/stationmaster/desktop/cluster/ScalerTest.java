@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.cluster.ScaleIntent.Phase;
+import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.Inventory;
 import dev.stationmaster.engine.contract.MovesReply;
 import dev.stationmaster.engine.contract.ReplicasRequest;
 import dev.stationmaster.engine.contract.ScaleReply;
@@ -12,6 +14,7 @@ import dev.stationmaster.engine.contract.ScaleRequest;
 import dev.stationmaster.engine.contract.ScaleStatus;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.contract.StationsRequest;
+import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.engine.contract.StreamMove;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.ClientProtocol;
@@ -32,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +49,7 @@ class ScalerTest implements Scaler.NodeControl {
 
     private final Set<Integer> running = ConcurrentHashMap.newKeySet();
     private final List<ScaleRequest> requests = new CopyOnWriteArrayList<>();
+    private volatile List<StationsReply.Station> stored = List.of(station("orders", 1), station("billing", 3));
     private final List<String> raised = new CopyOnWriteArrayList<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final AtomicBoolean busy = new AtomicBoolean();
@@ -202,7 +207,8 @@ class ScalerTest implements Scaler.NodeControl {
         Object reply = switch (subject) {
             case ScaleRequest.SUBJECT -> respond(Json.mapper().readValue(body, ScaleRequest.class));
             case StationsRequest.SUBJECT ->
-                new StationsReply(List.of(station("orders", 1), station("billing", 3)), null);
+                new StationsReply(body.contains("\"streams\":true") ? stored : List.of(stored.getFirst()), null);
+            case AmqpRequests.TEMPORARY -> new AmqpRequests.Stations(List.of("replies"));
             case ReplicasRequest.SUBJECT -> {
                 raised.add(Json.mapper().readValue(body, ReplicasRequest.class).name());
                 yield new MovesReply(List.of(), "", "");
@@ -227,9 +233,61 @@ class ScalerTest implements Scaler.NodeControl {
                 "billing$" + partition, "billing", partition, "r3-1", "r1-1", 3, 1, StreamMove.PLANNED, 0, bytes, "");
     }
 
+    @Test
+    void everyKindWithStreamsIsRaisedUnlessItsReplicasAreAutomatic() {
+        stored = oneOfEachKind();
+
+        assertThat(ScalePlanner.plan(new ScaleClient(this::respond), 1, 3, true).moves())
+                .extracting(ScalePlan.Move::name)
+                .containsExactlyInAnyOrder("a", "stream:a", "stream:KV_a", "stream:OBJ_a");
+    }
+
+    @Test
+    void aReplacementNamesEveryKindThatOnlyTheNodeHas() {
+        stored = oneOfEachKind();
+        Inventory inventory = new ScaleClient(this::respond).inventory();
+
+        assertThat(NodeReplacement.onlyOn(1, inventory))
+                .containsExactlyInAnyOrder(
+                        "station a",
+                        "stream a",
+                        "bucket a",
+                        "object store a",
+                        "temporary queue replies",
+                        "internal stream $SM_a");
+        assertThat(NodeReplacement.onlyOn(2, inventory)).isEmpty();
+    }
+
+    private static List<StationsReply.Station> oneOfEachKind() {
+        return Stream.of(StoredKind.values())
+                .filter(kind -> kind.location() == StoredKind.Location.OWN_STREAMS)
+                .map(kind -> switch (kind) {
+                    case TEMPORARY_QUEUE -> "replies";
+                    case INTERNAL_STREAM -> "stream:$SM_a";
+                    default -> kind.namePrefix() + "a";
+                })
+                .map(name -> station(name, 1))
+                .toList();
+    }
+
     private static StationsReply.Station station(String name, int replicas) {
         return new StationsReply.Station(
-                name, name, "root", "", "", 0, "file", replicas, 0, true, true, "", "", false, List.of(), List.of());
+                name,
+                name,
+                "root",
+                "",
+                "ack_based",
+                0,
+                "memory",
+                replicas,
+                0,
+                true,
+                true,
+                "",
+                "",
+                false,
+                List.of(new StationsReply.Partition(1, name, "1", "r" + replicas + "-1")),
+                List.of());
     }
 
     private void awaitDetail(String detail) {

@@ -202,7 +202,10 @@ class BackupRestoreTest {
     }
 
     private static String withoutReplicas(JsonNode definitions) {
-        return definitions.toString().replaceAll("\"replicas\":\\d", "");
+        return definitions
+                .toString()
+                .replaceAll(",\"num_replicas\":\\d|\"(num_)?replicas\":\\d,?", "")
+                .replace(",\"config\":{}", "");
     }
 
     private void assertLoadRestored(RunningCluster cluster, Before before, int replicas) throws Exception {

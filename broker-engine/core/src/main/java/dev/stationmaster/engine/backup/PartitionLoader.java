@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.backup;
 
+import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerLedger;
 import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.consumer.PriorityGroups;
@@ -9,6 +10,8 @@ import dev.stationmaster.engine.group.FeatureLevel;
 import dev.stationmaster.engine.group.GroupClient;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.partition.ArchivedSchedules;
+import dev.stationmaster.engine.partition.RestorePoints;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.partition.StreamArchive;
 import dev.stationmaster.engine.replication.Outcome;
@@ -24,8 +27,10 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -47,10 +52,14 @@ final class PartitionLoader {
     private final GroupClient groups;
     private final String source;
     private final FeatureLevel features;
+    private final @Nullable Renaming renaming;
+    private final ArchivedSchedules schedules = new ArchivedSchedules(Instant.now());
     private final Semaphore window = new Semaphore(IN_FLIGHT_KILOBYTES);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
 
-    PartitionLoader(RestoreTargets.Target target, GroupClient groups, FeatureLevel features) {
+    PartitionLoader(
+            RestoreTargets.Target target, @Nullable Renaming renaming, GroupClient groups, FeatureLevel features) {
+        this.renaming = renaming;
         this.stream = target.stream();
         this.config = target.config();
         this.groups = groups;
@@ -71,8 +80,16 @@ final class PartitionLoader {
         for (byte[] image : head.consumers()) {
             loadConsumer(image, missing);
         }
+        schedules.commands(stream.id(), features).forEach(command -> require(propose(command)));
+        Map<String, Long> marks = renaming == null ? RestorePoints.marksOf(head, features) : Map.of();
         require(propose(new PartitionCommand.RestoreDone(
-                stream.id(), config, head.firstSequence(), head.lastSequence(), head.lastTimeNanos(), head.marks())));
+                stream.id(), config, head.firstSequence(), head.lastSequence(), head.lastTimeNanos(), marks)));
+    }
+
+    /// Unseals a partition that the backup lacks. Its first message will follow `lastSequence`.
+    void loadNothing(long lastSequence) {
+        require(propose(new PartitionCommand.RestoreDone(
+                stream.id(), config, lastSequence == 0 ? 0 : lastSequence + 1, lastSequence, 0, Map.of())));
     }
 
     /// Returns the sequences up to `lastSequence` that have no message.
@@ -84,7 +101,8 @@ final class PartitionLoader {
             if (message.sequence() > previous + 1) {
                 missing.addRange(previous + 1, message.sequence() - 1);
             }
-            append(message, previous);
+            StoredMessage original = schedules.take(message);
+            append(renaming == null ? original : renaming.apply(original), previous);
             previous = message.sequence();
         }
         if (lastSequence > previous) {
@@ -136,6 +154,13 @@ final class PartitionLoader {
         ConsumerState state = ConsumerState.read(new DataInputStream(new ByteArrayInputStream(image)));
         if (state.config().priority().isEnabled() && !features.allows(PriorityGroups.FEATURE_LEVEL)) {
             require(new Outcome.Refused(features.refusal(PriorityGroups.FEATURE, PriorityGroups.FEATURE_LEVEL)));
+        }
+        if (renaming != null) {
+            Optional<ConsumerConfig> renamed = renaming.apply(state.config());
+            if (renamed.isEmpty()) {
+                return;
+            }
+            state.update(renamed.get());
         }
         SequenceSet pending = new SequenceSet();
         state.forEachPending(pending::add);

@@ -66,9 +66,15 @@ public final class RestoreApi {
             switch (request.subject()) {
                 case RestoreSubjects.CREATE_STATION ->
                     targets.createStation(
-                            JsonMapper.shared().readValue(request.payload(), StationsReply.Station.class));
+                            JsonMapper.shared().readValue(request.payload(), StationsReply.Station.class),
+                            RequestBody.parse(request.payload()));
                 case RestoreSubjects.CREATE_STREAM -> targets.createStream(RequestBody.parse(request.payload()));
-                case RestoreSubjects.LOAD -> {
+                case RestoreSubjects.LOAD_NOTHING -> {
+                    RequestBody body = RequestBody.parse(request.payload());
+                    new PartitionLoader(targets.find(body), null, groups, features)
+                            .loadNothing(body.number("lastSequence", 0));
+                }
+                case RestoreSubjects.LOAD, RestoreSubjects.LOAD_RENAMED -> {
                     load(request);
                     return;
                 }
@@ -81,8 +87,11 @@ public final class RestoreApi {
     }
 
     private void load(Message request) {
-        PartitionLoader loader =
-                new PartitionLoader(targets.find(RequestBody.parse(request.payload())), groups, features);
+        RequestBody body = RequestBody.parse(request.payload());
+        Renaming renaming = request.subject().equals(RestoreSubjects.LOAD_RENAMED)
+                ? new Renaming(body.string("from"), body.string("to"))
+                : null;
+        PartitionLoader loader = new PartitionLoader(targets.find(body), renaming, groups, features);
         String subject = DATA + UUID.randomUUID();
         ArchiveChunks chunks = new ArchiveChunks(reply -> answers.send(reply, response("")));
         loads.put(subject, chunks);

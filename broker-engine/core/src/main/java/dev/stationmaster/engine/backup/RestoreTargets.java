@@ -13,8 +13,10 @@ import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.station.StationPlan;
 import dev.stationmaster.engine.stream.StreamConfig;
 import dev.stationmaster.metadata.SchemaStore;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Creates and finds the sealed stations and streams that a backup is loaded into. Thread-safe; calls block.
@@ -33,7 +35,7 @@ public final class RestoreTargets {
         this.schemas = schemas;
     }
 
-    void createStation(StationsReply.Station station) {
+    void createStation(StationsReply.Station station, RequestBody request) {
         StationRef.Settings settings = new StationRef.Settings(
                 station.retentionType(),
                 station.retentionValue(),
@@ -49,7 +51,7 @@ public final class RestoreTargets {
                 station.enforced());
         String name = station.name();
         long createdNanos = Instant.EPOCH.until(station.createdInstant(), ChronoUnit.NANOS);
-        StreamConfig template = StationPlan.streams(name, settings).getFirst();
+        StreamConfig template = streams(name, settings, request).getFirst();
         StationRef created = await(meta.restoreStation(name, settings, template, station.createdBy(), createdNanos));
         if (!station.schema().isEmpty()) {
             SchemaRef.read(schemas, station.schema()).ifPresent(schema -> await(meta.putSchema(schema)));
@@ -74,8 +76,19 @@ public final class RestoreTargets {
                 stream,
                 station == null
                         ? config(request)
-                        : StationPlan.streams(station.name(), station.settings())
-                                .get(stream.partition() - 1));
+                        : streams(station.name(), station.settings(), request).get(stream.partition() - 1));
+    }
+
+    /// The station of an AMQP queue has limits that only the configuration of its stream shows.
+    private static List<StreamConfig> streams(String name, StationRef.Settings settings, RequestBody request) {
+        RequestBody archived = request.object("config");
+        return archived == null || !settings.retentionType().equals("ack_based")
+                ? StationPlan.streams(name, settings)
+                : StationPlan.streams(
+                        name,
+                        settings,
+                        Duration.ofNanos(archived.number("max_age", 0)),
+                        archived.number("max_msgs", -1));
     }
 
     private static StreamConfig config(RequestBody request) {

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.partition.PartitionView;
+import dev.stationmaster.engine.partition.RestorePoints;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand.AppendCopy;
 import dev.stationmaster.engine.replication.PartitionCommand.Tick;
@@ -21,6 +22,7 @@ import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamConfig.Storage;
 import dev.stationmaster.engine.stream.StreamSource;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -99,7 +101,7 @@ final class StreamCopier {
         /// Which stream this source copied last; a mirror takes what follows its last sequence from any.
         final String identity = replaced || mirror ? "" : partition.originIdentity(key);
 
-        final long mark = replaced ? 0 : partition.originMark(OriginCopy.key(key, identity));
+        long mark = replaced ? 0 : partition.originMark(OriginCopy.key(key, identity));
 
         /// Whose chain the copies continue, and its last link.
         String chainKey = OriginCopy.key(key, identity);
@@ -207,6 +209,11 @@ final class StreamCopier {
                     return;
                 }
             }
+            Optional<RestorePoints.Restored> restored =
+                    RestorePoints.Restored.parse(HeaderBlock.value(message.headers(), RestorePoints.HEADER));
+            if (restored.isPresent() && !tryFollowRestored(asked, restored.get())) {
+                return;
+            }
             String told = HeaderBlock.value(message.headers(), StreamSource.IDENTITY);
             asked.follow(told == null ? "" : told);
             replaced = false;
@@ -216,6 +223,21 @@ final class StreamCopier {
         } catch (ApiRefusal unreadable) {
             rest(unreadable.error());
         }
+    }
+
+    /// A restored origin assigns sequences again. A source copies those messages too; a mirror cannot store them.
+    private boolean tryFollowRestored(Inbox asked, RestorePoints.Restored origin) {
+        if (mirror && asked.mark > origin.lastSequence() && partition.stats().lastTimeNanos() < origin.timeNanos()) {
+            rest(JetStreamErrors.STREAM_GENERAL_ERROR.with(
+                    "err",
+                    "stream " + source.name() + " was restored to sequence " + origin.lastSequence()
+                            + ", but this mirror is at " + asked.mark + "; create a new mirror"));
+            return false;
+        }
+        if (origin.sharedSequence() >= 0) {
+            asked.mark = Math.min(asked.mark, origin.sharedSequence());
+        }
+        return true;
     }
 
     private void onDelivery(Inbox from, Message message) {

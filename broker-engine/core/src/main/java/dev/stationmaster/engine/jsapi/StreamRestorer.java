@@ -13,6 +13,8 @@ import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.meta.MetaClient;
 import dev.stationmaster.engine.meta.MetaClient.Result;
 import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.partition.ArchivedSchedules;
+import dev.stationmaster.engine.partition.RestorePoints;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.partition.StreamArchive;
 import dev.stationmaster.engine.replication.Outcome;
@@ -23,6 +25,7 @@ import dev.stationmaster.engine.stream.StreamConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -151,7 +154,7 @@ public final class StreamRestorer {
                         head.firstSequence(),
                         head.lastSequence(),
                         head.lastTimeNanos(),
-                        head.marks()));
+                        RestorePoints.marksOf(head, features)));
     }
 
     private void putMessages(StreamRef stream, UploadedArchive reader)
@@ -159,7 +162,9 @@ public final class StreamRestorer {
         Semaphore room = new Semaphore(UNDER_WAY_KILOBYTES);
         AtomicReference<@Nullable JetStreamError> refused = new AtomicReference<>();
         long previous = 0;
-        for (StoredMessage message = reader.next(); message != null; message = reader.next()) {
+        ArchivedSchedules schedules = new ArchivedSchedules(Instant.now());
+        for (StoredMessage archived = reader.next(); archived != null; archived = reader.next()) {
+            StoredMessage message = schedules.take(archived);
             int cost =
                     1 + Math.min(UNDER_WAY_KILOBYTES - 1, (message.payload().length + message.headers().length) >> 10);
             acquire(room, cost);
@@ -181,6 +186,9 @@ public final class StreamRestorer {
         }
         acquire(room, UNDER_WAY_KILOBYTES);
         failIf(refused.get());
+        for (PartitionCommand command : schedules.commands(stream.id(), features)) {
+            propose(stream, command);
+        }
     }
 
     private static void acquire(Semaphore room, int permits) throws Failure, InterruptedException {

@@ -24,7 +24,9 @@ import dev.stationmaster.engine.jsapi.PedanticRules;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.partition.RestorePoints;
 import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.PartitionCommand.Action;
@@ -33,6 +35,7 @@ import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.stream.StreamSource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +128,7 @@ final class ConsumerCalls {
             throw new ApiRefusal(features.refusal(PriorityGroups.FEATURE, PriorityGroups.FEATURE_LEVEL));
         }
         if (draft.direct) {
-            requireIdentity(stream, message);
+            requireIdentity(stream, draft, message);
         }
         if (draft.direct && config.retention() == Retention.WORK_QUEUE) {
             settleByCopies(draft);
@@ -142,12 +145,20 @@ final class ConsumerCalls {
     }
 
     /// Who copies a stream says which one it copied so far: another of that name has other messages.
-    private static void requireIdentity(StreamDelivery stream, Message message) {
+    /// A stream that was restored from that one continues where the two differ.
+    private static void requireIdentity(StreamDelivery stream, ConsumerDraft draft, Message message) {
         String expected = HeaderBlock.value(message.headers(), StreamSource.IDENTITY);
         String identity = stream.partition().identity();
-        if (expected != null && !expected.isEmpty() && !expected.equals(identity)) {
+        if (expected == null || expected.isEmpty() || expected.equals(identity)) {
+            return;
+        }
+        long shared = RestorePoints.of(stream.partition(), expected)
+                .map(RestorePoints.Restored::sharedSequence)
+                .orElse(-1L);
+        if (shared < 0) {
             throw new ApiRefusal(JetStreamErrors.CONSUMER_STREAM_IDENTITY_MISMATCH.with("msg", identity));
         }
+        draft.startSequence = Math.min(draft.startSequence, shared + 1);
     }
 
     private void keepToLimits(ConsumerDraft draft) {
@@ -264,10 +275,12 @@ final class ConsumerCalls {
     private void answerCreated(ConsumerDelivery desk, Message message) {
         ObjectNode answer = infos.consumer(Answers.answer("consumer_create"), desk);
         if (desk.config().direct()) {
-            byte[] identity =
-                    HeaderBlock.of(StreamSource.IDENTITY, desk.partition().identity());
+            List<Header> headers = new ArrayList<>();
+            headers.add(new Header(StreamSource.IDENTITY, desk.partition().identity()));
+            RestorePoints.of(desk.partition(), HeaderBlock.value(message.headers(), StreamSource.IDENTITY))
+                    .ifPresent(restored -> headers.add(new Header(RestorePoints.HEADER, restored.format())));
             byte[] json = answer.toString().getBytes(StandardCharsets.UTF_8);
-            answers.sendMessage(message.reply(), new Message(message.reply(), "", identity, json));
+            answers.sendMessage(message.reply(), new Message(message.reply(), "", HeaderBlock.of(headers), json));
         } else {
             answers.send(message.reply(), answer);
         }

@@ -127,7 +127,8 @@ final class StreamAppender {
         return partition.change(() -> {
             stream.expire(timeNanos);
             for (Firing firing : firings) {
-                if (!partition.config().sealed()
+                boolean isRestored = stream.timers().isSuspended() && firing.dueNanos() == MessageTimers.UNRESOLVED;
+                if ((isRestored || !partition.config().sealed())
                         && stream.timers().scheduleNanos(firing.sequence()) == firing.dueNanos()) {
                     fire(firing, timeNanos);
                 }

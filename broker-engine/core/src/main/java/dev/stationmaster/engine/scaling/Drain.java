@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.scaling;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.engine.contract.StreamMove;
 import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.meta.MetaClient.Result;
@@ -70,7 +71,8 @@ final class Drain {
     static String refusal(Topology topology, List<StreamMove> moves) {
         List<String> names = moves.stream()
                 .filter(move -> move.replicasTo() < move.replicasFrom())
-                .filter(move -> !move.stream().startsWith(StationsReply.INTERNAL_STREAM))
+                .filter(move ->
+                        StoredKind.ofName(StationsReply.STREAM + move.stream()).hasChosenReplicas())
                 .map(move -> move.station().isEmpty() ? "stream " + move.stream() : "station " + move.station())
                 .distinct()
                 .toList();

@@ -29,6 +29,9 @@ public interface ProtocolProvider extends AutoCloseable {
     /// Registers topic routes before the station services start, even if the protocol is disabled.
     default void routeTopics(StationServices stations) {}
 
+    /// Registers the protocol's management requests before clients connect, even if the protocol is disabled.
+    default void serve(ProtocolApi api) {}
+
     /// Closes the listener but not its connections; may be repeated. Must not be called with the host's lock.
     @Override
     void close();

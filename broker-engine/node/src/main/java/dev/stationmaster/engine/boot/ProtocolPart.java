@@ -8,6 +8,7 @@ import dev.stationmaster.engine.meta.LeaderDuty;
 import dev.stationmaster.engine.mqtt.MqttProvider;
 import dev.stationmaster.engine.net.EventLoops;
 import dev.stationmaster.engine.net.ReassemblyBudget;
+import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.protocolserver.ProtocolHost;
 import dev.stationmaster.engine.protocolserver.ProtocolProvider;
@@ -55,6 +56,7 @@ final class ProtocolPart implements ProtocolHost, AutoCloseable {
     /// Not called on a bare broker, which has no stations.
     synchronized void setBackend(StationBackend stationBackend) {
         backend = stationBackend;
+        providers.forEach(provider -> provider.serve(new ProtocolApi(stationBackend.router())));
     }
 
     /// Prepares the listeners; connections wait until [#serve].

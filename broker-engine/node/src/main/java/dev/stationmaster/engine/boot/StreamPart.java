@@ -15,6 +15,7 @@ import dev.stationmaster.engine.group.Topology;
 import dev.stationmaster.engine.jsapi.ClientChanges;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
 import dev.stationmaster.engine.jsapi.NoJetStream;
+import dev.stationmaster.engine.jsapi.StreamValidation;
 import dev.stationmaster.engine.link.AppliedWatch;
 import dev.stationmaster.engine.link.Links;
 import dev.stationmaster.engine.link.RouteCluster;
@@ -271,6 +272,7 @@ final class StreamPart {
                 config.node()));
         new StationApi(first.router(), groups()).serve(stations);
         stations.map(this::backend).ifPresent(protocols::setBackend);
+        stores.ifPresent(_ -> StreamValidation.serve(first.router()));
         stores.map(open -> new RestoreTargets(directory, first.names(), open.schemas()))
                 .ifPresent(targets -> new RestoreApi(first.router(), targets, groups(), groups().features()).serve());
         Supplier<Map<String, Object>> all = () -> {

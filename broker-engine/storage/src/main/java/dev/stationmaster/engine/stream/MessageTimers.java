@@ -79,7 +79,7 @@ public final class MessageTimers {
         station = true;
     }
 
-    boolean isSuspended() {
+    public boolean isSuspended() {
         return suspended;
     }
 

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.stage.FileChooser;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class BackupDialog {
 
     private final Desk desk;
     private final BackupForm fields;
+    private final CheckBox partial = new CheckBox(t("backup.partial"));
     private @Nullable Path confirmedOverwrite;
 
     BackupDialog(Desk desk) {
@@ -29,12 +31,13 @@ final class BackupDialog {
     }
 
     void show() {
+        partial.setId("backup-partial");
         Button backUp =
                 Labels.button("dialog-act", t("backup.act"), () -> fields.file().ifPresent(this::confirm), "main");
         desk.dialogs()
                 .show(
                         t("backup.title"),
-                        fields.form(t("backup.text"), FileChooser::showSaveDialog, backUp),
+                        fields.form(t("backup.text"), FileChooser::showSaveDialog, backUp, partial),
                         fields.focus(),
                         Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close),
                         backUp);
@@ -55,13 +58,21 @@ final class BackupDialog {
     }
 
     private void start(Path file, List<String> stations) {
+        boolean isPartial = partial.isSelected();
         BackupLink link = desk.session().link().backups();
         BackgroundTask<VerifiedBackup> task = BackgroundTask.shown(
                 t("backup.task"),
-                progress -> BackupFile.save(link, stations, file, fraction -> progress.report(fraction, "")));
-        desk.runner()
-                .run(task.onSuccess(
-                                backup -> desk.notices().done(t("backup.done", Figures.bytes(backup.bytes()), file)))
-                        .onFailure(desk.notices()::failed));
+                progress ->
+                        BackupFile.save(link, stations, isPartial, file, fraction -> progress.report(fraction, "")));
+        desk.runner().run(task.onSuccess(backup -> report(backup, file)).onFailure(desk.notices()::failed));
+    }
+
+    private void report(VerifiedBackup backup, Path file) {
+        String done = t("backup.done", Figures.bytes(backup.bytes()), file);
+        if (backup.warnings().isEmpty()) {
+            desk.notices().done(done);
+        } else {
+            desk.notices().warn(done + " " + BackupForm.summarize(backup.warnings()));
+        }
     }
 }

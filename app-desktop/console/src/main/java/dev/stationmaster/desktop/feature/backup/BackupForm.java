@@ -29,6 +29,7 @@ final class BackupForm {
     static final String DEFAULT_NAME = "stationmaster.smbackup";
     static final double WIDTH = 540;
 
+    private static final int WARNINGS_MAX = 3;
     private static final String LAST_FILE = "backup.file";
 
     private final Desk desk;
@@ -96,6 +97,13 @@ final class BackupForm {
         return Stream.of(stations.getText().split("[,\\s]+"))
                 .filter(name -> !name.isEmpty())
                 .toList();
+    }
+
+    /// The first warnings of a backup, and how many more there are.
+    static String summarize(List<String> warnings) {
+        int shown = Math.min(warnings.size(), WARNINGS_MAX);
+        return String.join(" ", warnings.subList(0, shown))
+                + (shown == warnings.size() ? "" : " " + t("backup.warnings.more", warnings.size() - shown));
     }
 
     void showProblem(String text) {

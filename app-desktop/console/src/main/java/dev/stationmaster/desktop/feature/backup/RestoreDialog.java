@@ -9,25 +9,40 @@ import dev.stationmaster.desktop.link.BackupLink;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
-import dev.stationmaster.gateway.contract.BackupManifest;
+import dev.stationmaster.engine.contract.StoredKind;
+import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.backup.VerifiedBackup;
+import dev.stationmaster.gateway.contract.RestoreOptions;
 import dev.stationmaster.gateway.contract.RestorePlan;
-import dev.stationmaster.gateway.contract.RestoreRequest;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 
 /// Asks for the file, verifies it, shows what a restore would do, and restores it in the background.
 final class RestoreDialog {
 
-    private record Preview(Path file, List<String> stations, int replicas, long createdAtMillis, RestorePlan plan) {}
+    private record Preview(Path file, RestoreOptions options, VerifiedBackup backup, RestorePlan plan) {}
+
+    /// What a lost database takes with it.
+    private static final Set<StoredKind> DATABASE = Stream.of(StoredKind.values())
+            .filter(kind -> kind.location() == StoredKind.Location.DATABASE)
+            .collect(Collectors.toUnmodifiableSet());
 
     private final Desk desk;
     private final BackupLink link;
     private final BackupForm fields;
     private final ComboBox<Integer> replicas = new ComboBox<>();
+    private final TextField name = new TextField();
+    private final ComboBox<Integer> retentionDays = new ComboBox<>();
+    private final CheckBox databaseOnly = new CheckBox(t("restore.database"));
     private final Button verify;
 
     RestoreDialog(Desk desk) {
@@ -44,7 +59,26 @@ final class RestoreDialog {
         replicas.setConverter(Labels.choices(count -> count == 0 ? t("restore.replicas.same") : count.toString()));
         replicas.getItems().setAll(0, 1, 3, 5);
         replicas.setValue(0);
-        VBox choice = new VBox(4, Labels.text(t("restore.replicas"), "muted"), replicas);
+        name.setId("restore-name");
+        name.setAccessibleText(t("restore.name"));
+        name.setPromptText(t("restore.name.same"));
+        name.setOnAction(_ -> verify.fire());
+        retentionDays.setId("restore-retention");
+        retentionDays.setAccessibleText(t("restore.retention"));
+        retentionDays.setConverter(Labels.choices(days -> t("restore.retention.days", days)));
+        retentionDays.getItems().setAll(0, 1, 7, 30, 365);
+        retentionDays.setValue(0);
+        databaseOnly.setId("restore-database");
+        databaseOnly.setWrapText(true);
+        VBox stationOptions = new VBox(
+                12,
+                new VBox(4, Labels.text(t("restore.name"), "muted"), name),
+                Labels.row(
+                        12,
+                        new VBox(4, Labels.text(t("restore.replicas"), "muted"), replicas),
+                        new VBox(4, Labels.text(t("restore.retention"), "muted"), retentionDays)));
+        stationOptions.disableProperty().bind(databaseOnly.selectedProperty());
+        VBox choice = new VBox(12, stationOptions, databaseOnly);
         desk.dialogs()
                 .show(
                         t("restore.title"),
@@ -58,17 +92,31 @@ final class RestoreDialog {
         return Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
     }
 
+    private RestoreOptions options() {
+        return databaseOnly.isSelected()
+                ? new RestoreOptions(fields.stations(), 0, "", 0, DATABASE)
+                : new RestoreOptions(
+                        fields.stations(),
+                        replicas.getValue(),
+                        name.getText().strip(),
+                        Duration.ofDays(retentionDays.getValue()).toSeconds(),
+                        Set.of());
+    }
+
     private void verify(Path file) {
-        List<String> stations = fields.stations();
-        int count = replicas.getValue();
+        RestoreOptions options;
+        try {
+            options = options();
+        } catch (Refusal e) {
+            fields.showProblem(e.text());
+            return;
+        }
         fields.showProblem("");
         fields.focus().requestFocus();
         verify.setDisable(true);
         BackgroundTask<Preview> task = BackgroundTask.shown(t("restore.verifying"), progress -> {
-            BackupManifest manifest = BackupFile.verify(file, fraction -> progress.report(fraction, ""))
-                    .manifest();
-            RestorePlan plan = link.plan(new RestoreRequest(manifest, stations, count));
-            return new Preview(file, stations, count, manifest.createdAtMillis(), plan);
+            VerifiedBackup backup = BackupFile.verify(file, fraction -> progress.report(fraction, ""));
+            return new Preview(file, options, backup, link.plan(backup.manifest(), options));
         });
         desk.runner()
                 .run(task.onSuccess(this::showPreview)
@@ -84,13 +132,24 @@ final class RestoreDialog {
         } else if (fields.isShown()) {
             String contents = t(
                     "restore.contents",
-                    Figures.day(preview.createdAtMillis()),
+                    Figures.day(preview.backup().manifest().createdAtMillis()),
                     plan.stations(),
                     plan.streams(),
                     plan.schemas(),
                     plan.users());
             VBox body = new VBox(10, Labels.paragraph(contents, "dialog-text"));
-            plan.notes().forEach(note -> body.getChildren().add(Labels.paragraph(note, "dialog-text")));
+            if (!preview.backup().warnings().isEmpty()) {
+                body.getChildren()
+                        .add(Labels.paragraph(
+                                BackupForm.summarize(preview.backup().warnings()), "tone-text-warn"));
+            }
+            for (String note : plan.notes()) {
+                body.getChildren()
+                        .add(
+                                note.startsWith(RestorePlan.EXPIRY_WARNING)
+                                        ? Labels.paragraph(note + " " + t("restore.expires"), "tone-text-warn")
+                                        : Labels.paragraph(note, "dialog-text"));
+            }
             body.setId("restore-preview");
             body.setPrefWidth(BackupForm.WIDTH);
             Button cancel = cancel();
@@ -107,10 +166,7 @@ final class RestoreDialog {
         BackgroundTask<RestorePlan> task = BackgroundTask.shown(
                 t("restore.task"),
                 progress -> link.restore(
-                        preview.file(),
-                        preview.stations(),
-                        preview.replicas(),
-                        step -> progress.report(step.fraction(), step.step())));
+                        preview.file(), preview.options(), step -> progress.report(step.fraction(), step.step())));
         desk.runner()
                 .run(task.onSuccess(_ -> desk.notices()
                                 .done(t("restore.done", preview.file().getFileName())))

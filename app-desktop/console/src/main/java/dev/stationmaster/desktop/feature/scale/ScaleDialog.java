@@ -50,6 +50,7 @@ final class ScaleDialog {
         raise.setId("scale-raise");
         raise.setWrapText(true);
         raise.setVisible(false);
+        raise.setSelected(true);
         summary.setId("scale-summary");
         loss.setId("scale-loss");
         command.setId("scale-command");

@@ -8,11 +8,16 @@ import dev.stationmaster.desktop.shell.Keyboard;
 import dev.stationmaster.desktop.shell.OffscreenConsole;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
+import dev.stationmaster.gateway.contract.RestoreOptions;
 import dev.stationmaster.testing.IntegrationTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +53,31 @@ class BackupDialogsTest {
             assertThat(link.backups.restored).isEmpty();
             press();
             assertThat(link.backups.restored).containsExactly(file);
+        }
+    }
+
+    @Test
+    void aNewNameNeedsOneStationAndReachesTheRestore(@TempDir Path folder) throws Exception {
+        PreviewLink link = new PreviewLink();
+        try (OffscreenConsole opened = new OffscreenConsole(link, folder)) {
+            console = opened;
+            keyboard = new Keyboard(console);
+            open("Restore a backup", Files.copy(PreviewBackups.FIXTURE, folder.resolve("a.smbackup")));
+            TextField name = console.find("#restore-name");
+            TextField stations = console.find("#backup-stations");
+            ComboBox<Integer> days = console.find("#restore-retention");
+            console.act(() -> {
+                name.setText("copy");
+                days.setValue(7);
+            });
+            press();
+            assertThat(console.<Label>find("#backup-problem").getText()).contains("exactly one selected station");
+
+            console.act(() -> stations.setText("backup-orders"));
+            press();
+            press();
+            assertThat(link.backups.lastOptions)
+                    .isEqualTo(new RestoreOptions(List.of("backup-orders"), 0, "copy", 604_800, Set.of()));
         }
     }
 

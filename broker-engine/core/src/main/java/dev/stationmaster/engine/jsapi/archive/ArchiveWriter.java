@@ -1,7 +1,11 @@
 package dev.stationmaster.engine.jsapi.archive;
 
+import dev.stationmaster.engine.partition.ArchivedSchedules;
+import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.partition.StreamArchive;
+import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Encodes an archive piece by piece: the head, each message, then the end. A piece may be empty.
@@ -19,18 +23,27 @@ public interface ArchiveWriter {
         return new NatsArchiveWriter(state);
     }
 
-    /// The uncompressed format of [StreamArchive].
-    static ArchiveWriter stationmaster() {
+    /// The uncompressed format of [StreamArchive]. Confined to the stream's group loop.
+    ///
+    /// @param moreConsumers images to add to those of the head
+    static ArchiveWriter stationmaster(PartitionView stream, List<byte[]> moreConsumers) {
         StreamArchive.Writer writer = new StreamArchive.Writer();
         return new ArchiveWriter() {
             @Override
             public byte[] head(StreamArchive.Head head) {
-                return writer.head(head);
+                return writer.head(new StreamArchive.Head(
+                        head.config(),
+                        head.firstSequence(),
+                        head.lastSequence(),
+                        head.lastTimeNanos(),
+                        head.marks(),
+                        Stream.concat(head.consumers().stream(), moreConsumers.stream())
+                                .toList()));
             }
 
             @Override
             public byte[] message(StoredMessage message) {
-                return writer.message(message);
+                return writer.message(ArchivedSchedules.withDueTime(message, stream.timers()));
             }
 
             @Override

@@ -30,7 +30,7 @@ class UploadedArchiveTest {
 
     @Test
     void aDamagedLengthDoesNotPutPayloadsIntoTheError() throws IOException {
-        ArchiveWriter writer = ArchiveWriter.stationmaster();
+        StreamArchive.Writer writer = new StreamArchive.Writer();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write(writer.head(new StreamArchive.Head(CONFIG, 1, 1, 0, Map.of(), List.of())));
         bytes.write(writer.message(

@@ -1,15 +1,24 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.contract.AmqpDefinitions;
+import dev.stationmaster.engine.contract.AmqpRequests;
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
+import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.protocolserver.ProtocolHost;
 import dev.stationmaster.engine.stationclient.StationServices;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /// Provides AMQP, and routes the topic publishes of other protocols through its bindings. Thread-safe.
 public final class AmqpProvider extends ChannelProvider<AmqpServer> {
+    private final ProtocolHost host;
+
     /// @param port negative if AMQP is disabled
     public AmqpProvider(ProtocolHost host, int port) {
         super(host, "AMQP", port);
+        this.host = host;
     }
 
     @Override
@@ -20,6 +29,29 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
     @Override
     public void routeTopics(StationServices stations) {
         stations.routeTopics(name(), AmqpServer.TABLE, () -> server().topicRouter());
+    }
+
+    @Override
+    public void serve(ProtocolApi api) {
+        api.serve(
+                AmqpRequests.TEMPORARY,
+                Object.class,
+                _ -> new AmqpRequests.Stations(isUsed() ? server().stored().temporaryStations() : List.of()));
+        api.serve(
+                AmqpRequests.EXPORT,
+                Object.class,
+                _ -> isUsed() ? server().stored().export() : AmqpDefinitions.NONE);
+        api.serve(AmqpRequests.DECLARE, AmqpRequests.Declaration.class, request -> server().declare(request));
+        api.serve(AmqpRequests.ADOPT, AmqpRequests.Stations.class, request -> {
+            if (isUsed()) {
+                server().stored().adopt(Set.copyOf(request.stations()));
+            }
+            return Map.of();
+        });
+    }
+
+    private boolean isUsed() {
+        return host.hasTables(name());
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.contract.AmqpRequests;
 import dev.stationmaster.engine.protocolserver.ChannelServer;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
+import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationServices;
@@ -18,6 +20,7 @@ public final class AmqpServer implements ChannelServer {
 
     private final AmqpServices services;
     private final Sweeper sweeper;
+    private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
 
     /// Starts to load the topology.
@@ -37,6 +40,7 @@ public final class AmqpServer implements ChannelServer {
                 new QueueUsage(stations),
                 stations.newReplyInboxes());
         this.sweeper = new Sweeper(services);
+        this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
         this.loaded = table.view().loaded();
     }
@@ -57,5 +61,15 @@ public final class AmqpServer implements ChannelServer {
     /// this node knows the bindings.
     public CompletableFuture<TopicRouter> topicRouter() {
         return loaded.thenApply(_ -> services.router());
+    }
+
+    StoredTopology stored() {
+        return stored;
+    }
+
+    /// Blocks until this node knows the topology.
+    AmqpRequests.Declared declare(AmqpRequests.Declaration request) {
+        BlockingCalls.await(loaded.thenApply(_ -> true));
+        return new DefinitionDeclarations(services, stored).declare(request);
     }
 }

@@ -42,12 +42,16 @@ final class ExchangeDeclarations {
         if (arguments.get("alternate-exchange").isPresent()) {
             throw AmqpException.unsupported("exchange argument 'alternate-exchange'");
         }
-        Exchange wanted = new Exchange(
+        declare(new Exchange(
                 name,
                 Exchange.Type.of(request.getType()),
                 request.getDurable(),
                 request.getAutoDelete(),
-                request.getInternal());
+                request.getInternal()));
+    }
+
+    void declare(Exchange wanted) {
+        String name = wanted.name();
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             Optional<Exchange> current = topology.exchange(name);
             if (current.isPresent()) {
@@ -113,7 +117,7 @@ final class ExchangeDeclarations {
         }
     }
 
-    private static void checkArguments(Exchange source, FieldTable arguments) {
+    static void checkArguments(Exchange source, FieldTable arguments) {
         int bytes = arguments.encode().length;
         if (bytes > BINDING_ARGUMENT_BYTES_MAX) {
             throw AmqpException.tooLarge(

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// The `x-` arguments of a queue that have an effect. Numbers are -1 where the argument is absent.
 ///
@@ -96,6 +97,28 @@ record QueueArguments(
                         .filter(WireFormat::isShort)
                         .orElseThrow(() -> AmqpException.precondition(
                                 name + " must be a string of up to 255 bytes, but is " + value)));
+    }
+
+    /// The inverse of [#parse].
+    FieldTable toTable() {
+        Map<String, FieldValue> fields = new TreeMap<>();
+        Map.of(
+                        MESSAGE_TTL,
+                        messageTtlMillis,
+                        EXPIRES,
+                        expiresMillis,
+                        MAX_LENGTH,
+                        lengthMax,
+                        DELIVERY_LIMIT,
+                        deliveryLimit)
+                .forEach((name, number) -> {
+                    if (number >= 0) {
+                        fields.put(name, FieldValue.of(number));
+                    }
+                });
+        deadLetterExchange.ifPresent(name -> fields.put(EXCHANGE, FieldValue.of(name)));
+        deadLetterRoutingKey.ifPresent(key -> fields.put(ROUTING_KEY, FieldValue.of(key)));
+        return new FieldTable(fields);
     }
 
     /// By the names that clients use; absent ones are `none`.

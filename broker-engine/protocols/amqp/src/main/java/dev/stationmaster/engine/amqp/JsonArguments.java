@@ -1,0 +1,82 @@
+package dev.stationmaster.engine.amqp;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Converts argument tables to and from the values of a definitions file.
+final class JsonArguments {
+    private static final String ENCODED = "base64";
+    private static final FieldValue TRUE = FieldValue.read(Unpooled.wrappedBuffer(new byte[] {'t', 1}));
+    private static final FieldValue FALSE = FieldValue.read(Unpooled.wrappedBuffer(new byte[] {'t', 0}));
+
+    private JsonArguments() {}
+
+    /// Null for an empty table.
+    static @Nullable Map<String, Object> toJson(FieldTable table) {
+        Map<String, Object> json = new TreeMap<>();
+        table.fields().forEach((name, value) -> json.put(name, toJson(value)));
+        return json.isEmpty() ? null : json;
+    }
+
+    private static Object toJson(FieldValue value) {
+        if (value.integer().isPresent()) {
+            return value.integer().getAsLong();
+        }
+        if (value.equals(TRUE) || value.equals(FALSE)) {
+            return value.isTrue();
+        }
+        Optional<String> text =
+                value.text().filter(decoded -> FieldValue.of(decoded).equals(value));
+        if (text.isPresent()) {
+            return text.get();
+        }
+        ByteBuf encoded = Unpooled.buffer();
+        value.writeTo(encoded);
+        return Map.of(ENCODED, Base64.getEncoder().encodeToString(ByteBufUtil.getBytes(encoded)));
+    }
+
+    /// @throws AmqpException naming the invalid argument
+    static FieldTable toTable(@Nullable Map<String, Object> json) {
+        Map<String, FieldValue> fields = new TreeMap<>();
+        if (json != null) {
+            json.forEach((name, value) -> fields.put(requireShort("an argument's name", name), toValue(name, value)));
+        }
+        return new FieldTable(fields);
+    }
+
+    private static FieldValue toValue(String name, @Nullable Object json) {
+        return switch (json) {
+            case String text -> FieldValue.of(text);
+            case Integer number -> FieldValue.of(number.longValue());
+            case Long number -> FieldValue.of(number);
+            case Boolean flag -> flag ? TRUE : FALSE;
+            case Map<?, ?> map when map.get(ENCODED) instanceof String encoded -> decode(name, encoded);
+            case null, default ->
+                throw AmqpException.precondition(
+                        "argument '" + name + "' must be a string, an integer or a boolean, but is " + json);
+        };
+    }
+
+    private static FieldValue decode(String name, String encoded) {
+        try {
+            return FieldValue.read(Unpooled.wrappedBuffer(Base64.getDecoder().decode(encoded)));
+        } catch (IllegalArgumentException | AmqpException _) {
+            throw AmqpException.precondition("argument '" + name + "' is not an AMQP field value in Base64");
+        }
+    }
+
+    static String requireShort(String what, String text) {
+        if (!WireFormat.isShort(text)) {
+            throw AmqpException.precondition(
+                    what + " has " + text.getBytes(StandardCharsets.UTF_8).length + " bytes; the limit is 255");
+        }
+        return text;
+    }
+}

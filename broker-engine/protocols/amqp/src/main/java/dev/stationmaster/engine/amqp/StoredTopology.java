@@ -1,0 +1,131 @@
+package dev.stationmaster.engine.amqp;
+
+import dev.stationmaster.engine.contract.AmqpDefinitions;
+import dev.stationmaster.engine.contract.AmqpDefinitions.BindingDefinition;
+import dev.stationmaster.engine.contract.AmqpDefinitions.ExchangeDefinition;
+import dev.stationmaster.engine.contract.AmqpDefinitions.QueueDefinition;
+import dev.stationmaster.engine.stationclient.BlockingCalls;
+import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.Station;
+import dev.stationmaster.engine.stationclient.StoredRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Reads the topology from the table's leader, because this node's copy may be behind, as it is after a restore.
+/// Thread-safe; the methods block.
+final class StoredTopology {
+    private final AmqpServices services;
+    private final RecordTable table;
+
+    StoredTopology(AmqpServices services, RecordTable table) {
+        this.services = services;
+        this.table = table;
+    }
+
+    List<String> temporaryStations() {
+        return queues().stream()
+                .filter(queue -> queue.settings().isTemporary() && queue.stationId() != Queue.NOT_OWNED)
+                .map(Queue::station)
+                .toList();
+    }
+
+    AmqpDefinitions export() {
+        Set<String> temporary = new HashSet<>();
+        Map<String, String> owned = new TreeMap<>();
+        List<QueueDefinition> queues = new ArrayList<>();
+        for (Queue queue : queues()) {
+            Optional<Station> station = services.node().station(queue.station());
+            if (queue.settings().isTemporary() || !queue.isReady() || station.isEmpty()) {
+                temporary.add(queue.name());
+                continue;
+            }
+            boolean isOwner = queue.owns(station.get());
+            if (isOwner) {
+                owned.put(queue.name(), queue.station());
+            }
+            queues.add(new QueueDefinition(
+                    queue.name(),
+                    queue.settings().isDurable(),
+                    isOwner ? null : Boolean.TRUE,
+                    JsonArguments.toJson(queue.settings().arguments().toTable())));
+        }
+        return new AmqpDefinitions(exchanges(), queues, bindings(temporary), owned);
+    }
+
+    private List<ExchangeDefinition> exchanges() {
+        return records(TopologyFormat.EXCHANGE).stream()
+                .map(record -> TopologyFormat.decodeExchange(record.value()))
+                .sorted(Comparator.comparing(Exchange::name))
+                .map(exchange -> new ExchangeDefinition(
+                        exchange.name(),
+                        exchange.type().wireName(),
+                        exchange.isDurable(),
+                        exchange.isAutoDelete(),
+                        exchange.isInternal()))
+                .toList();
+    }
+
+    private List<BindingDefinition> bindings(Set<String> omittedQueues) {
+        return records(TopologyFormat.BINDING).stream()
+                .map(record -> TopologyFormat.decodeBinding(record.value()))
+                .filter(binding -> binding.isToExchange() || !omittedQueues.contains(binding.destination()))
+                .sorted(Comparator.comparing(Binding::source)
+                        .thenComparing(Binding::destination)
+                        .thenComparing(Binding::key)
+                        .thenComparing(TopologyFormat::keyOf))
+                .map(binding -> new BindingDefinition(
+                        binding.source(),
+                        binding.isToExchange() ? null : binding.destination(),
+                        binding.isToExchange() ? binding.destination() : null,
+                        binding.key(),
+                        JsonArguments.toJson(binding.arguments()),
+                        binding.user()))
+                .toList();
+    }
+
+    /// Points the queues that had created these stations at their current IDs.
+    void adopt(Set<String> stations) {
+        queues().stream()
+                .filter(queue -> queue.stationId() != Queue.NOT_OWNED && stations.contains(queue.station()))
+                .forEach(this::adopt);
+    }
+
+    /// Makes the queue the owner of its station, if a queue of its kind could have created that.
+    void adopt(Queue queue) {
+        Optional<Station> station = services.node()
+                .station(queue.station())
+                .filter(queue.with(queue.state(), Queue.BEING_CREATED)::owns)
+                .filter(found -> found.id() != queue.stationId());
+        if (station.isPresent()
+                && services.store()
+                        .tryPut(queue.with(queue.state(), station.get().id()))
+                        .isEmpty()) {
+            services.topology().queue(queue.name()).ifPresent(this::adopt);
+        }
+    }
+
+    private List<Queue> queues() {
+        return records(TopologyFormat.QUEUE).stream()
+                .map(record -> TopologyFormat.decodeQueue(record.value(), record.revision()))
+                .sorted(Comparator.comparing(Queue::name))
+                .toList();
+    }
+
+    private Collection<StoredRecord> records(String keyPrefix) {
+        Map<String, StoredRecord> byKey = new HashMap<>();
+        RecordTable.Page page = new RecordTable.Page(List.of(), 0, false);
+        while (!page.isLast()) {
+            page = BlockingCalls.await(table.page(keyPrefix + "#", page.through()));
+            page.records().forEach(record -> byKey.put(record.key(), record));
+        }
+        return byKey.values();
+    }
+}
