@@ -1,5 +1,5 @@
 // German texts.
-import { count, minute, span } from './figures.js';
+import { count, minute, removedTotal, span } from './figures.js';
 
 const some = (number, one, many) => (number === 1 ? `1 ${one}` : `${count(number)} ${many}`);
 const list = names => (names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} und ${names.at(-1)}`);
@@ -188,7 +188,36 @@ export const de = {
     none: 'Keine Gruppe hat das im Namen.',
   },
 
-  diagnosis(found, now) {
+  ledger: {
+    title: 'Bilanz',
+    outcome: 'Verbleib',
+    messages: 'Nachrichten',
+    offered: 'angeboten',
+    acknowledged: 'bestätigt',
+    waiting: 'wartend',
+    inFlight: 'unbestätigt',
+    deadLettered: 'Dead Letters',
+    removed: 'ungelesen entfernt',
+    causes: {
+      age: 'wegen Alters abgelaufen', size: 'am Größenlimit verworfen', ttl: 'TTL abgelaufen', purge: 'beim Leeren entfernt', delete: 'gelöscht',
+      reset: 'beim Zurücksetzen übersprungen', lost: 'durch Plattenschaden verloren',
+    },
+    since: (millis, isSinceCreation) => (isSinceCreation ? 'Bilanz seit Erstellung der Gruppe' : `Bilanz der letzten ${span(millis)}`),
+  },
+
+  /** The warning about unread messages in a diagnosis, or `''`. */
+  unread({ expiry, removals }, now) {
+    if (!expiry) {
+      return removals?.warning ? `${count(removedTotal(removals.counts))} ungelesen entfernt` : '';
+    }
+    if (expiry.startMillis === null) {
+      return `${count(expiry.messages)} ungelesen am Größenlimit`;
+    }
+    const left = expiry.startMillis - now;
+    return left < 2000 ? `${count(expiry.messages)} ungelesene werden entfernt` : `${count(expiry.messages)} ungelesene werden in ${span(left)} nach und nach entfernt`;
+  },
+  diagnosis: (found, now) => [de.unread(found, now), de.lagDiagnosis(found, now)].filter(Boolean).join('; '),
+  lagDiagnosis(found, now) {
     const number = count(found.count);
     const since = found.millis === null ? '' : span(now - found.millis);
     const by = found.member;
@@ -201,6 +230,7 @@ export const de = {
       case 'HOT_PARTITION': return `${number} davon in Partition ${found.partition}`;
       case 'FALLING_BEHIND': return 'Lag wächst';
       case 'BEHIND': return found.millis === null ? 'im Rückstand' : `${span(found.millis)} im Rückstand`;
+      case 'EXPIRING_UNREAD': case 'REMOVED_UNREAD': return '';
       case 'UNKNOWN': return 'Partition antwortet nicht';
       case 'CATCHING_UP': return `holt auf${found.millis === null ? '' : `, noch etwa ${span(found.millis)}`}`;
       case 'REDELIVERING': return `${number} erneut zugestellt`;
@@ -210,7 +240,7 @@ export const de = {
   },
   want(row, now) {
     const waits = some(row.lag, 'Nachricht wartet', 'Nachrichten warten');
-    return row.diagnosis.kind === 'NO_MEMBER'
+    return row.diagnosis.kind === 'NO_MEMBER' && !de.unread(row.diagnosis, now)
       ? [`Gruppe ${row.group} von ${row.station} hat keine Mitglieder.`,
         `${waits}${row.diagnosis.millis ? `, seit ${minute(row.diagnosis.millis)}` : ''}.`]
       : [`${row.group} von ${row.station}: ${de.diagnosis(row.diagnosis.kind === 'SLOW_ACKS' ? row.diagnosis : { ...row.diagnosis, millis: null }, now)}.`,

@@ -1,5 +1,5 @@
 // English texts. What the gateway says in words of its own is shown as it is.
-import { count, minute, span } from './figures.js';
+import { count, minute, removedTotal, span } from './figures.js';
 
 const some = (number, one, many) => (number === 1 ? `1 ${one}` : `${count(number)} ${many}`);
 const list = names => (names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`);
@@ -174,7 +174,36 @@ export const en = {
     none: 'No groups match the filter.',
   },
 
-  diagnosis(found, now) {
+  ledger: {
+    title: 'Ledger',
+    outcome: 'outcome',
+    messages: 'messages',
+    offered: 'offered',
+    acknowledged: 'acknowledged',
+    waiting: 'waiting',
+    inFlight: 'in flight',
+    deadLettered: 'dead-lettered',
+    removed: 'removed unread',
+    causes: {
+      age: 'expired by age', size: 'dropped at the size limit', ttl: 'expired by TTL', purge: 'purged', delete: 'deleted',
+      reset: 'skipped by a reset', lost: 'lost to disk damage',
+    },
+    since: (millis, isSinceCreation) => (isSinceCreation ? 'Ledger since the group was created' : `Ledger of the last ${span(millis)}`),
+  },
+
+  /** The warning about unread messages in a diagnosis, or `''`. */
+  unread({ expiry, removals }, now) {
+    if (!expiry) {
+      return removals?.warning ? `${count(removedTotal(removals.counts))} removed unread` : '';
+    }
+    if (expiry.startMillis === null) {
+      return `${count(expiry.messages)} unread at the size limit`;
+    }
+    const left = expiry.startMillis - now;
+    return left < 2000 ? `${count(expiry.messages)} unread being removed` : `${count(expiry.messages)} unread start to be removed in ${span(left)}`;
+  },
+  diagnosis: (found, now) => [en.unread(found, now), en.lagDiagnosis(found, now)].filter(Boolean).join('; '),
+  lagDiagnosis(found, now) {
     const number = count(found.count);
     const since = found.millis === null ? '' : span(now - found.millis);
     const by = found.member;
@@ -187,6 +216,7 @@ export const en = {
       case 'HOT_PARTITION': return `hot partition: partition ${found.partition} has a lag of ${number}`;
       case 'FALLING_BEHIND': return 'falling behind';
       case 'BEHIND': return found.millis === null ? 'behind' : `behind by ${span(found.millis)}`;
+      case 'EXPIRING_UNREAD': case 'REMOVED_UNREAD': return '';
       case 'UNKNOWN': return 'partition not responding';
       case 'CATCHING_UP': return `catching up${found.millis === null ? '' : `, about ${span(found.millis)} left`}`;
       case 'REDELIVERING': return `${number} being redelivered`;
@@ -197,7 +227,7 @@ export const en = {
   /** What a group in trouble says on the overview: a sentence, and its evidence. */
   want(row, now) {
     const what = en.diagnosis({ ...row.diagnosis, millis: null }, now);
-    return row.diagnosis.kind === 'NO_MEMBER'
+    return row.diagnosis.kind === 'NO_MEMBER' && !en.unread(row.diagnosis, now)
       ? [`Group ${row.group} on ${row.station} has no members.`,
         `Lag: ${some(row.lag, 'message', 'messages')}${row.diagnosis.millis ? `; no members since ${minute(row.diagnosis.millis)}` : ''}.`]
       : [`Group ${row.group} on ${row.station}: ${row.diagnosis.kind === 'SLOW_ACKS' ? en.diagnosis(row.diagnosis, now) : what}.`,

@@ -72,3 +72,6 @@ export const day = millis => `${date(millis)} ${minute(millis)}`;
 
 /** `14:02:09` for today, `2026-03-02 14:02:09` for any other day */
 export const time = millis => (date(millis) === date(Date.now()) ? clock(millis) : `${date(millis)} ${clock(millis)}`);
+
+/** The sum of a ledger's counts by cause. */
+export const removedTotal = counts => Object.values(counts).reduce((sum, number) => sum + number, 0);

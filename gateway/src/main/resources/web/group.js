@@ -3,7 +3,7 @@ import { html, nothing } from './lit-html.js';
 import { messageAddress, stationAddress } from './addresses.js';
 import { ROOT, get, now, part } from './api.js';
 import { lagChart } from './chart.js';
-import { UNKNOWN, count, rate, span } from './figures.js';
+import { UNKNOWN, count, rate, removedTotal, span } from './figures.js';
 import { head, mark, missingBanner, shownName, via } from './parts.js';
 import { t } from './texts.js';
 
@@ -42,6 +42,20 @@ function partitionTable({ partitions, missing }) {
 const filters = ({ filters: listed = [], filterCount = 0 }) => (filterCount === 0 ? ''
   : ` ${t.group.filters(listed.join(', ') + (filterCount > listed.length ? ', …' : ''))}`);
 
+function ledgerTable({ ledger }) {
+  const columns = [t.ledger.outcome, t.ledger.messages];
+  if (!ledger) {
+    return table(t.ledger.title, columns, [], t.unknown);
+  }
+  const row = (name, number) => [name, `${ledger.partial ? '≥\u00a0' : ''}${count(number)}`];
+  return table(t.ledger.since(now() - ledger.sinceMillis, ledger.sinceCreation), columns, [
+    ...['offered', 'acknowledged', 'waiting', 'inFlight', 'deadLettered'].map(key => row(t.ledger[key], ledger[key])),
+    row(t.ledger.removed, removedTotal(ledger.removed)),
+    ...Object.keys(t.ledger.causes).filter(cause => ledger.removed[cause] > 0)
+      .map(cause => row(html`<span class="muted">– ${t.ledger.causes[cause]}</span>`, ledger.removed[cause])),
+  ], '');
+}
+
 function memberTable({ members, missing }) {
   const rows = members.map(member => [
     html`${member.names || member.client || t.group.unnamed}${member.names ? via([member.client]) : nothing}${member.active ? nothing : html` <span class="muted small">${t.group.disconnected}</span>`}`,
@@ -78,5 +92,5 @@ function view(figures, _place, width) {
     </div>
     <section class="card"><h2>${t.station.waiting}</h2>
       ${lagChart(history, [{ name: summary.group, tone: 'g1' }], width, `${t.station.waiting}: ${lag}`)}</section>
-    ${partitionTable(figures)}${memberTable(figures)}${unacknowledgedTable(figures)}`;
+    ${partitionTable(figures)}${memberTable(figures)}${unacknowledgedTable(figures)}${ledgerTable(figures)}`;
 }

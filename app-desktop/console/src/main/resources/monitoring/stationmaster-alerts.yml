@@ -99,6 +99,14 @@ groups:
           summary: The lag of consumer group {{ $labels.consumer_group }} on station {{ $labels.station }} is growing
           description: It is {{ $value | humanize }} messages behind. Add members, or check why they are slow.
 
+      - alert: StationmasterMessagesRemovedUnread
+        expr: increase(memphis_cg_removed_unread_messages_total{cause=~"age|size|ttl|lost"}[15m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: Messages on station {{ $labels.station }} were removed before consumer group {{ $labels.consumer_group }} read them
+          description: The cause is "{{ $labels.cause }}". See the group's ledger; start or add consumers, or raise the retention.
+
       - alert: StationmasterNewDeadLetters
         expr: memphis_dls_messages - min_over_time(memphis_dls_messages[5m]) > 0
         labels:

@@ -37,6 +37,26 @@ tests:
         eval_time: 10m
         exp_samples: []
 
+  - name: messages removed unread are reported unless the removal was requested
+    interval: 1m
+    input_series:
+      - series: memphis_cg_removed_unread_messages_total{station="orders", consumer_group="g", cause="age"}
+        values: 0 0 0 37+0x30
+      - series: memphis_cg_removed_unread_messages_total{station="orders", consumer_group="g", cause="reset"}
+        values: 0 5+0x32
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 2m
+        exp_samples: []
+      - expr: count by (alertname, cause) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - labels: '{alertname="StationmasterMessagesRemovedUnread", cause="age"}'
+            value: 1
+      - expr: ALERTS
+        eval_time: 25m
+        exp_samples: []
+
   - name: a replica is behind only if its node is up
     interval: 1m
     input_series:

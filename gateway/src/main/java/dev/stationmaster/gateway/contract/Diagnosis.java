@@ -9,12 +9,26 @@ import org.jspecify.annotations.Nullable;
 /// 1970
 /// @param partition for [Kind#HOT_PARTITION]
 /// @param member the connected member that is slow, is not pulling or holds most unacknowledged messages, if known
+/// @param expiry with any kind; null unless retention is about to remove unread messages
+/// @param removals with any kind; null unless messages are known to have been removed unread
 public record Diagnosis(
         Kind kind,
         @Nullable Long count,
         @Nullable Long millis,
         @Nullable Integer partition,
-        @Nullable String member) {
+        @Nullable String member,
+        @Nullable UnreadExpiry expiry,
+        @Nullable UnreadRemovals removals) {
+
+    /// Without `expiry` and `removals`. New code starts with [#of].
+    public Diagnosis(
+            Kind kind,
+            @Nullable Long count,
+            @Nullable Long millis,
+            @Nullable Integer partition,
+            @Nullable String member) {
+        this(kind, count, millis, partition, member, null, null);
+    }
 
     /// A group that is being consumed gets a warning only if its lag grows or is old.
     public enum Kind {
@@ -42,7 +56,11 @@ public record Diagnosis(
         /// The lag of `count` is not falling, and its oldest message has waited for `millis`.
         BEHIND(true),
         /// A partition did not respond.
-        UNKNOWN(true);
+        UNKNOWN(true),
+        /// The group has no other problem, but retention is about to remove `count` unread messages; see `expiry`.
+        EXPIRING_UNREAD(true),
+        /// The group has no other problem, but `count` messages were removed unread, some recently; see `removals`.
+        REMOVED_UNREAD(true);
 
         private final boolean needsSomebody;
 
@@ -61,19 +79,27 @@ public record Diagnosis(
     }
 
     public Diagnosis messages(long number) {
-        return new Diagnosis(kind, number, millis, partition, member);
+        return new Diagnosis(kind, number, millis, partition, member, expiry, removals);
     }
 
     /// @param value as the kind has it; 0 for what is not known
     public Diagnosis time(long value) {
-        return new Diagnosis(kind, count, value == 0 ? null : (Long) value, partition, member);
+        return new Diagnosis(kind, count, value == 0 ? null : (Long) value, partition, member, expiry, removals);
     }
 
     public Diagnosis at(int number) {
-        return new Diagnosis(kind, count, millis, number, member);
+        return new Diagnosis(kind, count, millis, number, member, expiry, removals);
     }
 
     public Diagnosis by(String name) {
-        return new Diagnosis(kind, count, millis, partition, name);
+        return new Diagnosis(kind, count, millis, partition, name, expiry, removals);
+    }
+
+    public Diagnosis withExpiry(@Nullable UnreadExpiry forecast) {
+        return new Diagnosis(kind, count, millis, partition, member, forecast, removals);
+    }
+
+    public Diagnosis withRemovals(@Nullable UnreadRemovals removed) {
+        return new Diagnosis(kind, count, millis, partition, member, expiry, removed);
     }
 }

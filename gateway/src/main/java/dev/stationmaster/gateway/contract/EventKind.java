@@ -23,6 +23,10 @@ public enum EventKind {
     STATION_REMOVED("station-removed"),
     GROUP_CREATED("group-created"),
     GROUP_REMOVED("group-removed"),
+    /// Retention is about to remove messages that a consumer group has not read.
+    UNREAD_EXPIRING("unread-expiring"),
+    /// Messages were removed before a consumer group acknowledged them.
+    UNREAD_REMOVED("unread-removed"),
     CLIENT_CONNECTED("client-connected"),
     CLIENT_GONE("client-gone"),
     DEAD_LETTERS("dead-letters"),

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param inHand messages that are out, the oldest first, at most 1,000
 /// @param missing partitions whose leader did not answer
 /// @param damage only of partitions where damaged messages hold the group up or were skipped
+/// @param ledger null if it is unknown: before an upgrade has completed, and for a consumer that is not replicated
 public record GroupView(
         GroupsView.Row summary,
         Settings settings,
@@ -17,7 +18,21 @@ public record GroupView(
         List<InHand> inHand,
         long ageMillis,
         List<Integer> missing,
-        List<Damage> damage) {
+        List<Damage> damage,
+        @Nullable GroupLedger ledger) {
+
+    /// A view without a ledger. New code uses [#builder].
+    public GroupView(
+            GroupsView.Row summary,
+            Settings settings,
+            List<Partition> partitions,
+            List<Member> members,
+            List<InHand> inHand,
+            long ageMillis,
+            List<Integer> missing,
+            List<Damage> damage) {
+        this(summary, settings, partitions, members, inHand, ageMillis, missing, damage, null);
+    }
 
     /// A view without damaged messages.
     public GroupView(
@@ -29,6 +44,67 @@ public record GroupView(
             long ageMillis,
             List<Integer> missing) {
         this(summary, settings, partitions, members, inHand, ageMillis, missing, List.of());
+    }
+
+    public static Builder builder(GroupsView.Row summary, Settings settings) {
+        return new Builder(summary, settings);
+    }
+
+    /// Lists are empty, and the ledger is unknown, unless they are set.
+    public static final class Builder {
+        private final GroupsView.Row summary;
+        private final Settings settings;
+        private List<Partition> partitions = List.of();
+        private List<Member> members = List.of();
+        private List<InHand> inHand = List.of();
+        private long ageMillis;
+        private List<Integer> missing = List.of();
+        private List<Damage> damage = List.of();
+        private @Nullable GroupLedger ledger;
+
+        private Builder(GroupsView.Row summary, Settings settings) {
+            this.summary = summary;
+            this.settings = settings;
+        }
+
+        public Builder partitions(List<Partition> value) {
+            partitions = value;
+            return this;
+        }
+
+        public Builder members(List<Member> value) {
+            members = value;
+            return this;
+        }
+
+        public Builder inHand(List<InHand> value) {
+            inHand = value;
+            return this;
+        }
+
+        public Builder ageMillis(long value) {
+            ageMillis = value;
+            return this;
+        }
+
+        public Builder missing(List<Integer> value) {
+            missing = value;
+            return this;
+        }
+
+        public Builder damage(List<Damage> value) {
+            damage = value;
+            return this;
+        }
+
+        public Builder ledger(@Nullable GroupLedger value) {
+            ledger = value;
+            return this;
+        }
+
+        public GroupView build() {
+            return new GroupView(summary, settings, partitions, members, inHand, ageMillis, missing, damage, ledger);
+        }
     }
 
     /// Damaged messages of one partition, since its leader took over.

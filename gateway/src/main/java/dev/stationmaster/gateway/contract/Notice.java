@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// @param over whether it tells that all is well again: a group has caught up, a node is back
 /// @param atMillis when the newest of what it tells was noticed
 /// @param count dead letters or refused messages since the last notice of this cause; messages that a group is behind
-/// @param cause reason without its numbers and ids: what is alike has the same
+/// @param cause reason without its numbers and ids: what is alike has the same. For the kind `unread`,
+///     `unread-expiring` or `unread-removed`
 /// @param reason the newest one, in full
 /// @param link where more is to be seen, if the target has the address of a dashboard
 public record Notice(

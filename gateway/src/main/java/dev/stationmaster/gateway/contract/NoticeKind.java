@@ -12,6 +12,8 @@ public enum NoticeKind {
     REFUSED("refused"),
     /// A consumer group is far behind for some time, and has caught up.
     LAG("lag"),
+    /// Messages that a consumer group has not read are about to be removed, or have been.
+    UNREAD("unread"),
     /// A node is down or degraded, and has recovered; also, messages were lost.
     NODES("nodes"),
     /// Some partitions have no quorum of in-sync replicas, and have one again.

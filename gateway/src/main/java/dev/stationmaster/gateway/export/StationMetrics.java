@@ -1,7 +1,9 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.gateway.contract.RemovalCause;
 import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.GroupStats;
+import dev.stationmaster.gateway.watch.Ledgers;
 import dev.stationmaster.gateway.watch.StationFigures;
 import io.micrometer.core.instrument.Tags;
 import java.util.Map;
@@ -58,6 +60,28 @@ final class StationMetrics {
                 Tags labels = perPartition ? partition : groupLabels;
                 lag(labels, on.consumer());
                 deliveries(labels, partition, on.consumer());
+            }
+            if (Ledgers.sum(group).filter(ledger -> !ledger.partial()).isPresent()) {
+                removedUnread(groupLabels, group);
+            }
+        }
+    }
+
+    /// Always summed over the partitions, because there is a series for each cause. A count of zero is exported too, so
+    /// that `increase` sees the first removal.
+    private void removedUnread(Tags groupLabels, GroupFigures group) {
+        for (RemovalCause cause : RemovalCause.values()) {
+            Tags labels = groupLabels.and("cause", cause.word());
+            for (GroupFigures.OnPartition on : group.partitions()) {
+                GroupStats.Ledger ledger = on.consumer().ledger();
+                if (ledger != null) {
+                    out.counter(
+                            "memphis_cg_removed_unread_messages",
+                            "Messages removed before the group acknowledged them",
+                            labels,
+                            withPartition(labels, on.partition()),
+                            ledger.removed().count(cause));
+                }
             }
         }
     }

@@ -9,6 +9,7 @@ import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.GroupStats;
+import dev.stationmaster.gateway.watch.Ledgers;
 import dev.stationmaster.gateway.watch.Picture;
 import dev.stationmaster.gateway.watch.StationFigures;
 import dev.stationmaster.gateway.watch.Watch;
@@ -50,22 +51,26 @@ public final class GroupQuery {
         Members members = members(figures, found, picture.sample().atMillis());
         GroupsView.Row row = groups.row(picture, figures, found);
         long paused = found.pausedMillis();
-        return new GroupView(
-                withHolder(row, members.all()),
-                new GroupView.Settings(
-                        found.ackWaitMillis(),
-                        found.maxDeliver(),
-                        found.maxAckPending(),
-                        found.maxAckPending() == 1,
-                        paused == 0 ? null : (Long) (picture.sample().atMillis() + paused),
-                        found.filters(),
-                        found.filterCount()),
-                found.partitions().stream().map(on -> partition(figures, on)).toList(),
-                members.all(),
-                members.inHand(),
-                picture.ageMillis(),
-                members.missing(),
-                members.damage());
+        return GroupView.builder(
+                        withHolder(row, members.all()),
+                        new GroupView.Settings(
+                                found.ackWaitMillis(),
+                                found.maxDeliver(),
+                                found.maxAckPending(),
+                                found.maxAckPending() == 1,
+                                paused == 0 ? null : (Long) (picture.sample().atMillis() + paused),
+                                found.filters(),
+                                found.filterCount()))
+                .partitions(found.partitions().stream()
+                        .map(on -> partition(figures, on))
+                        .toList())
+                .members(members.all())
+                .inHand(members.inHand())
+                .ageMillis(picture.ageMillis())
+                .missing(members.missing())
+                .damage(members.damage())
+                .ledger(Ledgers.sum(found).orElse(null))
+                .build();
     }
 
     static Optional<GroupFigures> find(Picture picture, String station, String group) {

@@ -7,7 +7,8 @@ import dev.stationmaster.gateway.events.Events;
 import java.util.List;
 import java.util.Optional;
 
-/// Failures and recoveries of nodes and quorums, from the events. Confined to the notifier's thread.
+/// Failures and recoveries of nodes and quorums, and removals of unread messages, from the events. Confined to the
+/// notifier's thread.
 final class Happenings {
     private static final int EVENTS_MAX = 500;
 
@@ -44,6 +45,7 @@ final class Happenings {
                 event.durationMillis() == null ? Optional.empty() : Optional.of(of(event, NoticeKind.NODES, true));
             case QUORUM_LOST -> Optional.of(of(event, NoticeKind.MAJORITY, false));
             case QUORUM_BACK -> Optional.of(of(event, NoticeKind.MAJORITY, true));
+            case UNREAD_EXPIRING, UNREAD_REMOVED -> Optional.of(Notices.unread(event));
             default -> Optional.empty();
         };
     }

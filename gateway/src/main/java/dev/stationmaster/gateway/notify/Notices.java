@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.notify;
 
+import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.Notice;
 import dev.stationmaster.gateway.contract.NoticeKind;
 import java.util.Objects;
@@ -72,6 +73,16 @@ final class Notices {
         return new Notice(NoticeKind.LAG, text, true, atMillis, station, group, null, lag, null, null, null);
     }
 
+    static Notice unread(EventView event) {
+        EventView.About about = event.about();
+        return unread(event.text(), about.station(), about.group(), event.kind().word(), event.atMillis());
+    }
+
+    private static Notice unread(
+            String text, @Nullable String station, @Nullable String group, @Nullable String cause, long atMillis) {
+        return new Notice(NoticeKind.UNREAD, text, false, atMillis, station, group, null, null, cause, null, null);
+    }
+
     /// @param node null where it is about the whole cluster
     static Notice ofCluster(NoticeKind kind, String text, boolean over, @Nullable Integer node, long atMillis) {
         return new Notice(kind, text, over, atMillis, null, null, node, null, null, null, null);
@@ -105,6 +116,7 @@ final class Notices {
         return switch (notice.kind()) {
             case DEAD_LETTERS, REFUSED -> notice.kind().word() + "\n" + notice.station() + "\n" + notice.cause();
             case LAG, DISCONNECTIONS -> notice.kind().word() + "\n" + notice.station() + "\n" + notice.group();
+            case UNREAD -> notice.cause() + "\n" + notice.station() + "\n" + notice.group();
             case NODES, MAJORITY, TEST -> notice.kind().word() + "\n" + notice.node();
         };
     }
@@ -125,7 +137,7 @@ final class Notices {
                 former.text().contains(newer.text())
                         ? former
                         : disconnections(newer.station(), former.text() + ". " + newer.text(), newer.atMillis());
-            case LAG, NODES, MAJORITY, TEST -> newer;
+            case LAG, UNREAD, NODES, MAJORITY, TEST -> newer;
         };
     }
 
@@ -154,6 +166,13 @@ final class Notices {
                         null,
                         null,
                         null);
+            case UNREAD ->
+                unread(
+                        "More consumer groups are losing unread messages or are about to; there are too many to list",
+                        null,
+                        null,
+                        notice.cause(),
+                        notice.atMillis());
             case DISCONNECTIONS -> disconnections(null, "Clients disconnected from more stations", notice.atMillis());
             // There are few nodes.
             case NODES, MAJORITY, TEST -> notice;

@@ -182,7 +182,7 @@ record Target(
         return switch (notice.kind()) {
             case DEAD_LETTERS, REFUSED ->
                 notice.station() == null ? "dead-letters" : "dead-letters?station=" + encoded(notice.station());
-            case LAG ->
+            case LAG, UNREAD ->
                 notice.station() == null || notice.group() == null
                         ? "groups"
                         : "groups/" + encoded(notice.station()) + "/" + encoded(notice.group());

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.watch;
 
+import dev.stationmaster.gateway.contract.RemovalCounts;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -13,6 +14,7 @@ public record GroupStats(
     /// @param lastEntry index in the group's log of its last message, 0 when none came since the leader started; null
     /// of
     /// an older broker
+    /// @param firstTs when the oldest message was stored, since 1970, and `lastTs` the newest; 0 if unknown
     public record Stream(
             String stream,
             long messages,
@@ -21,7 +23,22 @@ public record GroupStats(
             long lastSeq,
             long stored,
             @Nullable Long lastEntry,
-            @Nullable List<Consumer> consumers) {
+            @Nullable List<Consumer> consumers,
+            long firstTs,
+            long lastTs) {
+
+        /// Without the times of its messages.
+        public Stream(
+                String stream,
+                long messages,
+                long bytes,
+                long firstSeq,
+                long lastSeq,
+                long stored,
+                @Nullable Long lastEntry,
+                @Nullable List<Consumer> consumers) {
+            this(stream, messages, bytes, firstSeq, lastSeq, stored, lastEntry, consumers, 0, 0);
+        }
 
         /// Whether a copy has all messages when it has the group's log up to there.
         public boolean isWholeAt(long index) {
@@ -43,6 +60,7 @@ public record GroupStats(
     /// @param redeliveries counter since the leader took over; null from an older broker, as are the two consumer
     /// sequences
     /// @param filters the first few of its `filterCount` filter subjects; none if it reads the whole partition
+    /// @param ledger null from an older broker, below feature level 6, and for a consumer that is not replicated
     public record Consumer(
             String name,
             long undelivered,
@@ -66,7 +84,60 @@ public record GroupStats(
             @Nullable Long deliveredConsumerSeq,
             @Nullable Long ackFloorConsumerSeq,
             @Nullable List<String> filters,
-            int filterCount) {
+            int filterCount,
+            @Nullable Ledger ledger) {
+
+        /// Without a ledger.
+        public Consumer(
+                String name,
+                long undelivered,
+                long ackPending,
+                long redelivered,
+                long waiting,
+                long deliveredSeq,
+                long ackFloorSeq,
+                long delivered,
+                long acked,
+                @Nullable JsonNode oldestUnsettledTs,
+                int maxDeliver,
+                long maxAckPending,
+                long ackWaitMs,
+                long lastActiveTs,
+                long pausedMs,
+                int readers,
+                long lastPullTs,
+                @Nullable List<ReaderAcks> readerAcks,
+                @Nullable Long redeliveries,
+                @Nullable Long deliveredConsumerSeq,
+                @Nullable Long ackFloorConsumerSeq,
+                @Nullable List<String> filters,
+                int filterCount) {
+            this(
+                    name,
+                    undelivered,
+                    ackPending,
+                    redelivered,
+                    waiting,
+                    deliveredSeq,
+                    ackFloorSeq,
+                    delivered,
+                    acked,
+                    oldestUnsettledTs,
+                    maxDeliver,
+                    maxAckPending,
+                    ackWaitMs,
+                    lastActiveTs,
+                    pausedMs,
+                    readers,
+                    lastPullTs,
+                    readerAcks,
+                    redeliveries,
+                    deliveredConsumerSeq,
+                    ackFloorConsumerSeq,
+                    filters,
+                    filterCount,
+                    null);
+        }
 
         public List<String> filterList() {
             return filters == null ? List.of() : filters;
@@ -85,6 +156,21 @@ public record GroupStats(
             return millis(oldestUnsettledTs);
         }
     }
+
+    /// What became of the messages that one partition offered to a consumer.
+    ///
+    /// @param sinceTs when counting began, since 1970; the counts of another value are not comparable
+    /// @param lastRemovedTs 0 for never
+    public record Ledger(
+            long sinceTs,
+            boolean sinceCreation,
+            long offered,
+            long acknowledged,
+            long waiting,
+            long inFlight,
+            long deadLettered,
+            RemovalCounts removed,
+            long lastRemovedTs) {}
 
     /// The mean ack time of one connection, which may have closed since.
     ///

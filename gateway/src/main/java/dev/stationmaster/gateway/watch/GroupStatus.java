@@ -2,6 +2,8 @@ package dev.stationmaster.gateway.watch;
 
 import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
+import dev.stationmaster.gateway.contract.UnreadExpiry;
+import dev.stationmaster.gateway.contract.UnreadRemovals;
 import org.jspecify.annotations.Nullable;
 
 /// What every view reports about the lag of a consumer group.
@@ -43,5 +45,23 @@ public record GroupStatus(
                 millis,
                 CatchUp.between(Math.round(millis / (1 + margin)), Math.round(millis / (1 - margin))),
                 diagnosis.kind() == Diagnosis.Kind.CATCHING_UP ? diagnosis.time(millis) : diagnosis);
+    }
+
+    /// A kind that explains the lag stays, because it tells how to stop the loss. A healthy one is replaced.
+    GroupStatus withUnread(@Nullable UnreadExpiry expiry, @Nullable UnreadRemovals removals) {
+        Diagnosis next = diagnosis;
+        if (!diagnosis.kind().needsSomebody()) {
+            if (expiry != null) {
+                next = Diagnosis.of(Diagnosis.Kind.EXPIRING_UNREAD).messages(expiry.messages());
+            } else if (removals != null && removals.warning()) {
+                next = Diagnosis.of(Diagnosis.Kind.REMOVED_UNREAD)
+                        .messages(removals.counts().total());
+            }
+        }
+        return new GroupStatus(
+                trendPerSecond,
+                caughtUpInMillis,
+                catchUp,
+                next.withExpiry(expiry).withRemovals(removals));
     }
 }

@@ -1,16 +1,18 @@
 package dev.stationmaster.gateway.watch;
 
+import dev.stationmaster.gateway.contract.UnreadExpiry;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The lag trend of each consumer group. Written by the watch thread, read by any.
+/// The lag trend and expiry forecast of each consumer group. Written by the watch thread, read by any.
 public final class Trends {
     private record Key(String station, String group) {}
 
     private final Map<Key, LagWindow> windows = new ConcurrentHashMap<>();
+    private final Map<Key, ExpiryForecast> forecasts = new ConcurrentHashMap<>();
     private volatile double nowSeconds;
 
     /// Skips partial readings, which would look like a drop in lag.
@@ -26,6 +28,7 @@ public final class Trends {
             for (GroupFigures group : station.groups()) {
                 Key key = new Key(station.name(), group.name());
                 existing.add(key);
+                forecasts.computeIfAbsent(key, _ -> new ExpiryForecast()).update(station, group, sample);
                 if (!group.isPartial()) {
                     windows.computeIfAbsent(key, _ -> new LagWindow()).add(seconds, group.lag());
                 }
@@ -33,11 +36,13 @@ public final class Trends {
         }
         if (sample.missing().isEmpty()) {
             windows.keySet().retainAll(existing);
+            forecasts.keySet().retainAll(existing);
         }
     }
 
     void clear() {
         windows.clear();
+        forecasts.clear();
     }
 
     /// The change of the lag in messages per second; empty if it is not known.
@@ -47,7 +52,14 @@ public final class Trends {
 
     /// The trend, time to catch up and diagnosis of a group.
     public GroupStatus status(String station, GroupFigures group, ConnectedMembers members, long nowMillis) {
-        return GroupStatus.of(group, members, trend(station, group.name()).orElse(null), nowMillis);
+        return GroupStatus.of(group, members, trend(station, group.name()).orElse(null), nowMillis)
+                .withUnread(
+                        expiry(station, group.name()).orElse(null),
+                        Ledgers.removals(group, nowMillis).orElse(null));
+    }
+
+    Optional<UnreadExpiry> expiry(String station, String group) {
+        return Optional.ofNullable(forecasts.get(new Key(station, group))).flatMap(ExpiryForecast::latest);
     }
 
     private Optional<LagTrend> trend(String station, String group) {

@@ -42,6 +42,7 @@ public final class Watch implements AutoCloseable {
     private final Events events;
     private final Recorder recorder;
     private final Changes changes;
+    private final UnreadEvents unreadEvents;
     private final Trends trends = new Trends();
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final Thread thread;
@@ -66,6 +67,7 @@ public final class Watch implements AutoCloseable {
         this.events = events;
         this.recorder = new Recorder(history, deadLetters);
         this.changes = new Changes(events, directory);
+        this.unreadEvents = new UnreadEvents(events, directory);
         this.thread = Thread.ofVirtual().name("watch").unstarted(this::run);
     }
 
@@ -225,6 +227,7 @@ public final class Watch implements AutoCloseable {
         trends.take(next);
         picture = next;
         changes.take(next);
+        unreadEvents.take(next, trends);
         recorder.take(next);
     }
 

@@ -120,6 +120,7 @@ class FileVersionsTest {
             strings = {
                 "seen.json",
                 "rows.json",
+                "unread.json",
                 "notifications.json",
                 "events/0000000000000000001.jsonl",
                 "events/0000009000000000000.jsonl",

@@ -63,6 +63,11 @@ final class ExporterPage {
     ///
     /// @param messages of each partition
     static StationFigures station(String name, long... messages) {
+        return station(name, "null", messages);
+    }
+
+    /// @param ledger the JSON of the group's ledger on each partition
+    static StationFigures station(String name, String ledger, long... messages) {
         List<StationFigures.OnPartition> partitions = new ArrayList<>();
         List<GroupFigures.OnPartition> consumers = new ArrayList<>();
         for (int number = 1; number <= messages.length; number++) {
@@ -71,8 +76,9 @@ final class ExporterPage {
                     .readValue(
                             """
                     {"stream":"%s$%d","messages":%d,"lastSeq":%d,"consumers":[
-                      {"name":"g","undelivered":1,"acked":%d,"redeliveries":0,"ackFloorConsumerSeq":%d}]}
-                    """.formatted(name, number, count, count, count - 1, count - 1), GroupStats.Stream.class);
+                      {"name":"g","undelivered":1,"acked":%d,"redeliveries":0,"ackFloorConsumerSeq":%d,"ledger":%s}]}
+                    """.formatted(name, number, count, count, count - 1, count - 1, ledger),
+                            GroupStats.Stream.class);
             partitions.add(new StationFigures.OnPartition(
                     new StationsReply.Partition(number, stream.stream(), "1", "r3-1"), 1, stream, null));
             consumers.add(

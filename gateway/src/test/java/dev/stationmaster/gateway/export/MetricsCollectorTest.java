@@ -68,6 +68,17 @@ class MetricsCollectorTest {
     }
 
     @Test
+    void messagesRemovedUnreadAreCountedByCauseOnlyWhereALedgerExists() {
+        String name = "memphis_cg_removed_unread_messages_total";
+        List<String> lines =
+                page.scrape(reading(station("orders", "{\"removed\":{\"age\":30}}", 1, 1), station("old", 1)));
+
+        assertThat(values(lines, name, "cause=\"age\"")).containsExactly(60.0);
+        assertThat(values(lines, name, "cause=\"lost\"")).containsExactly(0.0);
+        assertThat(values(lines, name, "station=\"old\"")).isEmpty();
+    }
+
+    @Test
     void aDeadDatabaseIsAZeroAndItsCountsAreUnknown() {
         ClusterReading up = reading(station("orders", 1));
         List<String> before = page.scrape(up);

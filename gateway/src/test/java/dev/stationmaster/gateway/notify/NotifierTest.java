@@ -192,6 +192,19 @@ class NotifierTest {
     }
 
     @Test
+    void aWarningAboutUnreadMessagesAndTheirRemovalAreBothNotified() {
+        notifier.put(new NotificationRequest("chat", chat.url("/"), null, List.of("unread"), null, null, null));
+        EventView.About group = EventView.About.group("orders", "archive");
+        events.tell(new NewEvent(1, EventKind.UNREAD_EXPIRING, "37 will expire", group));
+        events.tell(new NewEvent(1, EventKind.UNREAD_REMOVED, "37 were removed", group));
+        look();
+        awaitTexts("37 will expire");
+        clock.addAndGet(1_000);
+        look();
+        awaitTexts("37 will expire", "37 were removed");
+    }
+
+    @Test
     void whoChoseNothingOfTheKindHearsNothing() {
         notifier.put(new NotificationRequest("chat", chat.url("/"), null, List.of("nodes"), null, null, null));
         letters(1, DeadLetter.Kind.POISON, "");

@@ -146,7 +146,7 @@ class WebhookTest {
                 new NotificationRequest("a", "http://a/", null, List.of("lag", "test"), null, null, null);
         assertThatThrownBy(() -> Target.of(kinds, Optional.empty()))
                 .hasMessage(
-                        "Field 'kinds' contains the unknown value 'test' (expected: dead-letters, refused, lag, nodes, majority)");
+                        "Field 'kinds' contains the unknown value 'test' (expected: dead-letters, refused, lag, unread, nodes, majority)");
         NotificationRequest seconds = new NotificationRequest("a", "http://a/", null, null, null, 0L, null);
         assertThatThrownBy(() -> Target.of(seconds, Optional.empty()))
                 .hasMessage("lagSeconds is 0 (expected: an integer between 1 and 86400)");

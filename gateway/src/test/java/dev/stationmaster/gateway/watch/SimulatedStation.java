@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.watch;
 
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.contract.RemovalCause;
 import dev.stationmaster.metadata.Client;
 import dev.stationmaster.metadata.ClientType;
 import java.time.Instant;
@@ -21,34 +22,45 @@ final class SimulatedStation {
     static final String NAME = "orders";
 
     private static final int PARTITIONS = 3;
-    private static final StationsReply.Station FACTS = new StationsReply.Station(
-            NAME,
-            NAME,
-            "root",
-            "2026-01-01T00:00:00Z",
-            "messages",
-            5,
-            "file",
-            1,
-            0,
-            true,
-            true,
-            "",
-            "",
-            false,
-            IntStream.rangeClosed(1, PARTITIONS)
-                    .mapToObj(p -> new StationsReply.Partition(p, "orders$" + p, "1", "g" + p))
-                    .toList(),
-            List.of());
+    private StationsReply.Station facts = facts("ack_based", 0);
+
+    private static StationsReply.Station facts(String retentionType, long retentionValue) {
+        return new StationsReply.Station(
+                NAME,
+                NAME,
+                "root",
+                "2026-01-01T00:00:00Z",
+                retentionType,
+                retentionValue,
+                "file",
+                1,
+                0,
+                true,
+                true,
+                "",
+                "",
+                false,
+                IntStream.rangeClosed(1, PARTITIONS)
+                        .mapToObj(p -> new StationsReply.Partition(p, "orders$" + p, "1", "g" + p))
+                        .toList(),
+                List.of());
+    }
 
     /// Partitions that do not respond.
     final Set<Integer> silent = new HashSet<>();
 
+    /// Messages of 100 bytes that each partition stores in a poll.
+    long storedPerPoll = 10;
+
+    /// The age of each partition's newest message.
+    long newestAgeMillis;
+
     private final Map<String, Group> groups = new TreeMap<>();
-    private final Trends trends = new Trends();
+    final Trends trends = new Trends();
     private Picture picture = Picture.NONE;
     private long nowMillis = 1_800_000_000_000L;
     private long polls;
+    private long lastSequence;
 
     /// The state of a group that the next poll reports.
     static final class Group {
@@ -65,11 +77,23 @@ final class SimulatedStation {
         long pausedMillis;
         boolean isAcking = true;
 
+        /// The `ledger` of each partition as a node reports it; absent for none.
+        final Map<Integer, String> ledgers = new HashMap<>();
+
         /// Adds a connected member.
         Group member(String name, double ackMillis) {
             connected.add(name);
             acks.add(new GroupStats.ReaderAcks("connection of " + name, "", ackMillis, 0));
             return this;
+        }
+
+        /// Sets the ledger of a partition with 10 acknowledged, 3 waiting, 2 in flight and 1 dead-lettered.
+        void removed(int partition, long sinceTs, RemovalCause cause, long count, long lastRemovedTs) {
+            ledgers.put(
+                    partition, """
+                    {"sinceTs":%d,"sinceCreation":%b,"offered":%d,"acknowledged":10,"waiting":3,"inFlight":2,
+                     "deadLettered":1,"removed":{"%s":%d},"lastRemovedTs":%d}
+                    """.formatted(sinceTs, sinceTs == 1, 16 + count, cause.word(), count, lastRemovedTs));
         }
 
         /// Spreads the messages over the partitions.
@@ -86,6 +110,10 @@ final class SimulatedStation {
         return groups.computeIfAbsent(name, _ -> new Group());
     }
 
+    void retention(String type, long value) {
+        facts = facts(type, value);
+    }
+
     long nowMillis() {
         return nowMillis;
     }
@@ -97,25 +125,36 @@ final class SimulatedStation {
     Picture poll(long afterMillis) {
         nowMillis += afterMillis;
         polls++;
+        lastSequence += storedPerPoll;
         Map<String, GroupStats.Stream> streams = new HashMap<>();
         List<String> missing = new ArrayList<>();
-        for (StationsReply.Partition partition : FACTS.partitionList()) {
+        for (StationsReply.Partition partition : facts.partitionList()) {
             if (silent.contains(partition.partition())) {
                 missing.add(partition.group());
             } else {
                 List<GroupStats.Consumer> consumers = new ArrayList<>();
                 groups.forEach((name, group) -> consumers.add(consumer(name, group, partition.partition())));
-                long last = 10 * polls;
+                long last = lastSequence;
                 streams.put(
                         partition.stream(),
-                        new GroupStats.Stream(partition.stream(), last, last, 1, last, last, last, consumers));
+                        new GroupStats.Stream(
+                                partition.stream(),
+                                last,
+                                100 * last,
+                                1,
+                                last,
+                                last,
+                                last,
+                                consumers,
+                                0,
+                                nowMillis - newestAgeMillis));
             }
         }
         Sample sample = new Sample(
                 nowMillis * 1_000_000,
                 nowMillis,
                 Optional.empty(),
-                Optional.of(List.of(FACTS)),
+                Optional.of(List.of(facts)),
                 streams,
                 Map.of(),
                 missing);
@@ -162,7 +201,10 @@ final class SimulatedStation {
                 null,
                 null,
                 null,
-                0);
+                0,
+                group.ledgers.containsKey(partition)
+                        ? Json.mapper().readValue(group.ledgers.get(partition), GroupStats.Ledger.class)
+                        : null);
     }
 
     private static Client client(String name) {

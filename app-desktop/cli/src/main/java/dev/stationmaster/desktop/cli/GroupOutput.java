@@ -3,8 +3,14 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupAdvice;
 import dev.stationmaster.desktop.i18n.GroupWords;
+import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.i18n.Texts;
+import dev.stationmaster.desktop.i18n.UnreadText;
+import dev.stationmaster.gateway.contract.GroupLedger;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.contract.RemovalCause;
+import dev.stationmaster.gateway.contract.UnreadExpiry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupOutput {
     private static final String GROUP_ROW = "%-24s %-24s %7s %12s %8s %-18s %-22s %s";
     private static final String PARTITION_ROW = "%-9s %12s %14s %14s %10s %12s";
+    private static final String LEDGER_ROW = "  %-30s %12s";
     private static final String MEMBER_ROW = "%-28s %-12s %9s %9s %8s %8s";
 
     private GroupOutput() {}
@@ -39,7 +46,7 @@ final class GroupOutput {
                     ago(row.oldestMillis(), nowMillis),
                     GroupWords.trend(row),
                     GroupWords.catchUp(row),
-                    GroupWords.diagnosis(row.diagnosis(), nowMillis)));
+                    GroupWords.status(row.diagnosis(), nowMillis)));
         }
         if (view.total() > view.groups().size()) {
             lines.add("Showing " + view.groups().size() + " of " + view.total() + " groups.");
@@ -58,7 +65,7 @@ final class GroupOutput {
         }
         lines.add(field("Group:", row.group()));
         lines.add(field("Station:", row.station()));
-        lines.add(field("Status:", GroupWords.diagnosis(row.diagnosis(), nowMillis)));
+        lines.add(field("Status:", GroupWords.status(row.diagnosis(), nowMillis)));
         lines.add(field("Lag:", lag(row) + ", " + GroupWords.outlook(row)));
         lines.add(field("Ack wait:", TypedValues.formatDuration(settings.ackWaitMillis())));
         lines.add(field("Max deliveries:", settings.maxDeliver() < 0 ? "unlimited" : settings.maxDeliver()));
@@ -72,6 +79,14 @@ final class GroupOutput {
                 lines.add(field("", remote.shellCommand(command.arguments().toArray(String[]::new))));
             }
         });
+        UnreadExpiry expiry = row.diagnosis().expiry();
+        if (expiry != null && !StationName.isStream(row.station())) {
+            long longer = UnreadExpiry.longerRetention(expiry.retentionType(), expiry.retentionValue());
+            String retention = "--retention=" + Retention.format(expiry.retentionType(), longer);
+            lines.add(field("Keep longer:", remote.shellCommand("station", "edit", row.station(), retention)));
+        }
+        lines.add("");
+        lines.addAll(ledger(view.ledger()));
         lines.add("");
         lines.addAll(partitions(view));
         lines.add("");
@@ -84,6 +99,25 @@ final class GroupOutput {
                     ago(member.lastAckMillis(), nowMillis),
                     member.inHand(),
                     member.ackMillis() == null ? "-" : Figures.span(Math.round(member.ackMillis()))));
+        }
+        return lines;
+    }
+
+    private static List<String> ledger(@Nullable GroupLedger ledger) {
+        if (ledger == null) {
+            return List.of(field("Ledger:", Texts.t("ledger.unknown")));
+        }
+        List<String> lines = new ArrayList<>(List.of(
+                field("Ledger:", UnreadText.scope(ledger)),
+                LEDGER_ROW.formatted("offered", ledger.offered()),
+                LEDGER_ROW.formatted("= acknowledged", ledger.acknowledged()),
+                LEDGER_ROW.formatted("+ waiting", ledger.waiting()),
+                LEDGER_ROW.formatted("+ in flight", ledger.inFlight()),
+                LEDGER_ROW.formatted("+ dead-lettered", ledger.deadLettered()),
+                LEDGER_ROW.formatted("+ removed unread", ledger.removed().total())));
+        for (RemovalCause cause : ledger.removed().causes()) {
+            lines.add(LEDGER_ROW.formatted(
+                    "    " + UnreadText.cause(cause), ledger.removed().count(cause)));
         }
         return lines;
     }

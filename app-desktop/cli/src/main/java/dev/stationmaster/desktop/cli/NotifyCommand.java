@@ -62,7 +62,7 @@ final class NotifyCommand extends CommandGroup {
                             paramLabel = "KIND",
                             description =
                                     "Comma-separated notification kinds: dead-letters, refused (rejected by a schema), lag, "
-                                            + "nodes, majority (quorum lost) (default: all).")
+                                            + "unread (messages removed unread), nodes, majority (quorum lost) (default: all).")
                     @Nullable
                     List<String> kinds,
             @Option(

@@ -6,8 +6,12 @@ import dev.stationmaster.desktop.i18n.GroupAdvice;
 import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.Diagnosis.Kind;
+import dev.stationmaster.gateway.contract.GroupLedger;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.contract.RemovalCounts;
+import dev.stationmaster.gateway.contract.UnreadExpiry;
+import dev.stationmaster.gateway.contract.UnreadRemovals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -50,6 +54,49 @@ class GroupOutputTest {
         assertThat(GroupOutput.info(view, new Remote(), NOW).stream().map(line -> line.replaceAll(" +", " ")))
                 .startsWith("Warning: no response from partition 1. Totals may be incomplete.")
                 .contains("Status: partition not responding", "Lag: >=280, steady", "1 - - - - -", "2 20 20 300 0 280");
+    }
+
+    @Test
+    void infoAccountsForRemovedMessagesAndShowsHowToKeepTheRest() {
+        RemovalCounts removed = new RemovalCounts(598, 0, 0, 0, 0, 2, 0);
+        GroupsView.Row row = row(Kind.NO_MEMBER, 0, null, CatchUp.NONE, false)
+                .with(Diagnosis.of(Kind.NO_MEMBER)
+                        .withExpiry(new UnreadExpiry(280, NOW + 720_000, "message_age_sec", 3600))
+                        .withRemovals(new UnreadRemovals(removed, NOW - 5000, true)));
+        GroupView view = GroupView.builder(row, new GroupView.Settings(30_000, 3, -1, false, null))
+                .ledger(new GroupLedger(NOW, false, 911, 30, 276, 4, 1, removed, NOW - 5000, false))
+                .build();
+
+        assertThat(info(view))
+                .contains(
+                        "Status: 280 expire in 12 min; no members",
+                        "Hint: 280 unread messages start to expire in 12 min. 600 messages were removed unread, most recently 5 s ago: 598 expired by age, 2 skipped by a reset.",
+                        "Keep longer: stationmaster station edit orders --retention=age=7d",
+                        "Ledger: Counting began ",
+                        """
+                         offered 911
+                         = acknowledged 30
+                         + waiting 276
+                         + in flight 4
+                         + dead-lettered 1
+                         + removed unread 600
+                         expired by age 598
+                         skipped by a reset 2
+                        """);
+    }
+
+    @Test
+    void anUnknownLedgerHasNoCounts() {
+        GroupView view = GroupView.builder(
+                        row(Kind.IDLE, 0, null, CatchUp.NONE, false),
+                        new GroupView.Settings(30_000, 3, -1, false, null))
+                .build();
+
+        assertThat(info(view)).contains("Ledger: Not available").doesNotContain("offered", "Keep longer");
+    }
+
+    private static String info(GroupView view) {
+        return String.join("\n", GroupOutput.info(view, new Remote(), NOW)).replaceAll("[ \u00a0]+", " ");
     }
 
     @Test

@@ -30,6 +30,10 @@ public final class GroupAdvice {
     private GroupAdvice() {}
 
     public static String text(GroupsView.Row row, long nowMillis) {
+        return (UnreadText.sentences(row.diagnosis(), nowMillis) + " " + lagText(row, nowMillis)).strip();
+    }
+
+    private static String lagText(GroupsView.Row row, long nowMillis) {
         Diagnosis diagnosis = row.diagnosis();
         String lag = GroupWords.lag(row);
         String age = Figures.span(row.oldestMillis() == null ? null : (Long) (nowMillis - row.oldestMillis()));
@@ -53,6 +57,7 @@ public final class GroupAdvice {
             case UNKNOWN -> t("group.sentence.unknown");
             case CATCHING_UP -> t("group.sentence.catching-up", lag, GroupWords.outlook(row));
             case REDELIVERING -> t("group.sentence.redelivering");
+            case EXPIRING_UNREAD, REMOVED_UNREAD -> "";
             case IDLE, KEEPS_UP ->
                 row.lag() == 0
                         ? t("group.sentence.done", StationName.of(row.station()))
@@ -75,6 +80,7 @@ public final class GroupAdvice {
                 command("tail", row.station(), "--partition=" + row.diagnosis().partition(), "--count=20");
             case FALLING_BEHIND, BEHIND -> command("group reset", row.group(), station, "--newest", "--dry-run");
             case REDELIVERING -> Optional.of(new Command(List.of("dls", "ls"), List.of(), List.of(station, group)));
+            case EXPIRING_UNREAD, REMOVED_UNREAD -> command("group info", row.group(), station);
             case UNKNOWN -> command("station info", row.station());
             case CATCHING_UP, IDLE, KEEPS_UP -> Optional.empty();
         };

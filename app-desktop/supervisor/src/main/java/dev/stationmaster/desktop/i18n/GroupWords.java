@@ -46,7 +46,15 @@ public final class GroupWords {
             case HOT_PARTITION -> t(key, String.valueOf(found.partition()), count);
             case BEHIND -> t(key, Figures.span(found.millis()));
             case CATCHING_UP, FALLING_BEHIND, REDELIVERING, KEEPS_UP, UNKNOWN -> t(key, count);
+            case EXPIRING_UNREAD, REMOVED_UNREAD -> UnreadText.mark(found, nowMillis);
         };
+    }
+
+    /// The diagnosis, preceded by a warning about unread messages if there is one.
+    public static String status(Diagnosis found, long nowMillis) {
+        String mark = UnreadText.mark(found, nowMillis);
+        String diagnosis = diagnosis(found, nowMillis);
+        return mark.isEmpty() || mark.equals(diagnosis) ? diagnosis : mark + "; " + diagnosis;
     }
 
     /// The lag, marked as a lower bound if a partition did not respond.

@@ -65,7 +65,7 @@ class NotifyDialogTest extends WindowTest {
                         "on duty",
                         "https://chat.example/x",
                         "slack",
-                        List.of("dead-letters", "refused", "nodes", "majority"),
+                        List.of("dead-letters", "refused", "unread", "nodes", "majority"),
                         null,
                         null,
                         null)

@@ -1,0 +1,23 @@
+package dev.stationmaster.gateway.contract;
+
+import org.jspecify.annotations.Nullable;
+
+/// What became of each message that was offered to a consumer group, summed over its partitions:
+/// `offered = acknowledged + waiting + inFlight + deadLettered + removed`.
+///
+/// @param sinceMillis when counting began; the latest such time if the partitions differ
+/// @param sinceCreation false if counting began later than the group, at an upgrade or an import
+/// @param offered a message that a reset offers again counts again
+/// @param lastRemovedMillis null if no message was removed unread
+/// @param partial true if a partition did not respond or has no ledger, so that the counts are lower bounds
+public record GroupLedger(
+        long sinceMillis,
+        boolean sinceCreation,
+        long offered,
+        long acknowledged,
+        long waiting,
+        long inFlight,
+        long deadLettered,
+        RemovalCounts removed,
+        @Nullable Long lastRemovedMillis,
+        boolean partial) {}
