@@ -286,10 +286,15 @@ public final class ConsoleRooms {
                         life,
                         new GroupsModel(desk.session()::link, desk.runner(), clock),
                         events.events(),
+                        stationDeeds::keepLonger,
                         clock);
             case Place.Group(var station, var group) ->
                 new GroupScreen(
-                        desk, life, new GroupModel(station, group, desk.session()::link, desk.runner(), clock), clock);
+                        desk,
+                        life,
+                        new GroupModel(station, group, desk.session()::link, desk.runner(), clock),
+                        stationDeeds::keepLonger,
+                        clock);
             case Place.Order order -> new OrderScreens(desk, this::nodes, clock).ofGroup(order, life);
             case Place.Ordering tab ->
                 stationScreens.ordering(tab.station(), new OrderScreens(desk, this::nodes, clock).tab(tab, life), life);

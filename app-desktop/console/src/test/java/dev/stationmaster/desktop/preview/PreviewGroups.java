@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.preview.PreviewLink.wave;
 
 import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
+import dev.stationmaster.gateway.contract.GroupLedger;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.Guarantee;
@@ -12,12 +13,17 @@ import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
+import dev.stationmaster.gateway.contract.RemovalCounts;
+import dev.stationmaster.gateway.contract.UnreadExpiry;
+import dev.stationmaster.gateway.contract.UnreadRemovals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /// The consumer groups of the preview and what was delivered to them.
 final class PreviewGroups {
+    private static final RemovalCounts REMOVED = new RemovalCounts(5_998, 0, 0, 0, 2, 0, 0);
+
     private PreviewGroups() {}
 
     static GroupsView groups() {
@@ -52,8 +58,12 @@ final class PreviewGroups {
         return new GroupsView(rows, rows.size(), 338, 1, 37_200, 300, List.of());
     }
 
-    private static Diagnosis noMember() {
-        return Diagnosis.of(Diagnosis.Kind.NO_MEMBER).messages(37_200).time(NOW - 21_600_000);
+    static Diagnosis noMember() {
+        return Diagnosis.of(Diagnosis.Kind.NO_MEMBER)
+                .messages(37_200)
+                .time(NOW - 21_600_000)
+                .withExpiry(new UnreadExpiry(37_200, NOW + 720_000, "message_age_sec", 604_800))
+                .withRemovals(new UnreadRemovals(REMOVED, NOW - 300_000, true));
     }
 
     private static Diagnosis slowAcks() {
@@ -112,7 +122,26 @@ final class PreviewGroups {
                         new GroupView.InHand(2, 12_377, "b-2", 2, NOW - 4_200, false),
                         new GroupView.InHand(1, 12_388, "b-1", 1, NOW - 60, false)),
                 300,
-                List.of());
+                List.of(),
+                List.of(),
+                group.equals("projector") ? null : ledger(row));
+    }
+
+    private static GroupLedger ledger(GroupsView.Row row) {
+        UnreadRemovals removals = row.diagnosis().removals();
+        RemovalCounts removed = removals == null ? RemovalCounts.NONE : removals.counts();
+        long acknowledged = 37_158;
+        return new GroupLedger(
+                NOW - 864_000_000,
+                removals == null,
+                acknowledged + row.lag() + row.deadLetters() + removed.total(),
+                acknowledged,
+                row.undelivered(),
+                row.ackPending(),
+                row.deadLetters(),
+                removed,
+                removals == null ? null : removals.lastMillis(),
+                false);
     }
 
     static OrderView order(boolean isBroken) {

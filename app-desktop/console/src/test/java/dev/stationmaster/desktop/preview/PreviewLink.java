@@ -489,7 +489,7 @@ public class PreviewLink implements ConsoleLink {
                 10,
                 30_000,
                 dead,
-                Diagnosis.of(members == 0 ? Diagnosis.Kind.NO_MEMBER : Diagnosis.Kind.KEEPS_UP),
+                members == 0 ? PreviewGroups.noMember() : Diagnosis.of(Diagnosis.Kind.KEEPS_UP),
                 members > 1 ? "FIRST DELIVERY" : "STRICT",
                 members > 1 ? List.of("mqtt", "amqp") : List.of());
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.control.CanvasControl;
 import dev.stationmaster.desktop.control.DiagramView;
+import dev.stationmaster.desktop.control.FlowChart;
 import dev.stationmaster.desktop.control.JourneyChart;
 import dev.stationmaster.desktop.control.LanesChart;
 import dev.stationmaster.desktop.control.LineChart;
@@ -103,7 +104,12 @@ class EveryScreenTest extends WindowTest {
         assertThat(faults).isEmpty();
         assertThat(chartKinds)
                 .containsExactlyInAnyOrder(
-                        LineChart.class, LanesChart.class, JourneyChart.class, RailwayMap.class, DiagramView.class);
+                        LineChart.class,
+                        LanesChart.class,
+                        JourneyChart.class,
+                        RailwayMap.class,
+                        DiagramView.class,
+                        FlowChart.class);
     }
 
     private void whatCanBeUsedOrSeenHasAName(Place place) {

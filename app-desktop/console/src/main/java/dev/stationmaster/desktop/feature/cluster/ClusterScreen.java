@@ -250,7 +250,7 @@ public final class ClusterScreen implements Screen {
     private static @Nullable Icon mark(EventView event) {
         return switch (event.kind()) {
             case NODE_DOWN, MESSAGES_LOST, QUORUM_LOST -> new Icon(Glyph.CROSS, 11, "tone-bad");
-            case NODE_DEGRADED -> new Icon(Glyph.TRIANGLE, 11, "tone-warn");
+            case NODE_DEGRADED, UNREAD_EXPIRING, UNREAD_REMOVED -> new Icon(Glyph.TRIANGLE, 11, "tone-warn");
             default -> null;
         };
     }

@@ -2,15 +2,21 @@ package dev.stationmaster.desktop.feature.groups;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.CommandText;
+import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.GroupAdvice;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.GroupsView;
+import java.util.function.Function;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /// Explains a group's diagnosis, with the command that helps.
@@ -19,9 +25,12 @@ final class AdvicePane extends VBox {
     private final boolean isOnGroupScreen;
     private final Label text = Labels.paragraph("");
     private final Label commandLabel = Labels.paragraph("", "mono", "tone-text-accent");
+    private final Button keep;
     private String command = "";
+    private String station = "";
 
-    AdvicePane(Desk desk, boolean isOnGroupScreen) {
+    /// @param keepLonger raises the retention of a station
+    AdvicePane(Desk desk, Function<String, Deed> keepLonger, boolean isOnGroupScreen) {
         super(4);
         this.desk = desk;
         this.isOnGroupScreen = isOnGroupScreen;
@@ -37,11 +46,22 @@ final class AdvicePane extends VBox {
                         () -> desk.actions().copy(command)));
         commandRow.visibleProperty().bind(commandLabel.textProperty().isNotEmpty());
         commandRow.managedProperty().bind(commandRow.visibleProperty());
-        getChildren().setAll(text, commandRow);
+        keep = Labels.button(
+                "act-keep-longer", t("unread.keep-longer"), () -> desk.actions().run(keepLonger.apply(station)));
+        keep.setMinWidth(USE_PREF_SIZE);
+        keep.setVisible(false);
+        keep.managedProperty().bind(keep.visibleProperty());
+        text.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(text, Priority.ALWAYS);
+        getChildren().setAll(Labels.row(12, text, keep), commandRow);
     }
 
     void show(GroupsView.Row row, long nowMillis) {
         text.setText(VisibleText.line(GroupAdvice.text(row, nowMillis)));
+        station = row.station();
+        keep.setVisible(row.diagnosis().expiry() != null
+                && !StationName.isStream(station)
+                && desk.actions().isOpen(Action.STATION_EDIT, station));
         command = GroupAdvice.command(row)
                 .filter(suggested -> !(isOnGroupScreen && suggested.showsGroup()))
                 .map(suggested -> CommandText.of(suggested, desk.session().commandOptions()))

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
+import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.PositionBar;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.TabStrip;
@@ -67,6 +68,7 @@ public final class GroupScreen implements Screen {
     private final Label damage = Labels.paragraph("", "strip", "strip-bad");
     private final Label filters = Labels.text("", "key-value");
     private final ResetPane reset;
+    private final LedgerPane ledger;
     private final HBox columns;
     private final VBox root;
     private final ObjectProperty<Deed> pausing = new SimpleObjectProperty<>();
@@ -75,7 +77,8 @@ public final class GroupScreen implements Screen {
     private final Button pause;
     private final Button strict;
 
-    public GroupScreen(Desk desk, Lifetime life, GroupModel model, Clock clock) {
+    /// @param keepLonger raises the retention of a station
+    public GroupScreen(Desk desk, Lifetime life, GroupModel model, Function<String, Deed> keepLonger, Clock clock) {
         this.desk = desk;
         this.model = model;
         this.clock = clock;
@@ -105,7 +108,7 @@ public final class GroupScreen implements Screen {
                                 model.station()));
         charts = new LagCharts(desk, life, model.station(), model.group(), clock);
         Card chart = charts.card();
-        advice = new AdvicePane(desk, true);
+        advice = new AdvicePane(desk, keepLonger, true);
         advice.getStyleClass().addAll("strip", "strip-warn");
         // The reset pane and the banner for a silent partition need its space.
         advice.visibleProperty().bind(hasAdvice.and(model.wishProperty().isEqualTo(Optional.empty())));
@@ -127,9 +130,13 @@ public final class GroupScreen implements Screen {
         places.setPrefHeight(130);
         readers.setMinHeight(106);
         readers.setPrefHeight(180);
-        HBox.setHgrow(left, Priority.ALWAYS);
+        // Below a long warning, a small window is too low for the three cards.
+        PlainScroll main = new PlainScroll(left);
+        main.setFitToHeight(true);
+        HBox.setHgrow(main, Priority.ALWAYS);
         reset = new ResetPane(desk, life, model, doing);
-        columns = new HBox(12, left);
+        ledger = new LedgerPane(life, desk.theme());
+        columns = new HBox(12, main, ledger.card());
         StatePane<GroupView> states = new StatePane<>(life, columns, model, Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);
         damage.setId("group-damage");
@@ -174,11 +181,9 @@ public final class GroupScreen implements Screen {
     }
 
     private void showReset(Optional<GroupModel.Wish> wish) {
-        boolean isThere = columns.getChildren().contains(reset.card());
-        if (wish.isPresent() && !isThere) {
-            columns.getChildren().add(reset.card());
-        } else if (wish.isEmpty() && isThere) {
-            columns.getChildren().remove(reset.card());
+        Card side = wish.isPresent() ? reset.card() : ledger.card();
+        if (!columns.getChildren().contains(side)) {
+            columns.getChildren().set(1, side);
         }
     }
 
@@ -300,6 +305,7 @@ public final class GroupScreen implements Screen {
                                         ? t("group.unlimited")
                                         : view.settings().maxDeliver()),
                         "key-value"));
+        ledger.show(view.ledger());
         damage.setText(GroupWords.damage(view.damage()));
         filters.setText(
                 view.settings().filterCount() == 0 ? "" : t("group.filters", GroupWords.filters(view.settings())));

@@ -17,6 +17,7 @@ import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.i18n.UnreadText;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Place;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -75,7 +77,14 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
     private GroupsView seen = new GroupsView(List.of(), 0, 0, 0, 0, 0, List.of());
 
     /// @param events what happens in the cluster, the newest first
-    public GroupsScreen(Desk desk, Lifetime life, GroupsModel model, ObservableList<EventView> events, Clock clock) {
+    /// @param keepLonger raises the retention of a station
+    public GroupsScreen(
+            Desk desk,
+            Lifetime life,
+            GroupsModel model,
+            ObservableList<EventView> events,
+            Function<String, Deed> keepLonger,
+            Clock clock) {
         super("groups", model);
         this.desk = desk;
         this.clock = clock;
@@ -91,7 +100,7 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
                 Labels.button("act-open-group", t("groups.open"), this::open, "main"),
                 pause,
                 desk.actions().button(life, Action.GROUP_REMOVE, removing, "danger"));
-        advice = new AdvicePane(desk, false);
+        advice = new AdvicePane(desk, keepLonger, false);
         chosen.getChildren().setAll(advice, buttons);
         columns();
         desk.actions().menu(table, this::deeds);
@@ -229,10 +238,11 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
     }
 
     private void diagnosis(TableCell<Row, Row> cell, Row row) {
-        Label words = Labels.text(GroupWords.diagnosis(row.diagnosis(), clock.millis()));
+        String unread = UnreadText.mark(row.diagnosis(), clock.millis());
+        Label words = Labels.text(unread.isEmpty() ? GroupWords.diagnosis(row.diagnosis(), clock.millis()) : unread);
         boolean isWarning = row.diagnosis().kind().needsSomebody();
         if (isWarning) {
-            words.getStyleClass().addAll("tone-text-warn", "medium");
+            words.getStyleClass().addAll(unread.isEmpty() ? "tone-text-warn" : "tone-text-bad", "medium");
         }
         HBox box = Labels.row(0, words);
         // A warning needs the whole column.

@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.RailwayPlan;
 import dev.stationmaster.desktop.i18n.ClientText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.UnreadText;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.ArrayList;
@@ -203,11 +204,13 @@ final class StationMap {
     private static RailwayPlan.Group group(StationView.Group group, long nowMillis) {
         Long oldest = group.oldestUnsettledMillis();
         String age = oldest == null ? "" : t("map.oldest", Figures.span(nowMillis - oldest)) + " · ";
+        String progress = group.lag() == 0 ? t("map.caught") : age + trend(group);
+        String unread = UnreadText.mark(group.diagnosis(), nowMillis);
         return new RailwayPlan.Group(
                 group.name(),
                 members(group),
                 t("map.lag", Figures.count(group.lag())),
-                group.lag() == 0 ? t("map.caught") : age + trend(group),
+                unread.isEmpty() ? progress : unread,
                 warned(group),
                 protocols(group));
     }

@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Facts;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.UnreadText;
 import dev.stationmaster.gateway.contract.StationView;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,11 @@ final class StationTable {
             lines.add(new Line(
                     t("map.table.group"),
                     group.name(),
-                    Stream.of(StationMap.members(group), StationMap.protocols(group), StationMap.trend(group))
+                    Stream.of(
+                                    StationMap.members(group),
+                                    StationMap.protocols(group),
+                                    StationMap.trend(group),
+                                    UnreadText.mark(group.diagnosis(), nowMillis))
                             .filter(part -> !part.isEmpty())
                             .collect(Collectors.joining(" · ")),
                     t("map.lag", Figures.count(group.lag())),

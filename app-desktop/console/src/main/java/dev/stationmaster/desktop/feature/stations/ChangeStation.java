@@ -55,7 +55,11 @@ final class ChangeStation {
     private final ObjectProperty<@Nullable Asked> asked = new SimpleObjectProperty<>();
 
     private ChangeStation(
-            Desk desk, StationsModel model, StationView.Settings now, Consumer<StationChange.Done> changed) {
+            Desk desk,
+            StationsModel model,
+            StationView.Settings now,
+            long retentionValue,
+            Consumer<StationChange.Done> changed) {
         this.desk = desk;
         this.model = model;
         this.now = now;
@@ -65,8 +69,8 @@ final class ChangeStation {
         if (now.retentionType().equals(ACKED)) {
             types.add(ACKED);
         }
-        keeping = new KeepingFields(
-                "change", types, now.retentionType(), now.retentionValue(), now.idempotencyWindowMillis());
+        keeping =
+                new KeepingFields("change", types, now.retentionType(), retentionValue, now.idempotencyWindowMillis());
         poison.setId("change-poison");
         poison.setSelected(now.dlsPoison());
         schema.setId("change-schema");
@@ -84,8 +88,14 @@ final class ChangeStation {
         problem.setId("change-problem");
     }
 
-    static void open(Desk desk, StationsModel model, StationView.Settings now, Consumer<StationChange.Done> changed) {
-        new ChangeStation(desk, model, now, changed).show();
+    /// @param retentionValue what the retention field starts with
+    static void open(
+            Desk desk,
+            StationsModel model,
+            StationView.Settings now,
+            long retentionValue,
+            Consumer<StationChange.Done> changed) {
+        new ChangeStation(desk, model, now, retentionValue, changed).show();
     }
 
     private void show() {

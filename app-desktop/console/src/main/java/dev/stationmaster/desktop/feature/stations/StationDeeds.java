@@ -7,8 +7,11 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView.Row;
+import dev.stationmaster.gateway.contract.UnreadExpiry;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /// What can be done to a station that is there, wherever it is seen.
 public final class StationDeeds {
@@ -22,12 +25,22 @@ public final class StationDeeds {
 
     /// Opens the dialog that changes it.
     public Deed edit(String name) {
+        return edit(name, StationView.Settings::retentionValue);
+    }
+
+    /// Opens the same dialog with a longer retention filled in.
+    public Deed keepLonger(String name) {
+        return edit(name, now -> UnreadExpiry.longerRetention(now.retentionType(), now.retentionValue()));
+    }
+
+    private Deed edit(String name, ToLongFunction<StationView.Settings> retentionValue) {
         Runnable open = () -> model.settings(
                 name,
                 settings -> ChangeStation.open(
                         desk,
                         model,
                         settings,
+                        retentionValue.applyAsLong(settings),
                         done -> desk.notices()
                                 .done(
                                         done.moves().isEmpty()

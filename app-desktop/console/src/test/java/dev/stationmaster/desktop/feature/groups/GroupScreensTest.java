@@ -40,6 +40,41 @@ class GroupScreensTest extends WindowTest {
     }
 
     @Test
+    void theLedgerAccountsForEveryMessageAndSaysWhenCountingBegan(FxRobot robot) {
+        go(robot, new Place.Group("orders", "audit"));
+        filled(robot, "#group-partitions");
+
+        assertThat(robot.lookup("#group-ledger").query().getAccessibleText().replace("\u00a0", ""))
+                .isEqualTo("80358 Offered, 37158 Acknowledged, 9300 In flight, 27900 Waiting, 0 Dead-lettered,"
+                        + " 6000 Removed unread, 5998 – expired by age, 2 – deleted");
+        assertThat(robot.lookup("#ledger-scope").queryLabeled().getText()).startsWith("Counting began 20");
+    }
+
+    @Test
+    void anUnknownLedgerIsNotDrawnAndOnlyAForecastOffersToKeepLonger(FxRobot robot) {
+        go(robot, new Place.Group("stream:EVENTS", "projector"));
+        filled(robot, "#group-partitions");
+
+        assertThat(robot.lookup("#group-ledger").query().isVisible()).isFalse();
+        assertThat(robot.lookup("#ledger-scope").queryLabeled().getText()).startsWith("Not available");
+        assertThat(robot.lookup("#act-keep-longer").query().isVisible()).isFalse();
+    }
+
+    @Test
+    void keepLongerProposesTwiceTheRetention(FxRobot robot) {
+        go(robot, new Place.Group("orders", "audit"));
+        filled(robot, "#group-partitions");
+
+        robot.clickOn("#act-keep-longer");
+        seen(robot, "#change-command");
+        assertThat(robot.lookup("#change-command").queryLabeled().getText()).contains("age=14d");
+        robot.clickOn("#dialog-act");
+
+        await().until(() -> link.calls.contains("change orders"));
+        assertThat(link.changes.getLast().retentionValue()).isEqualTo(14 * 86_400);
+    }
+
+    @Test
     void theFilterLooksAtBothNames(FxRobot robot) {
         go(robot, new Place.Groups());
         TableView<GroupsView.Row> table = filled(robot, "#groups-table");

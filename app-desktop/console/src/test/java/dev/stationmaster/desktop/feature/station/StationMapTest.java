@@ -75,7 +75,8 @@ class StationMapTest {
     @Test
     void aGroupThatNobodyReadsForIsWarnedOf() {
         assertThat(plan.groups()).extracting(RailwayPlan.Group::warned).containsExactly(false, false, true);
-        assertThat(plan.groups().get(2).line()).contains("no members");
+        assertThat(StationMap.trend(view.groups().get(2))).isEqualTo("no members");
+        assertThat(plan.groups().get(2).line()).isEqualTo(Figures.count(37_200) + " expire in 12 min");
     }
 
     @Test

@@ -1,0 +1,73 @@
+package dev.stationmaster.desktop.feature.groups;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.FlowChart;
+import dev.stationmaster.desktop.control.FlowChart.Branch;
+import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.PlainScroll;
+import dev.stationmaster.desktop.i18n.UnreadText;
+import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.theme.Theme;
+import dev.stationmaster.gateway.contract.GroupLedger;
+import dev.stationmaster.gateway.contract.RemovalCounts;
+import java.util.List;
+import javafx.geometry.Insets;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/// A group's ledger as a flow chart, with the time since which it counts.
+final class LedgerPane {
+    private static final double WIDTH = 290;
+
+    private final FlowChart chart;
+    private final Label scope = Labels.paragraph("", "key-value");
+    private final Card card;
+
+    LedgerPane(Lifetime life, Theme theme) {
+        chart = new FlowChart(life, theme);
+        chart.setId("group-ledger");
+        chart.managedProperty().bind(chart.visibleProperty());
+        Node toggle = chart.tableToggle("ledger-table");
+        toggle.visibleProperty().bind(chart.visibleProperty());
+        scope.setId("ledger-scope");
+        VBox.setMargin(scope, new Insets(10, 14, 0, 14));
+        VBox.setVgrow(chart, Priority.ALWAYS);
+        PlainScroll body = new PlainScroll(new VBox(scope, chart));
+        body.setFitToHeight(true);
+        card = Card.titled(t("ledger.title"), toggle).with(body);
+        card.setId("ledger-pane");
+        card.setMinWidth(WIDTH);
+        card.setPrefWidth(WIDTH);
+    }
+
+    Card card() {
+        return card;
+    }
+
+    /// @param ledger null if it is unknown
+    void show(@Nullable GroupLedger ledger) {
+        chart.setVisible(ledger != null);
+        scope.setText(ledger == null ? t("ledger.unknown") : UnreadText.scope(ledger));
+        if (ledger != null) {
+            chart.show(t("ledger.offered"), branches(ledger), ledger.partial());
+        }
+    }
+
+    private static List<Branch> branches(GroupLedger ledger) {
+        RemovalCounts removed = ledger.removed();
+        List<FlowChart.Part> causes = removed.causes().stream()
+                .map(cause -> new FlowChart.Part(UnreadText.cause(cause), removed.count(cause)))
+                .toList();
+        return List.of(
+                new Branch(t("ledger.acknowledged"), ledger.acknowledged(), "ok", List.of()),
+                new Branch(t("ledger.in-flight"), ledger.inFlight(), "accent", List.of()),
+                new Branch(t("ledger.waiting"), ledger.waiting(), "muted", List.of()),
+                new Branch(t("ledger.dead-lettered"), ledger.deadLettered(), "warn", List.of()),
+                new Branch(t("ledger.removed"), removed.total(), "bad", causes));
+    }
+}
