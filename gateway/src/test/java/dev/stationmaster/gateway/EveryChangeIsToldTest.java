@@ -116,6 +116,11 @@ class EveryChangeIsToldTest {
                 letters,
                 "Dropped 1 dead letters");
         example(
+                "POST /api/console/station-defaults",
+                "/api/console/station-defaults",
+                "{\"replicas\":3}",
+                "Changed the defaults of new stations");
+        example(
                 "POST /api/console/deadletters/retention",
                 "/api/console/deadletters/retention",
                 "{\"hours\":24}",

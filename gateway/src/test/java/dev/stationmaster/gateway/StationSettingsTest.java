@@ -4,6 +4,7 @@ import static dev.stationmaster.gateway.RunningGateway.call;
 import static dev.stationmaster.gateway.RunningGateway.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.metadata.TagStore;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
@@ -34,6 +35,44 @@ class StationSettingsTest {
 
     private static HttpResponse<String> ask(String method, String path, String body) {
         return call(method, gateway.api() + "/api/" + path, body, "Authorization", token);
+    }
+
+    @Test
+    void stationDefaultsAreChangedOneByOne() {
+        String path = "console/station-defaults";
+        assertThat(defaults(ask("GET", path, "")))
+                .isEqualTo(new StationDefaultsView("message_age_sec", 3600, 1, false, false));
+
+        assertThat(defaults(ask("POST", path, "{\"replicas\":3}")))
+                .isEqualTo(new StationDefaultsView("message_age_sec", 3600, 3, false, true));
+        ask("POST", path, "{\"retentionType\":\"bytes\",\"retentionValue\":5000}");
+
+        assertThat(defaults(ask("GET", path, ""))).isEqualTo(new StationDefaultsView("bytes", 5000, 3, true, true));
+    }
+
+    private static StationDefaultsView defaults(HttpResponse<String> response) {
+        return Json.mapper().readValue(response.body(), StationDefaultsView.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{}|Nothing to change",
+                "{\"replicas\":2,\"retentionType\":\"messages\",\"retentionValue\":9}|replicas is 2 (expected: 1, 3 or 5)",
+                "{\"retentionValue\":600}|must be set together",
+                "{\"retentionType\":\"ack_based\"}|cannot be 'ack_based'",
+                "{\"replicas\":5,\"retentionType\":\"message_age_sec\",\"retentionValue\":119}|is 119 (expected: 120 to",
+                "{\"retentionType\":\"bytes\",\"retentionValue\":0}|is 0 (expected: 1 to"
+            })
+    void invalidStationDefaultsChangeNothing(String body, String message) {
+        String before = ask("GET", "console/station-defaults", "").body();
+
+        HttpResponse<String> response = ask("POST", "console/station-defaults", body);
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains(message);
+        assertThat(ask("GET", "console/station-defaults", "").body()).isEqualTo(before);
     }
 
     @ParameterizedTest

@@ -1,12 +1,14 @@
 package dev.stationmaster.gateway.api;
 
 import static dev.stationmaster.gateway.endpoint.Permission.Global.AUTHENTICATED;
+import static dev.stationmaster.gateway.endpoint.Permission.Global.MANAGE;
 import static dev.stationmaster.gateway.endpoint.RequestField.body;
 import static dev.stationmaster.gateway.endpoint.RequestField.path;
 
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.PurgedView;
 import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
@@ -42,6 +44,20 @@ public final class StationEndpoints {
             .accepts(StationRequest.class)
             .returns(DoneView.class)
             .errors(400, 406, 409);
+
+    public static final ApiEndpoint<Void, StationDefaultsView> DEFAULTS = ApiEndpoint.get(
+                    "/api/console/station-defaults", AUTHENTICATED)
+            .summary("Get the default retention and replicas of new stations")
+            .returns(StationDefaultsView.class);
+
+    public static final ApiEndpoint<StationDefaultsView.Update, StationDefaultsView> SET_DEFAULTS = ApiEndpoint.post(
+                    "/api/console/station-defaults",
+                    MANAGE,
+                    AuditEvent.of("station-defaults", "Changed the defaults of new stations", ""))
+            .summary("Set the default retention and replicas of new stations")
+            .accepts(StationDefaultsView.Update.class)
+            .returns(StationDefaultsView.class)
+            .errors(400);
 
     public static final ApiEndpoint<Void, StationView> GET = ApiEndpoint.get(
                     "/api/console/stations/{name}", new Read(path("name")))

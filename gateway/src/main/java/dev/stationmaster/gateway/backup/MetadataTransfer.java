@@ -12,6 +12,7 @@ import dev.stationmaster.gateway.station.RecordingSettings;
 import dev.stationmaster.gateway.user.UserAdmin;
 import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.RowRetention;
+import dev.stationmaster.metadata.StationDefaults;
 import dev.stationmaster.metadata.Tag;
 import dev.stationmaster.metadata.TagStore;
 import dev.stationmaster.metadata.User;
@@ -30,6 +31,8 @@ public final class MetadataTransfer {
             ClusterSettings.CONFIG,
             ClusterSettings.ANALYTICS,
             CompanyLogo.SETTING,
+            StationDefaults.RETENTION,
+            StationDefaults.REPLICAS,
             RowRetention.DEAD_LETTER_HOURS,
             RowRetention.CLIENT_HOURS);
 

@@ -72,6 +72,7 @@ import dev.stationmaster.gateway.management.ScheduleRoutes;
 import dev.stationmaster.gateway.management.SchemaRoutes;
 import dev.stationmaster.gateway.management.SessionRoutes;
 import dev.stationmaster.gateway.management.SettingsRoutes;
+import dev.stationmaster.gateway.management.StationDefaultsRoutes;
 import dev.stationmaster.gateway.management.StationRoutes;
 import dev.stationmaster.gateway.management.TagRoutes;
 import dev.stationmaster.gateway.management.UserRoutes;
@@ -91,6 +92,7 @@ import dev.stationmaster.gateway.schema.SchemaTrials;
 import dev.stationmaster.gateway.schema.StationSchemas;
 import dev.stationmaster.gateway.station.Moves;
 import dev.stationmaster.gateway.station.StationAdmin;
+import dev.stationmaster.gateway.station.StationDefaultsAdmin;
 import dev.stationmaster.gateway.station.StationEditor;
 import dev.stationmaster.gateway.station.StationHistoryQuery;
 import dev.stationmaster.gateway.station.StationQuery;
@@ -207,6 +209,7 @@ final class Sites {
                 .with(new ClusterRoutes(cluster, new NodeAdmin(supervisor(), brokers.internal()), this::connect)::addTo)
                 .with(new ScaleRoutes(supervisor(), new Moves(brokers.internal()))::addTo)
                 .with(stationRoutes(list, stations, deadLetters)::addTo)
+                .with(new StationDefaultsRoutes(new StationDefaultsAdmin(metadata.settings()))::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
                 .with(new ScheduleRoutes(
                         new SchedulesQuery(brokers.internal(), stations),

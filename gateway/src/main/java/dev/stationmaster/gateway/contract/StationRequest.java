@@ -4,8 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Body of `POST /api/console/stations`; null takes the default.
 ///
-/// @param retentionType `message_age_sec` (default), `messages`, `bytes` or `ack_based`
-/// @param retentionValue seconds, messages or bytes; 3600 s by default
+/// @param retentionType `message_age_sec`, `messages`, `bytes` or `ack_based`
+/// @param retentionValue seconds, messages or bytes; by default the retention in [StationDefaultsView], as are
+/// `replicas`
 /// @param storage `file` (default) or `memory`
 public record StationRequest(
         @Nullable String name,

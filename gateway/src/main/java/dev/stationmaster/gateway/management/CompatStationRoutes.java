@@ -97,7 +97,7 @@ public final class CompatStationRoutes {
                 // A value without its type says nothing.
                 retention.isEmpty() ? null : (Long) value,
                 Bodies.count(body, "partitions_number", 1),
-                Bodies.count(body, "replicas", 1),
+                Bodies.count(body, "replicas", 0),
                 Bodies.text(body, "storage_type").isEmpty() ? "file" : Bodies.text(body, "storage_type"),
                 Bodies.number(body, "idempotency_window_in_ms", 0),
                 Bodies.flag(dls, "poison").orElse(true),

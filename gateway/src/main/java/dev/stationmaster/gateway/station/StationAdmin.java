@@ -101,10 +101,11 @@ public final class StationAdmin {
                 request.retentionType() != null && !request.retentionType().isEmpty();
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("name", name.external());
+        // The node replaces a retention value or a number of replicas of 0 by the cluster's default.
         body.put("retention_type", typed ? request.retentionType() : "message_age_sec");
-        body.put("retention_value", or(request.retentionValue(), typed ? 0L : 3600L));
+        body.put("retention_value", or(request.retentionValue(), 0L));
         body.put("storage_type", storage(request.storage()));
-        body.put("replicas", or(request.replicas(), 1));
+        body.put("replicas", or(request.replicas(), 0));
         body.put("idempotency_window_in_ms", or(request.idempotencyWindowMillis(), 120_000L));
         body.put("schema_name", "");
         boolean poison = or(request.dlsPoison(), true);

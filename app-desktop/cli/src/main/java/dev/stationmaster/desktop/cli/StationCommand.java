@@ -2,8 +2,10 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
@@ -45,7 +47,8 @@ final class StationCommand extends CommandGroup {
             @Option(
                             names = "--replicas",
                             paramLabel = "1|3|5",
-                            description = "Number of replicas of each partition (default: 1).")
+                            description =
+                                    "Number of replicas of each partition (default: 1, or as set by station defaults).")
                     @Nullable
                     Integer replicas,
             @Option(
@@ -53,7 +56,7 @@ final class StationCommand extends CommandGroup {
                             paramLabel = "TYPE=VALUE",
                             description =
                                     "Retention per partition: age=7d, messages=1000 or bytes=10GB; or acked to keep messages "
-                                            + "until they are acknowledged (default: age=1h).")
+                                            + "until they are acknowledged (default: age=1h, or as set by station defaults).")
                     @Nullable
                     String retention,
             @Option(names = "--storage", paramLabel = "file|memory", description = "Storage type (default: file).")
@@ -97,7 +100,52 @@ final class StationCommand extends CommandGroup {
                 dlsStation);
         try (ApiClient api = remote.connect()) {
             JsonNode reply = api.json(StationEndpoints.CREATE.call().body(request));
-            remote.report(reply, "Created station " + name + ".");
+            remote.report(reply, "Created station " + name + (remote.json() ? "" : chosenSettings(api, name)) + ".");
+        }
+        return 0;
+    }
+
+    /// Empty if they cannot be read, as by a user who may only write: the station exists nevertheless.
+    private static String chosenSettings(ApiClient api, String name) {
+        try {
+            StationView.Settings settings =
+                    api.send(StationEndpoints.GET.call(name)).settings();
+            return " with partitions " + settings.partitions() + ", replicas " + settings.replicas() + ", retention "
+                    + Retention.format(settings.retentionType(), settings.retentionValue());
+        } catch (LinkException _) {
+            return "";
+        }
+    }
+
+    @Command(
+            name = "defaults",
+            mixinStandardHelpOptions = true,
+            description = "Show or set the retention and replicas of stations that are created without them.")
+    int defaults(
+            @Mixin Remote remote,
+            @Option(
+                            names = "--retention",
+                            paramLabel = "TYPE=VALUE",
+                            description = "Retention per partition: age=7d, messages=1000 or bytes=10GB.")
+                    @Nullable
+                    String retention,
+            @Option(
+                            names = "--replicas",
+                            paramLabel = "1|3|5",
+                            description = "Number of replicas; a smaller cluster uses as many as it can.")
+                    @Nullable
+                    Integer replicas) {
+        Retention kept = Retention.parse(retention);
+        try (ApiClient api = remote.connect()) {
+            StationDefaultsView defaults = retention == null && replicas == null
+                    ? api.send(StationEndpoints.DEFAULTS.call())
+                    : api.send(StationEndpoints.SET_DEFAULTS
+                            .call()
+                            .body(new StationDefaultsView.Update(kept.type(), kept.value(), replicas)));
+            remote.report(
+                    defaults,
+                    "New stations get replicas " + defaults.replicas() + ", retention "
+                            + Retention.format(defaults.retentionType(), defaults.retentionValue()) + ".");
         }
         return 0;
     }

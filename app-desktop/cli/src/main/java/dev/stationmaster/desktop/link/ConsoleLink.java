@@ -36,6 +36,7 @@ import dev.stationmaster.gateway.contract.SchemaTrial;
 import dev.stationmaster.gateway.contract.SchemaView;
 import dev.stationmaster.gateway.contract.SchemasView;
 import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationHistoryView;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationSchema;
@@ -111,6 +112,8 @@ public interface ConsoleLink {
 
     /// The same with no more history than the last second.
     StationView stationNow(String name);
+
+    StationDefaultsView stationDefaults();
 
     void createStation(StationRequest request);
 

@@ -47,6 +47,7 @@ import dev.stationmaster.gateway.contract.SchemaTrial;
 import dev.stationmaster.gateway.contract.SchemaView;
 import dev.stationmaster.gateway.contract.SchemasView;
 import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationHistoryView;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationSchema;
@@ -146,6 +147,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public StationView stationNow(String name) {
         return api.send(StationEndpoints.GET.call(name).query(StationEndpoints.HISTORY, 1));
+    }
+
+    @Override
+    public StationDefaultsView stationDefaults() {
+        return api.send(StationEndpoints.DEFAULTS.call());
     }
 
     @Override

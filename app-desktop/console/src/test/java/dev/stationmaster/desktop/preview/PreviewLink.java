@@ -55,6 +55,7 @@ import dev.stationmaster.gateway.contract.SchemaTrial;
 import dev.stationmaster.gateway.contract.SchemaView;
 import dev.stationmaster.gateway.contract.SchemasView;
 import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationHistoryView;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationSchema;
@@ -85,6 +86,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A cluster of invented figures for tests of the look; no program uses it.
 public class PreviewLink implements ConsoleLink {
+    public volatile StationDefaultsView stationDefaults =
+            new StationDefaultsView("message_age_sec", 3600, 1, false, false);
+    public final List<StationRequest> creations = new CopyOnWriteArrayList<>();
 
     public final PreviewBackups backups = new PreviewBackups();
     public final PreviewBuckets buckets = new PreviewBuckets(this::answer);
@@ -495,8 +499,15 @@ public class PreviewLink implements ConsoleLink {
     }
 
     @Override
+    public StationDefaultsView stationDefaults() {
+        answer("station defaults");
+        return stationDefaults;
+    }
+
+    @Override
     public void createStation(StationRequest request) {
         answer("create " + request.name());
+        creations.add(request);
     }
 
     @Override

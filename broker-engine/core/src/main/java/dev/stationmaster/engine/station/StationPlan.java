@@ -25,10 +25,15 @@ public final class StationPlan {
 
     private StationPlan() {}
 
-    /// The settings of a station that nobody created by hand.
+    /// The settings of a station that nobody created by hand, with the built-in defaults.
     public static StationRef.Settings automatic() {
+        return automatic("message_age_sec", 3600, 1);
+    }
+
+    /// The same with the cluster's defaults.
+    public static StationRef.Settings automatic(String retentionType, long retentionValue, int replicas) {
         return new StationRef.Settings(
-                "message_age_sec", 3600, "file", 1, 120_000, 1, true, true, "", false, "", false);
+                retentionType, retentionValue, "file", replicas, 120_000, 1, true, true, "", false, "", false);
     }
 
     /// One stream for each partition, in order.

@@ -5,6 +5,7 @@ import dev.stationmaster.engine.meta.PartitionNames;
 import dev.stationmaster.engine.meta.StationRef;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A request to create a station, with what was left out filled in. Immutable.
@@ -18,18 +19,21 @@ public record StationRequest(String name, String username, StationRef.Settings s
     private static final long WINDOW_MAX_MILLIS = 86_400_000;
     private static final long WINDOW_MIN_MILLIS = 100;
     private static final long WINDOW_MILLIS = 120_000;
-    private static final long AGE_SECONDS = 3600;
     /// A hundred years: more does not fit into the nanoseconds that streams count in.
     private static final long AGE_SECONDS_MAX = 100L * 365 * 86_400;
 
-    public static StationRequest parse(RequestBody body) {
+    /// @param defaults asked only if the request omits the retention or the replicas
+    public static StationRequest parse(RequestBody body, Supplier<StationRef.Settings> defaults) {
         String name = PartitionNames.external(body.string("name"));
         String retention = body.string("retention_type");
         long value = body.number("retention_value", 0);
-        if (retention.isEmpty() || (value <= 0 && !retention.equals("ack_based"))) {
+        int replicas = body.count("replicas", 0);
+        boolean lacksRetention = retention.isEmpty() || (value <= 0 && !retention.equals("ack_based"));
+        StationRef.Settings fallback = lacksRetention || replicas <= 0 ? defaults.get() : StationPlan.automatic();
+        if (lacksRetention) {
             boolean known = retention.isEmpty() || RETENTION.contains(retention);
-            retention = known ? "message_age_sec" : retention;
-            value = AGE_SECONDS;
+            retention = known ? fallback.retentionType() : retention;
+            value = fallback.retentionValue();
         }
         String storage = body.string("storage_type");
         @Nullable RequestBody dls = body.object("dls_configuration");
@@ -37,7 +41,7 @@ public record StationRequest(String name, String username, StationRef.Settings s
                 retention,
                 value,
                 storage.isEmpty() ? "file" : storage,
-                replicas(body.count("replicas", 0)),
+                replicas <= 0 ? fallback.replicas() : replicas(replicas),
                 window(body),
                 body.count("partitions_number", 0),
                 dls != null && dls.flag("poison"),

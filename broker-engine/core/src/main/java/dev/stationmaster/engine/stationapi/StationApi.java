@@ -69,6 +69,7 @@ public final class StationApi {
             Resend resend,
             ResentAcks acks,
             ClientChanges changes,
+            DefaultStationSettings defaults,
             int node) {}
 
     /// Takes the subjects; on a bare broker they only explain themselves. Called once, before clients connect.
@@ -80,7 +81,8 @@ public final class StationApi {
     private void serveStations(Rooms rooms) {
         SchemaShelf shelf = new SchemaShelf(rooms.stores(), rooms.directory());
         Access access = new Access(rooms.directory());
-        Stations stations = new Stations(router, rooms.directory(), rooms.meta(), rooms.roster(), rooms.changes());
+        Stations stations = new Stations(
+                router, rooms.directory(), rooms.meta(), rooms.roster(), rooms.changes(), rooms.defaults());
         SchemaRequests schemas = new SchemaRequests(rooms.stores(), shelf, stations, access);
         StationRequests station = new StationRequests(stations, schemas, access);
         ProducerRequests producers = new ProducerRequests(stations, shelf, rooms.roster(), access, rooms.node());
@@ -104,7 +106,7 @@ public final class StationApi {
         serve("$memphis_schema_attachments", (body, from) -> Reply.plain(schemas.attach(body, from)));
         serve("$memphis_schema_detachments", (body, from) -> Reply.plain(schemas.detach(body, from)));
         serveProduct("$SM.API.STATION.CREATE", (body, from) -> Reply.object(product.create(body, from)));
-        serveProduct("$SM.API.STATION.VALIDATE", (body, _) -> Reply.object(StationRequests.validate(body)));
+        serveProduct("$SM.API.STATION.VALIDATE", (body, _) -> Reply.object(station.validate(body)));
         serveProduct("$SM.API.STATION.UPDATE", (body, from) -> Reply.object(product.update(body, from)));
         serveProduct("$SM.API.STATION.REMOVE", (body, from) -> Reply.object(product.remove(body, from)));
         serveProduct(

@@ -55,11 +55,21 @@ public final class StationOperations {
             ConsumerConfig config, long undelivered, long unacknowledged, int waitingPulls, long returned) {}
 
     public StationOperations(Router router, GroupClient groups, StationApi.Rooms services) {
-        this.stations =
-                new Stations(router, services.directory(), services.meta(), services.roster(), services.changes());
+        this.stations = new Stations(
+                router,
+                services.directory(),
+                services.meta(),
+                services.roster(),
+                services.changes(),
+                services.defaults());
         this.durables = new GroupDurables(services.inquiries(), groups);
         this.roster = services.roster();
         this.resentAcks = services.acks();
+    }
+
+    /// The settings of a station that is created by its first use. May wait for the database.
+    public StationRef.Settings defaultSettings() {
+        return stations.defaults();
     }
 
     /// @return false if the station exists already

@@ -29,7 +29,7 @@ final class StationRequests {
     }
 
     Problem create(RequestBody body, ClientIdentity from) {
-        StationRequest request = StationRequest.parse(body);
+        StationRequest request = StationRequest.parse(body, stations::defaults);
         String name = request.name();
         String problem = StationNames.problem("Station", name);
         if (!problem.isEmpty()) {
@@ -59,8 +59,8 @@ final class StationRequests {
     }
 
     /// Checks the name and settings of a creation request, and creates nothing.
-    static Problem validate(RequestBody body) {
-        StationRequest request = StationRequest.parse(body);
+    Problem validate(RequestBody body) {
+        StationRequest request = StationRequest.parse(body, stations::defaults);
         return Problem.refused(StationNames.problem("Station", request.name()))
                 .or(() -> Problem.refused(request.problem()))
                 .or(() -> Problem.refused(request.settingsProblem()));

@@ -36,13 +36,25 @@ final class Stations {
     private final MetaClient meta;
     private final ClientRoster roster;
     private final ClientChanges changes;
+    private final DefaultStationSettings defaults;
 
-    Stations(Router router, Directory directory, MetaClient meta, ClientRoster roster, ClientChanges changes) {
+    Stations(
+            Router router,
+            Directory directory,
+            MetaClient meta,
+            ClientRoster roster,
+            ClientChanges changes,
+            DefaultStationSettings defaults) {
         this.router = router;
         this.directory = directory;
         this.meta = meta;
         this.roster = roster;
         this.changes = changes;
+        this.defaults = defaults;
+    }
+
+    StationRef.Settings defaults() {
+        return defaults.current();
     }
 
     ClientChanges changes() {
@@ -97,7 +109,7 @@ final class Stations {
     /// Creates it with default settings when a producer or consumer names it for the first time; a race with another
     /// client is no failure.
     Problem createAutomatically(String name, String user, ClientIdentity from) {
-        Problem problem = create(name, StationPlan.automatic(), user, from);
+        Problem problem = create(name, defaults(), user, from);
         if (problem.error() != StationError.STATION_EXISTS) {
             return problem;
         }

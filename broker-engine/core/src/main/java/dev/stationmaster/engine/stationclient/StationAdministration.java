@@ -72,7 +72,7 @@ public final class StationAdministration {
     }
 
     private boolean create(String name, StationSpec spec, ClientIdentity creator) {
-        StationRef.Settings settings = spec.settings(backend.replicasMax());
+        StationRef.Settings settings = spec.settings(backend.replicasMax(), operations::defaultSettings);
         return operations.createStation(
                 name, settings, StationPlan.streams(name, settings, spec.ageMax(), spec.messagesMax()), creator);
     }

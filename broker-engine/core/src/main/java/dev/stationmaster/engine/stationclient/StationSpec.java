@@ -1,8 +1,8 @@
 package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.meta.StationRef;
-import dev.stationmaster.engine.station.StationPlan;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /// The settings of a station that a protocol creates. Each has one partition.
 ///
@@ -26,9 +26,9 @@ public record StationSpec(Kind kind, Duration ageMax, long messagesMax) {
         TEMPORARY_QUEUE
     }
 
-    StationRef.Settings settings(int replicasMax) {
+    StationRef.Settings settings(int replicasMax, Supplier<StationRef.Settings> defaults) {
         return switch (kind) {
-            case AUTOMATIC -> StationPlan.automatic();
+            case AUTOMATIC -> defaults.get();
             case TOPICS -> settings("bytes", TOPICS_BYTES, "file", replicasMax);
             case QUEUE -> settings("ack_based", 0, "file", replicasMax);
             case TEMPORARY_QUEUE -> settings("ack_based", 0, "memory", 1);

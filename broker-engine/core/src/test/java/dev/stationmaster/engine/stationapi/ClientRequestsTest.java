@@ -8,6 +8,7 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.metadata.AuditEntry;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
+import dev.stationmaster.metadata.StationDefaults;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,22 @@ class ClientRequestsTest {
         assertThat(row.name()).isEqualTo("p1");
         assertThat(row.connectionId()).isEqualTo("c1");
         assertThat(row.sdk()).isEqualTo("go");
+    }
+
+    @Test
+    void theClusterDefaultsApplyOnlyWhereNoRetentionIsNamed() {
+        world.stores.settings().put(StationDefaults.RETENTION, "messages=500");
+        String creation =
+                "{\"name\":\"%s\",\"partitions_number\":1,\"username\":\"root\",\"retention_type\":\"message_age_sec\",\"retention_value\":%d}";
+
+        world.ask(PRODUCER, producer(""));
+        world.ask("$memphis_station_creations", creation.formatted("omitted", 0));
+        world.ask("$memphis_station_creations", creation.formatted("named", 3600));
+
+        assertThat(List.of("orders.x", "omitted", "named"))
+                .map(name -> world.stations.get(name).settings())
+                .map(settings -> settings.retentionType() + "=" + settings.retentionValue())
+                .containsExactly("messages=500", "messages=500", "message_age_sec=3600");
     }
 
     @Test

@@ -142,6 +142,7 @@ public final class StationWorld implements Directory, MetaClient, GroupClient, A
                         new Resend(stores.deadLetters(), router),
                         acks,
                         changes,
+                        new DefaultStationSettings(stores.settings(), () -> 1),
                         1)));
         roster.start();
         office.start();

@@ -45,6 +45,7 @@ import dev.stationmaster.engine.router.StreamSink;
 import dev.stationmaster.engine.scaling.InternalStreamReplicas;
 import dev.stationmaster.engine.scaling.ScaleApi;
 import dev.stationmaster.engine.stationapi.ClientRoster;
+import dev.stationmaster.engine.stationapi.DefaultStationSettings;
 import dev.stationmaster.engine.stationapi.LostNodes;
 import dev.stationmaster.engine.stationapi.ResentAcks;
 import dev.stationmaster.engine.stationapi.StationApi;
@@ -269,6 +270,8 @@ final class StreamPart {
                 resend.orElseThrow(),
                 acks.orElseThrow(),
                 changes,
+                new DefaultStationSettings(
+                        open.settings(), () -> groups().nodes().size()),
                 config.node()));
         new StationApi(first.router(), groups()).serve(stations);
         stations.map(this::backend).ifPresent(protocols::setBackend);

@@ -23,7 +23,6 @@ final class CreateStation {
     private static final List<String> RETENTION = List.of("message_age_sec", "messages", "bytes", "ack_based");
     private static final Pattern NAME = Pattern.compile("(?i)[a-z0-9]([a-z0-9_.-]{0,126}[a-z0-9])?");
     private static final Pattern NAME_BEGUN = Pattern.compile("(?i)([a-z0-9][a-z0-9_.-]{0,127})?");
-    private static final long AN_HOUR = 3600;
     private static final long WINDOW_MILLIS = 120_000;
 
     private final Desk desk;
@@ -33,7 +32,7 @@ final class CreateStation {
     private final ComboBox<Integer> partitions = choice("create-partitions", List.of(1, 2, 3, 4, 6, 8, 12, 16), 1);
     private final ComboBox<Integer> copies = choice("create-copies", List.of(1, 3, 5), 1);
     private final KeepingFields keeping =
-            new KeepingFields("create", RETENTION, RETENTION.getFirst(), AN_HOUR, WINDOW_MILLIS);
+            new KeepingFields("create", RETENTION, RETENTION.getFirst(), KeepingFields.WEEK_SECONDS, WINDOW_MILLIS);
     private final CheckBox poison = new CheckBox(t("create.poison"));
     private final Label problem = Labels.paragraph("", "tone-text-bad", "key-value");
 
@@ -52,13 +51,8 @@ final class CreateStation {
     }
 
     private void show() {
-        VBox advanced = new VBox(
-                10,
-                line("create.partitions", partitions),
-                line("create.copies", copies),
-                line("create.retention", keeping.retention()),
-                line("create.window", keeping.window()),
-                poison);
+        VBox advanced =
+                new VBox(10, line("create.partitions", partitions), line("create.window", keeping.window()), poison);
         advanced.setVisible(false);
         advanced.setManaged(false);
         Button more = Labels.button("create-advanced", t("create.advanced"), () -> {}, "link");
@@ -74,7 +68,15 @@ final class CreateStation {
                 .bind(name.textProperty()
                         .map(text -> !NAME_BEGUN.matcher(text.strip()).matches()));
         wrong.managedProperty().bind(wrong.visibleProperty());
-        VBox body = new VBox(12, line("create.name", name), wrong, more, advanced, problem);
+        VBox body = new VBox(
+                12,
+                line("create.name", name),
+                wrong,
+                line("create.retention", keeping.retention()),
+                line("create.copies", copies),
+                more,
+                advanced,
+                problem);
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
         Button create = Labels.button("dialog-act", t("create.act"), this::create, "main");
         create.disableProperty()
@@ -82,6 +84,20 @@ final class CreateStation {
                         .map(text -> !NAME.matcher(text.strip()).matches()));
         create.setDefaultButton(true);
         desk.dialogs().show(t("create.title"), body, name, cancel, create);
+        adoptClusterDefaults();
+    }
+
+    /// Defaults that were configured replace the proposals, unless the user has changed those meanwhile.
+    private void adoptClusterDefaults() {
+        int proposedReplicas = copies.getValue();
+        model.defaults(defaults -> {
+            if (defaults.retentionConfigured() && keeping.shows(KeepingFields.BY_AGE, KeepingFields.WEEK_SECONDS)) {
+                keeping.set(defaults.retentionType(), defaults.retentionValue());
+            }
+            if (defaults.replicasConfigured() && copies.getValue() == proposedReplicas) {
+                copies.setValue(Math.min(defaults.replicas(), copies.getItems().getLast()));
+            }
+        });
     }
 
     private void create() {

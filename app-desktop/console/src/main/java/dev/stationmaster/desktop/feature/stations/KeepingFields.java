@@ -15,7 +15,7 @@ final class KeepingFields {
     static final String BY_AGE = "message_age_sec";
     private static final String WHEN_ACKED = "ack_based";
     private static final long MILLIS = 1_000;
-    private static final long AN_HOUR = 3_600;
+    static final long WEEK_SECONDS = 7 * 24 * 3_600;
     private static final long USUAL_MESSAGES = 1_000_000;
     private static final long USUAL_BYTES = 1_000_000_000;
 
@@ -42,13 +42,26 @@ final class KeepingFields {
         return switch (type) {
             case "messages" -> USUAL_MESSAGES;
             case "bytes" -> USUAL_BYTES;
-            default -> AN_HOUR;
+            default -> WEEK_SECONDS;
         };
     }
 
     private void show(String of, long value) {
         kept.show(of.equals(BY_AGE) ? value * MILLIS : value, Unit.of(of));
         kept.node().setVisible(!of.equals(WHEN_ACKED));
+    }
+
+    boolean shows(String retentionType, long value) {
+        try {
+            return type().equals(retentionType) && value() == value;
+        } catch (InvalidInputException _) {
+            return false;
+        }
+    }
+
+    void set(String retentionType, long value) {
+        type.setValue(retentionType);
+        show(retentionType, value);
     }
 
     Node retention() {

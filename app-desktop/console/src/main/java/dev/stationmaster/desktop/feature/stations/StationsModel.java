@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
 import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
@@ -59,6 +60,12 @@ public final class StationsModel extends LiveModel<StationsView> {
     public void create(StationRequest request, Consumer<String> done, Consumer<Throwable> failed) {
         String name = String.valueOf(request.name());
         once("create " + name, link -> link.createStation(request), () -> done.accept(name), failed);
+    }
+
+    /// The cluster's defaults for new stations. `done` is not called if they cannot be read.
+    void defaults(Consumer<StationDefaultsView> done) {
+        ConsoleLink cluster = link.get();
+        once("station defaults", progress -> cluster.stationDefaults(), done, failure -> {});
     }
 
     /// The settings of a station as they are now.

@@ -22,6 +22,11 @@ class StationMapTest {
     }
 
     @Test
+    void aGroupWhoseBacklogIsAboutToExpireIsMarked() {
+        assertThat(plan.groups().getLast().toString()).contains(Figures.count(37_200) + " expire in 12 min");
+    }
+
+    @Test
     void aProducerThatPublishesNothingIsIdleHoweverMuchTheOthersPublish() {
         assertThat(plan.producers()).extracting(RailwayPlan.Producer::flow).containsExactly("620 / s", "idle 3 h");
         assertThat(plan.producers().getFirst().partitions()).containsEntry(3, 214.0);

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.WindowTest;
 import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StationDefaultsView;
+import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationsView.Row;
 import java.util.List;
 import javafx.scene.control.Button;
@@ -19,6 +21,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
+import org.testfx.util.NodeQueryUtils;
 
 /// Stations are changed and emptied as people do it.
 class StationScreensTest extends WindowTest {
@@ -42,6 +45,46 @@ class StationScreensTest extends WindowTest {
         seen(robot, "#act-station-edit");
         fire(robot, "#act-station-edit");
         seen(robot, "#change-tags");
+    }
+
+    private void openCreation(FxRobot robot) {
+        go(robot, new Place.Stations());
+        filled(robot, "#stations-table");
+        fire(robot, "#act-station-create");
+        seen(robot, "#create-name");
+        robot.interact(() -> robot.lookup("#create-name").<TextField>query().setText("new"));
+    }
+
+    private StationRequest create(FxRobot robot) {
+        fire(robot, "#dialog-act");
+        await().until(() -> !link.creations.isEmpty());
+        return link.creations.getFirst();
+    }
+
+    @Test
+    void aNewStationShowsAndGetsSevenDaysAndThreeReplicas(FxRobot robot) {
+        openCreation(robot);
+
+        for (String id : List.of("#create-retention", "#create-copies")) {
+            assertThat(robot.lookup(id).match(NodeQueryUtils.isVisible()).queryAll())
+                    .as(id)
+                    .hasSize(1);
+        }
+        assertThat(create(robot))
+                .extracting(StationRequest::retentionType, StationRequest::retentionValue, StationRequest::replicas)
+                .containsExactly("message_age_sec", 604_800L, 3);
+    }
+
+    @Test
+    void configuredDefaultsReplaceTheProposals(FxRobot robot) {
+        link.stationDefaults = new StationDefaultsView("messages", 5000, 1, true, true);
+        openCreation(robot);
+        await().until(() ->
+                robot.lookup("#create-copies").<ComboBox<Integer>>query().getValue() == 1);
+
+        assertThat(create(robot))
+                .extracting(StationRequest::retentionType, StationRequest::retentionValue, StationRequest::replicas)
+                .containsExactly("messages", 5000L, 1);
     }
 
     @Test
