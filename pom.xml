@@ -361,7 +361,10 @@
           <trimStackTrace>true</trimStackTrace>
           <!-- JavaFX renders without a display, on a screen of 1000 by 1000. -->
           <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea -Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot=glass -Djava.awt.headless=true</argLine>
-          <runOrder>alphabetical</runOrder>
+          <!-- Not runOrder, which would also sort the methods, unlike ./verify and IDEs. -->
+          <systemPropertyVariables>
+            <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$ClassName</junit.jupiter.testclass.order.default>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -146,6 +146,7 @@ class ManagementTest {
 
     @Test
     void aFullDiskIsNotHealthy() {
+        gateway.brokers.station("on-a-full-disk", 1);
         gateway.brokers.diskFull = true;
         try {
             Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {

@@ -9,6 +9,7 @@ import dev.stationmaster.metadata.TagStore;
 import dev.stationmaster.testing.IntegrationTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -126,10 +127,11 @@ class StationSettingsTest {
                         + "|Header a has no value (expected: a single line of text)",
             })
     void isRefusedInWordsOfTheCaller(String method, String path, String body, String message) {
+        Set<String> stations = Set.copyOf(gateway.brokers.stations.keySet());
         HttpResponse<String> answer = ask(method, path, body);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
         assertThat(json(answer).path("message").asString()).isEqualTo(message);
-        assertThat(gateway.brokers.stations).containsOnlyKeys("kept");
+        assertThat(gateway.brokers.stations).containsOnlyKeys(stations);
     }
 
     @Test
