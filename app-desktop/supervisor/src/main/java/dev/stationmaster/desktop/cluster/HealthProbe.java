@@ -42,6 +42,15 @@ public final class HealthProbe {
         return status.assessed(overall(nodes, List.of(gateway, status.postgres())), nodes, gateway);
     }
 
+    /// Like [#assess(SupervisorStatus)], but probes once more if a process did not respond: on a busy machine, one
+    /// timeout does not show that it hangs.
+    public static SupervisorStatus assessWithRetry(SupervisorStatus status) {
+        SupervisorStatus first = assess(status);
+        boolean isSilent = first.gateway().state().equals(UNKNOWN)
+                || first.nodes().stream().anyMatch(node -> node.state().equals(UNKNOWN));
+        return isSilent ? assess(status) : first;
+    }
+
     /// Waits until the running nodes have caught up, so that a `status` right after a start is conclusive. Gives up
     /// after a few seconds, and does not wait for what takes longer, such as a snapshot, or for a leader while
     /// there is no quorum.
@@ -66,6 +75,8 @@ public final class HealthProbe {
                                 && (health.has(NodeHealth.Replica.NO_LEADER)
                                         || health.has(NodeHealth.Replica.RECOVERING))));
     }
+
+    
 
     static List<Node> assess(List<Node> nodes, Duration timeout) {
         List<CompletableFuture<Node>> asked =

@@ -57,7 +57,7 @@ public final class LocalDoctor {
     public static LocalDoctor examine(DataDirectory data) {
         DataInspection inspection = new DataInspection(data);
         try {
-            return new LocalDoctor(inspection, inspection.status().map(HealthProbe::assess), "");
+            return new LocalDoctor(inspection, inspection.status().map(HealthProbe::assessWithRetry), "");
         } catch (Refusal refusal) {
             return new LocalDoctor(inspection, Optional.empty(), sentence(refusal.text()));
         }

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.doctor;
 
+import java.util.function.Predicate;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.contract.ClusterView;
 import java.util.ArrayList;
@@ -18,13 +19,13 @@ final class NodeChecks {
                 .filter(node -> !node.responds()
                         || node.problem(NodeHealth.Finding.WORKER).isPresent()
                         || node.problem(NodeHealth.Finding.METADATA).isPresent())
-                .sorted(Comparator.comparing(node -> !isFailed(node)))
+                .sorted(Comparator.comparing((NodeFacts node) -> !isFailed(node)).thenComparing(NodeFacts::isSilent))
                 .toList();
         if (troubled.isEmpty()) {
             return Check.NODES.ok(nodes.size() + " of " + nodes.size() + " running and responding.");
         }
         String text = troubled.stream().map(NodeChecks::describe).collect(Collectors.joining(" "));
-        Remedy remedy = remedy(troubled.getFirst(), nodes.size());
+        Remedy remedy = remedy(troubled.getFirst(), nodes);
         return isFailed(troubled.getFirst()) || nodes.stream().noneMatch(NodeFacts::responds)
                 ? Check.NODES.failed(text, remedy)
                 : Check.NODES.warning(text, remedy);
@@ -46,9 +47,22 @@ final class NodeChecks {
                 + (hasReason ? ": " + node.reason().replaceFirst("\\.$", "") : "") + ".";
     }
 
-    private static Remedy remedy(NodeFacts node, int nodes) {
+    /// Stopped nodes are started first: that is always safe, and a node that missed a probe may be part of the quorum.
+    private static Remedy remedy(NodeFacts node, List<NodeFacts> nodes) {
+        List<List<String>> starts = nodes.stream()
+                .filter(other -> other.isDown() && !other.hasLostDisk())
+                .map(other -> other.command("start"))
+                .toList();
+        if (!starts.isEmpty()) {
+            return new Remedy(
+                    starts.size() == 1
+                            ? "Start the node that is down. If it exits again, its log has the cause."
+                            : "Start the nodes that are down. If one exits again, its log has the cause.",
+                    starts,
+                    true);
+        }
         if (node.hasLostDisk()) {
-            return nodes == 1
+            return nodes.size() == 1
                     ? Remedy.manual(
                             "Restore the node's directory from a backup, or see what a recovery would lose.",
                             List.of(List.of("down"), List.of("recover")))
@@ -56,9 +70,10 @@ final class NodeChecks {
                             "Bring the node's disk back, or replace the node. The command shows what would be lost; add --yes to replace the node.",
                             List.of(node.command("replace")));
         }
-        if (node.isDown()) {
-            return new Remedy(
-                    "Start the node. If it exits again, its log has the cause.", List.of(node.command("start")), true);
+        if (node.isSilent() && nodes.size() > 1 && !hasQuorum(nodes, NodeFacts::responds)) {
+            return Remedy.manual(
+                    "Check again, and look for the cause in the node's log. While messages flow, leave it running: the quorum depends on it.",
+                    List.of(node.logsCommand()));
         }
         if (node.isSilent()) {
             return Remedy.manual(
@@ -68,23 +83,16 @@ final class NodeChecks {
         return Remedy.manual("If this persists, look for the cause in the node's log.", List.of(node.logsCommand()));
     }
 
+    private static boolean hasQuorum(List<NodeFacts> nodes, Predicate<NodeFacts> counts) {
+        return 2 * nodes.stream().filter(counts).count() > nodes.size();
+    }
+
     /// @param groups as their leaders see them; empty if the gateway does not respond
     static Finding replicas(List<NodeFacts> nodes, List<ClusterView.Group> groups) {
-        for (NodeFacts node : nodes) {
-            if (!node.responds() && nodes.size() > 1) {
-                long lag = groups.stream()
-                        .flatMap(group -> group.members().stream())
-                        .filter(member -> member.node() == node.id())
-                        .mapToLong(ClusterView.Member::lag)
-                        .sum();
-                String text =
-                        "The replicas on node " + node.id() + " are behind" + (lag > 0 ? " by " + entries(lag) : "")
-                                + " because the node is not " + (node.isSilent() ? "responding." : "running.");
-                Remedy remedy = remedy(node, nodes.size());
-                return 2 * nodes.stream().filter(NodeFacts::responds).count() > nodes.size()
-                        ? Check.REPLICAS.warning(text, remedy)
-                        : Check.REPLICAS.failed(text + " The cluster has no quorum.", remedy);
-            }
+        Optional<NodeFacts> absent =
+                nodes.stream().filter(node -> !node.responds()).min(Comparator.comparing(NodeFacts::isSilent));
+        if (absent.isPresent() && nodes.size() > 1) {
+            return absent(absent.get(), nodes, groups);
         }
         int count = 0;
         List<String> divergedCopies = new ArrayList<>();
@@ -110,6 +118,25 @@ final class NodeChecks {
                     Remedy.manual("Move or delete the files once you no longer need them.", List.of()));
         }
         return Check.REPLICAS.ok(count + " of " + count + " in sync.");
+    }
+
+    private static Finding absent(NodeFacts node, List<NodeFacts> nodes, List<ClusterView.Group> groups) {
+        long lag = groups.stream()
+                .flatMap(group -> group.members().stream())
+                .filter(member -> member.node() == node.id())
+                .mapToLong(ClusterView.Member::lag)
+                .sum();
+        String text = node.isSilent() && lag == 0
+                ? "The replicas on node " + node.id() + " may be behind. Their state is unknown because the node is not responding."
+                : "The replicas on node " + node.id() + " are behind" + (lag > 0 ? " by " + entries(lag) : "")
+                        + " because the node is not " + (node.isSilent() ? "responding." : "running.");
+        Remedy remedy = remedy(node, nodes);
+        if (hasQuorum(nodes, NodeFacts::responds)) {
+            return Check.REPLICAS.warning(text, remedy);
+        }
+        return hasQuorum(nodes, other -> other.responds() || other.isSilent())
+                ? Check.REPLICAS.warning(text + " Whether the cluster has a quorum is unknown.", remedy)
+                : Check.REPLICAS.failed(text + " The cluster has no quorum.", remedy);
     }
 
     private static Finding outOfSync(NodeFacts node, NodeHealth.Replica replica, int nodes) {
@@ -170,7 +197,7 @@ final class NodeChecks {
                 .map(node -> Check.DISK.failed(
                         "Node " + node.id() + " has reached its disk limit, so it rejects new messages.",
                         Remedy.manual(
-                                "Purge a large station with `station purge`, or restart the cluster with a larger `up --disk-limit`.",
+                                "Restart the cluster with a larger `up --disk-limit`, or look for a station whose messages you no longer need.",
                                 List.of(List.of("station", "ls")))));
     }
 
@@ -199,7 +226,7 @@ final class NodeChecks {
                 .map(text -> Check.MEMORY.failed(
                         text,
                         Remedy.manual(
-                                "Purge or delete streams with many subjects, or give the nodes more memory.",
+                                "Give the nodes more memory, or look for streams with many subjects that you no longer need.",
                                 commands)));
     }
 }

@@ -1,5 +1,9 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.gateway.contract.SupervisorStatus;
+import dev.stationmaster.gateway.Json;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -46,6 +50,34 @@ class HealthProbeTest {
                     HealthProbe.assess(List.of(node("healthy", frozen.getLocalPort())), Duration.ofMillis(50));
             assertThat(nodes.getFirst().state()).isEqualTo("unknown");
             assertThat(HealthProbe.overall(nodes, SERVICES)).isEqualTo("unknown");
+        }
+    }
+
+    @Test
+    void aNodeThatMissesOneProbeIsProbedAgain() throws IOException {
+        AtomicInteger probes = new AtomicInteger();
+        HttpServer monitor = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        monitor.createContext("/healthz", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                String response = probes.incrementAndGet() == 1 ? "{" : "{\"status\":\"ok\"}";
+                exchange.getResponseBody().write(response.getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        monitor.start();
+        try {
+            Service unused = new Service("stopped", null, 0);
+            SupervisorStatus status = Json.mapper()
+                    .convertValue(
+                            Map.of(
+                                    "nodes", List.of(node("healthy", monitor.getAddress().getPort())),
+                                    "gateway", unused,
+                                    "postgres", unused),
+                            SupervisorStatus.class);
+            assertThat(HealthProbe.assessWithRetry(status).nodes().getFirst().state())
+                    .isEqualTo("healthy");
+        } finally {
+            monitor.stop(0);
         }
     }
 

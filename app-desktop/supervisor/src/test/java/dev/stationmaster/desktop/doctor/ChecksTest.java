@@ -89,6 +89,33 @@ class ChecksTest {
     }
 
     @Test
+    void aStoppedNodeIsStartedBeforeASilentOneIsTouched() {
+        List<NodeFacts> nodes = List.of(
+                running(1, IN_SYNC), new NodeFacts(2, "unknown", "", null), new NodeFacts(3, "stopped", "", null));
+        Finding replicas = NodeChecks.replicas(nodes, List.of());
+        assertThat(replicas.text()).endsWith("Whether the cluster has a quorum is unknown.");
+        assertThat(List.of(replicas, NodeChecks.nodes(nodes)))
+                .allSatisfy(finding ->
+                        assertThat(finding.remedy().commands()).containsExactly(List.of("node", "start", "3")));
+    }
+
+    @Test
+    void aSilentNodeIsKilledOnlyIfTheOthersHaveAQuorum() {
+        NodeFacts silent = new NodeFacts(2, "unknown", "", null);
+        assertThat(NodeChecks.nodes(List.of(running(1, IN_SYNC), silent, running(3, IN_SYNC)))
+                        .remedy()
+                        .commands())
+                .contains(List.of("node", "kill", "2"));
+        for (String third : List.of("unknown", "restarting", "starting")) {
+            List<NodeFacts> nodes = List.of(running(1, IN_SYNC), silent, new NodeFacts(3, third, "", null));
+            assertThat(List.of(NodeChecks.nodes(nodes), NodeChecks.replicas(nodes, List.of())))
+                    .flatExtracting(finding -> finding.remedy().commands())
+                    .extracting(List::getFirst)
+                    .containsOnly("logs");
+        }
+    }
+
+    @Test
     void replicasAreOkOnlyIfAllReportInSync() {
         NodeFacts first = running(1, IN_SYNC);
         NodeFacts down = new NodeFacts(3, "stopped", "", null);
