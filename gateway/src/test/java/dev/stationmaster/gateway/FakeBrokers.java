@@ -75,6 +75,8 @@ public final class FakeBrokers implements Brokers {
         final TreeMap<Long, Stored> schedules = new TreeMap<>();
         final Map<String, Durable> durables = new TreeMap<>();
         final Map<Long, String> removedBy = new ConcurrentHashMap<>();
+        /// Only reported; acknowledged messages stay.
+        String retention = "limits";
         long last;
     }
 
@@ -262,6 +264,9 @@ public final class FakeBrokers implements Brokers {
                                 _ -> DeliveryEvents.Page.without(ConsumerResult.UNKNOWN_STREAM))
                         .apply(Json.mapper().treeToValue(body, DeliveryEvents.class));
             }
+            if (subject.startsWith("$JS.API.CONSUMER.LIST.")) {
+                return consumerList(streams.get(subject.substring(subject.lastIndexOf('.') + 1)), body);
+            }
             if (subject.startsWith("$JS.API.CONSUMER.") || subject.startsWith("$SM.API.CONSUMER.")) {
                 return consumerCall(subject, body);
             }
@@ -440,8 +445,7 @@ public final class FakeBrokers implements Brokers {
                         : Map.of("result", ConsumerResult.UNKNOWN_CONSUMER);
             }
             return switch (words[3]) {
-                case "INFO" ->
-                    Map.of("config", Map.of("durable_name", named, "max_ack_pending", durable.maxAckPending));
+                case "INFO" -> consumerInfo(stream, named, durable);
                 case "DURABLE" -> {
                     durable.maxAckPending =
                             body.path("config").path("max_ack_pending").asInt();
@@ -455,6 +459,28 @@ public final class FakeBrokers implements Brokers {
                 case "RESET" -> reset(stream, durable, Json.mapper().treeToValue(body, ConsumerReset.class));
                 default -> ConsumerDetails.Reply.without(ConsumerResult.DONE);
             };
+        }
+
+        /// Two consumers on each page.
+        private static Object consumerList(Stream stream, JsonNode body) {
+            return Map.of(
+                    "total",
+                    stream.durables.size(),
+                    "consumers",
+                    stream.durables.entrySet().stream()
+                            .skip(body.path("offset").asInt(0))
+                            .limit(2)
+                            .map(entry -> consumerInfo(stream, entry.getKey(), entry.getValue()))
+                            .toList());
+        }
+
+        private static Map<String, Object> consumerInfo(Stream stream, String name, Durable durable) {
+            return Map.of(
+                    "name", name,
+                    "config", Map.of("durable_name", name, "max_ack_pending", durable.maxAckPending),
+                    "delivered", Map.of("stream_seq", durable.delivered),
+                    "num_ack_pending", durable.pending.size(),
+                    "num_pending", stream.last - durable.delivered);
         }
 
         /// Knows nothing of what is pending.
@@ -502,7 +528,7 @@ public final class FakeBrokers implements Brokers {
                         .sum();
                 return Map.of(
                         "config",
-                        Map.of("subjects", List.of(subject.substring(subject.lastIndexOf('.') + 1) + ".final")),
+                        Map.of("subjects", List.of(name + ".final"), "retention", stream.retention),
                         "state",
                         Map.of(
                                 "first_seq",

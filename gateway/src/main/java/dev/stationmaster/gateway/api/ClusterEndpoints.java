@@ -7,6 +7,7 @@ import static dev.stationmaster.gateway.endpoint.Permission.Global.PUBLIC;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.DoneView;
+import dev.stationmaster.gateway.contract.ReplacementPreview;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.endpoint.Parameter;
@@ -35,6 +36,13 @@ public final class ClusterEndpoints {
             .parameters(NODE, NODE_ACTION)
             .returns(DoneView.class)
             .errors(400, 404, 406, 501);
+
+    public static final ApiEndpoint<Void, ReplacementPreview> PREVIEW_REPLACEMENT = ApiEndpoint.get(
+                    "/api/console/nodes/{node}/replacement", MANAGE)
+            .summary("Preview what would be lost by replacing the disk of a node")
+            .parameters(NODE)
+            .returns(ReplacementPreview.class)
+            .errors(400, 406, 501);
 
     public static final ApiEndpoint<Void, ConnectView> GET_CONNECTION = ApiEndpoint.get(
                     "/api/console/connect", AUTHENTICATED)

@@ -10,6 +10,7 @@ import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.GroupView;
 import dev.stationmaster.gateway.contract.GroupsView;
 import dev.stationmaster.gateway.contract.JourneyView;
+import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.RecordingRequest;
 import dev.stationmaster.gateway.contract.UndoneView;
@@ -74,6 +75,12 @@ public final class GroupEndpoints {
                             "group-remove", "Deleted consumer group {group} on station {station}", "station"))
             .summary("Delete a consumer group and its position")
             .returns(DoneView.class)
+            .errors(404, 406);
+
+    public static final ApiEndpoint<Void, MessageLoss> PREVIEW_DELETE = ApiEndpoint.get(
+                    "/api/console/groups/{station}/{group}/loss", new Read(path("station")))
+            .summary("Preview which messages would be lost by deleting a consumer group")
+            .returns(MessageLoss.class)
             .errors(404, 406);
 
     public static final ApiEndpoint<Void, OrderView> GET_ORDER = ApiEndpoint.get(

@@ -33,6 +33,10 @@ public final class MessageEndpoints {
             .or("fail")
             .means(
                     "What to do if a partition cannot be read. With `skip`, it is listed in `missing` and left out of `next`. `skip` cannot be combined with `wait`");
+    public static final Parameter.Text PEEK_FROM = Parameter.text("from")
+            .or("oldest")
+            .means(
+                    "Start position: `oldest`, or `next` from the previous page. A page may be empty although more follow");
     public static final Parameter.Whole SEQUENCE = Parameter.whole("sequence", 0, Long.MAX_VALUE);
     public static final Parameter.Whole EXPORT_PARTITION =
             Parameter.count("partition").or(0).means("Partition number; 0 selects all partitions");
@@ -50,6 +54,14 @@ public final class MessageEndpoints {
                     "/api/console/stations/{name}/messages", new Read(path("name")))
             .summary("List stored messages without consuming them")
             .parameters(PARTITION, FROM, LIMIT, WHERE, WAIT, UNAVAILABLE)
+            .returns(MessagesView.class)
+            .errors(400, 404);
+
+    public static final ApiEndpoint<Void, MessagesView> PEEK = ApiEndpoint.get(
+                    "/api/console/groups/{station}/{group}/messages", new Read(path("station")))
+            .summary(
+                    "List the messages that a consumer group has not acknowledged, oldest first, without consuming them")
+            .parameters(PARTITION, PEEK_FROM, LIMIT)
             .returns(MessagesView.class)
             .errors(400, 404);
 

@@ -6,6 +6,7 @@ import static dev.stationmaster.gateway.endpoint.RequestField.body;
 import static dev.stationmaster.gateway.endpoint.RequestField.path;
 
 import dev.stationmaster.gateway.contract.DoneView;
+import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.PurgedView;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationDefaultsView;
@@ -29,6 +30,9 @@ public final class StationEndpoints {
     public static final Parameter.Whole HISTORY = Parameter.seconds("history", 0, Integer.MAX_VALUE)
             .or(900)
             .means("Length of the history in seconds, or a duration such as `5m`; at most 900 seconds are returned");
+
+    public static final Parameter.Text ACTION =
+            Parameter.oneOf("action", "purge", "delete").or("delete").means("The action to preview");
 
     public static final ApiEndpoint<Void, StationsView> LIST = ApiEndpoint.get("/api/console/stations", AUTHENTICATED)
             .summary("List stations, sorted by name")
@@ -91,6 +95,13 @@ public final class StationEndpoints {
             .summary("Purge all messages from a station")
             .returns(PurgedView.class)
             .errors(404, 406);
+
+    public static final ApiEndpoint<Void, MessageLoss> PREVIEW_LOSS = ApiEndpoint.get(
+                    "/api/console/stations/{name}/loss", new Read(path("name")))
+            .summary("Preview which messages would be lost by purging or deleting a station")
+            .parameters(ACTION)
+            .returns(MessageLoss.class)
+            .errors(400, 404, 406);
 
     private StationEndpoints() {}
 }

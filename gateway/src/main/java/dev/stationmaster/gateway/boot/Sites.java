@@ -63,10 +63,12 @@ import dev.stationmaster.gateway.management.IntegrationRoutes;
 import dev.stationmaster.gateway.management.InventoryRoutes;
 import dev.stationmaster.gateway.management.JobRoutes;
 import dev.stationmaster.gateway.management.LogRoutes;
+import dev.stationmaster.gateway.management.LossRoutes;
 import dev.stationmaster.gateway.management.ManagementSite;
 import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
+import dev.stationmaster.gateway.management.PeekRoutes;
 import dev.stationmaster.gateway.management.ScaleRoutes;
 import dev.stationmaster.gateway.management.ScheduleRoutes;
 import dev.stationmaster.gateway.management.SchemaRoutes;
@@ -81,6 +83,7 @@ import dev.stationmaster.gateway.message.GoodMessages;
 import dev.stationmaster.gateway.message.MessageBrowser;
 import dev.stationmaster.gateway.message.MessageRemoval;
 import dev.stationmaster.gateway.message.MessagesQuery;
+import dev.stationmaster.gateway.message.PeekQuery;
 import dev.stationmaster.gateway.message.ScheduleAdmin;
 import dev.stationmaster.gateway.message.SchedulesQuery;
 import dev.stationmaster.gateway.permission.Authorizer;
@@ -90,6 +93,7 @@ import dev.stationmaster.gateway.schema.SchemaReadings;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.schema.SchemaTrials;
 import dev.stationmaster.gateway.schema.StationSchemas;
+import dev.stationmaster.gateway.station.LossPreviews;
 import dev.stationmaster.gateway.station.Moves;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.station.StationDefaultsAdmin;
@@ -210,6 +214,8 @@ final class Sites {
                 .with(new ScaleRoutes(supervisor(), new Moves(brokers.internal()))::addTo)
                 .with(stationRoutes(list, stations, deadLetters)::addTo)
                 .with(new StationDefaultsRoutes(new StationDefaultsAdmin(metadata.settings()))::addTo)
+                .with(new LossRoutes(new LossPreviews(stations), metadata.deadLetters())::addTo)
+                .with(new PeekRoutes(new PeekQuery(brokers.internal(), stations, messages))::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
                 .with(new ScheduleRoutes(
                         new SchedulesQuery(brokers.internal(), stations),

@@ -81,8 +81,12 @@ public record StationChange(
     /// @param settings as they are now
     /// @param removal what a dry run says of stored messages, else null
     /// @param moves that a change of replicas started or, in a dry run, would start
+    /// @param loss in a dry run, the same removal with the groups that it affects; otherwise null
     public record Done(
-            StationView.Settings settings, @Nullable Removal removal, List<StreamMove> moves) {
+            StationView.Settings settings,
+            @Nullable Removal removal,
+            List<StreamMove> moves,
+            @Nullable MessageLoss loss) {
         public Done {
             // A gateway of an earlier release omits them.
             moves = moves == null ? List.of() : List.copyOf(moves);
@@ -90,6 +94,45 @@ public record StationChange(
 
         public Done(StationView.Settings settings, @Nullable Removal removal) {
             this(settings, removal, List.of());
+        }
+
+        public Done(StationView.Settings settings, @Nullable Removal removal, List<StreamMove> moves) {
+            this(settings, removal, moves, null);
+        }
+
+        public static Builder builder(StationView.Settings settings) {
+            return new Builder(settings);
+        }
+
+        /// Starts without a removal, moves and loss.
+        public static final class Builder {
+            private final StationView.Settings settings;
+            private @Nullable Removal removal;
+            private List<StreamMove> moves = List.of();
+            private @Nullable MessageLoss loss;
+
+            private Builder(StationView.Settings settings) {
+                this.settings = settings;
+            }
+
+            public Builder removal(@Nullable Removal value) {
+                removal = value;
+                return this;
+            }
+
+            public Builder moves(List<StreamMove> value) {
+                moves = value;
+                return this;
+            }
+
+            public Builder loss(@Nullable MessageLoss value) {
+                loss = value;
+                return this;
+            }
+
+            public Done build() {
+                return new Done(settings, removal, moves, loss);
+            }
         }
     }
 

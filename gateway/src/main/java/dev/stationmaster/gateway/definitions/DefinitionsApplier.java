@@ -15,8 +15,8 @@ import dev.stationmaster.gateway.user.UserAdmin;
 import dev.stationmaster.metadata.MetadataStores;
 import java.util.Objects;
 
-/// Makes the cluster match definitions. It validates all of them before the first change, and deletes nothing.
-/// Thread-safe.
+/// Makes the cluster match definitions. It validates all of them before the first change, and removes no definition.
+/// A shorter retention deletes messages, which the result reports. Thread-safe.
 public final class DefinitionsApplier {
 
     private final BrokerLink link;

@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.contract.DefinitionsRequest;
+import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.metadata.MetadataException;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ final class DefinitionsPlan {
 
     private final List<DefinitionsRequest.Change> changes = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private final List<MessageLoss> losses = new ArrayList<>();
     private final List<NamedStep> steps = new ArrayList<>();
     private final List<NamedStep> finalSteps = new ArrayList<>();
 
@@ -53,8 +55,17 @@ final class DefinitionsPlan {
         notes.add(sentence);
     }
 
+    void addLoss(MessageLoss loss) {
+        if (!loss.losesNothing()) {
+            losses.add(loss);
+        }
+    }
+
     DefinitionsRequest.Changes changes() {
-        return new DefinitionsRequest.Changes(changes, notes);
+        return DefinitionsRequest.Changes.builder(changes)
+                .notes(notes)
+                .losses(losses)
+                .build();
     }
 
     void execute() throws InterruptedException {

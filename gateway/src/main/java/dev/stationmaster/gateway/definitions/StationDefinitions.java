@@ -5,6 +5,7 @@ import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.ClusterDefinitions.StationDefinition;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationRequest;
+import dev.stationmaster.gateway.station.LossPreviews;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.station.StationEditor;
 import dev.stationmaster.metadata.Tag;
@@ -165,6 +166,7 @@ final class StationDefinitions {
         }
         if (change.retentionType() != null) {
             plan.note("The new retention of station " + name + " also applies to its stored messages.");
+            plan.addLoss(new LossPreviews(stations).ofRetention(current, change).loss());
         }
         List<String> currentTags = tags.of(TagStore.Kind.STATION, name).stream()
                 .map(Tag::name)

@@ -8,6 +8,8 @@ import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.GroupChange;
 import dev.stationmaster.gateway.contract.GroupReset;
+import dev.stationmaster.gateway.contract.MessageLoss;
+import dev.stationmaster.gateway.station.LossPreviews;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.undo.TakesBack;
 import dev.stationmaster.metadata.Undo;
@@ -72,14 +74,18 @@ public final class GroupAdmin implements TakesBack {
         }
         int only = request.partition() == null ? 0 : request.partition();
         // What it would do also says whether it can be done to all of them.
-        GroupReset.Done preview = move(groups, only, new ConsumerReset("", to, at, null, true), new ArrayList<>());
+        List<GroupReset.Partition> preview =
+                move(groups, only, new ConsumerReset("", to, at, null, true), new ArrayList<>());
+        List<MessageLoss> losses = new LossPreviews(stations).ofReset(preview);
         if (Boolean.TRUE.equals(request.dryRun())) {
-            return preview;
+            return GroupReset.Done.builder(preview).losses(losses).build();
         }
         List<Place> places = new ArrayList<>();
         try {
-            GroupReset.Done done = move(groups, only, new ConsumerReset("", to, at, null, false), places);
-            return new GroupReset.Done(done.partitions(), done.again(), done.skipped(), keep(groups, places, user));
+            return GroupReset.Done.builder(move(groups, only, new ConsumerReset("", to, at, null, false), places))
+                    .losses(losses)
+                    .undo(keep(groups, places, user))
+                    .build();
         } catch (Refusal half) {
             // Groups that stand half here and half there help nobody.
             goBack(places);
@@ -108,8 +114,8 @@ public final class GroupAdmin implements TakesBack {
         return new GroupCalls(link, found, group);
     }
 
-    private static GroupReset.Done move(List<GroupCalls> groups, int only, ConsumerReset reset, List<Place> places)
-            throws InterruptedException {
+    private static List<GroupReset.Partition> move(
+            List<GroupCalls> groups, int only, ConsumerReset reset, List<Place> places) throws InterruptedException {
         List<GroupReset.Partition> moved = new ArrayList<>();
         for (GroupCalls group : groups) {
             List<StationsReply.Partition> partitions = group.station().partitionList().stream()
@@ -135,11 +141,7 @@ public final class GroupAdmin implements TakesBack {
                 places.add(new Place(group.station().name(), group.group(), partition.partition(), reply.place()));
             }
         }
-        return new GroupReset.Done(
-                moved,
-                moved.stream().mapToLong(GroupReset.Partition::again).sum(),
-                moved.stream().mapToLong(GroupReset.Partition::skipped).sum(),
-                null);
+        return moved;
     }
 
     private static ConsumerReset.Reply reset(GroupCalls group, StationsReply.Partition partition, ConsumerReset reset)
@@ -222,6 +224,15 @@ public final class GroupAdmin implements TakesBack {
                 group,
                 "CONSUMER.DURABLE.CREATE." + partition.stream() + "." + group.consumer(),
                 Map.of("stream_name", partition.stream(), "config", config, "action", "update"));
+    }
+
+    /// What [#remove] would cost.
+    ///
+    /// @throws Refusal `UNKNOWN`
+    public MessageLoss previewRemoval(String station, String name) {
+        return new LossPreviews(stations)
+                .ofGroupDeletion(station, name)
+                .orElseThrow(() -> GroupCalls.unknownGroup(StationsReply.nameOf(station), name));
     }
 
     /// Removes the group with its position; members that are connected make it anew when they ask again.

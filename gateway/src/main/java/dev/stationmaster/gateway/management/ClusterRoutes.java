@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.cluster.NodeAdmin;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.DoneView;
+import dev.stationmaster.gateway.contract.ReplacementPreview;
 import java.util.function.Function;
 
 /// Serves the cluster and node endpoints of [ClusterEndpoints].
@@ -24,6 +25,10 @@ public final class ClusterRoutes {
     public void addTo(ApiRouter router) {
         router.add(ClusterEndpoints.GET, this::get);
         router.add(ClusterEndpoints.CHANGE_NODE, this::changeNode);
+        router.add(
+                ClusterEndpoints.PREVIEW_REPLACEMENT,
+                request -> new ReplacementPreview(
+                        nodes.supervisor().describeReplacement(ClusterEndpoints.NODE.countOf(request))));
         router.add(ClusterEndpoints.GET_CONNECTION, request -> connect.apply(request.user()));
     }
 

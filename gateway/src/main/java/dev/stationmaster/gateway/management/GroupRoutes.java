@@ -53,6 +53,9 @@ public final class GroupRoutes {
         router.add(GroupEndpoints.UPDATE, this::change);
         router.add(GroupEndpoints.DELETE, this::remove);
         router.add(
+                GroupEndpoints.PREVIEW_DELETE,
+                request -> admin.previewRemoval(request.pathValue("station"), request.pathValue("group")));
+        router.add(
                 GroupEndpoints.GET_ORDER,
                 request -> order.view(
                         request.pathValue("station"),

@@ -3,6 +3,7 @@ package dev.stationmaster.gateway.management;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.contract.DoneView;
+import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.PurgedView;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationRequest;
@@ -67,7 +68,15 @@ public final class StationRoutes {
                 throw Refusal.invalid("The " + field + " setting of a station cannot be changed: " + why);
             }
         });
-        return editor.change(request.pathValue("name"), request.body());
+        StationChange.Done done = editor.change(request.pathValue("name"), request.body());
+        MessageLoss loss = done.loss();
+        return loss == null || request.rights().mayRead(loss.station())
+                ? done
+                : StationChange.Done.builder(done.settings())
+                        .removal(done.removal())
+                        .moves(done.moves())
+                        .loss(loss.withoutGroupNames())
+                        .build();
     }
 
     private DoneView delete(ApiRequest<Void> request) {

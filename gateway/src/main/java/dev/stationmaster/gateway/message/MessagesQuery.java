@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Messages of a station for the console: a page of them, one whole, and one more.
@@ -111,6 +112,23 @@ public final class MessagesQuery {
                 where.isEmpty() ? null : searched(page),
                 page.ends(),
                 page.missing());
+    }
+
+    /// The wanted messages among the next ones, oldest first. The page may be empty although more follow.
+    MessagesView select(StationsReply.Station station, BrowsePosition from, int limit, Predicate<StoredMessage> wanted)
+            throws InterruptedException {
+        MessageBrowser.Page page = browser.page(station, 0, from, Math.clamp(limit, 1, LIMIT_MAX), HEAD_BYTES);
+        List<StoredMessage> selected = page.messages().stream().filter(wanted).toList();
+        Map<At, List<String>> dead = selected.isEmpty() ? Map.of() : dead(station.name());
+        FieldReader fields = new FieldReader(schemas, station);
+        Optional<StationFigures> figures = watch.look().station(station.name());
+        return new MessagesView(
+                selected.stream()
+                        .map(message -> view(station.name(), message, fields, figures, dead))
+                        .toList(),
+                page.next().orElse(null),
+                null,
+                page.ends());
     }
 
     private static Set<Integer> unresponsive(Optional<StationFigures> figures) {

@@ -6,57 +6,39 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.broker.BrokerLink;
-import dev.stationmaster.gateway.broker.TimingHeaders;
-import dev.stationmaster.gateway.contract.StationChange;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import tools.jackson.databind.JsonNode;
 
-/// Counts the messages that a station would not have any more under another retention.
-record Overdue(BrokerLink link, StationAdmin stations) {
+/// Counts the messages that a partition would not have any more under another retention.
+record Overdue(BrokerLink link) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    StationChange.Removal under(StationsReply.Station station, StationChange change) {
-        String type = change.retentionType() == null ? station.retentionType() : change.retentionType();
-        Long value = change.retentionValue();
-        if (value == null || type.equals("ack_based")) {
-            return new StationChange.Removal(0, true, null);
-        }
-        boolean isByAge = type.equals("message_age_sec");
-        long before = System.currentTimeMillis() - (isByAge ? TimeUnit.SECONDS.toMillis(value) : 0);
-        long messages = 0;
-        boolean isExact = true;
-        for (StationsReply.Partition partition : station.partitionList()) {
-            JsonNode state = stations.ofStream("INFO", station, partition).path("state");
-            long schedules = schedules(partition);
-            long there = Math.max(0, state.path("messages").asLong(0) - schedules);
-            long bytes = state.path("bytes").asLong(0);
-            switch (type) {
-                case "messages" -> messages += Math.max(0, there - value);
-                case "bytes" -> {
-                    // All of the same size, as far as is known here.
-                    messages += bytes <= value ? 0 : (long) Math.ceil((double) (bytes - value) / bytes * there);
-                    isExact &= bytes <= value;
-                }
-                default -> {
-                    long older = firstSince(station, partition, before)
-                            - state.path("first_seq").asLong(0);
-                    messages += Math.clamp(older, 0, there);
-                    isExact &= older <= 0
-                            || (schedules == 0 && state.path("num_deleted").asLong(0) == 0);
-                }
+    /// @param keptFrom the sequence of the oldest message that stays
+    record Cut(long messages, boolean isExact, long keptFrom) {}
+
+    /// @param type `messages`, `bytes` or `message_age_sec`
+    /// @param limit the number of messages or bytes, or the epoch milliseconds of the oldest message to keep
+    Cut under(StationsReply.Station station, PartitionContents stored, String type, long limit) {
+        long there = stored.messages();
+        return switch (type) {
+            case "messages" -> oldest(stored, Math.max(0, there - limit), true);
+            case "bytes" -> {
+                // All of the same size, as far as is known here.
+                long bytes = stored.bytes();
+                yield bytes <= limit
+                        ? oldest(stored, 0, true)
+                        : oldest(stored, (long) Math.ceil((double) (bytes - limit) / bytes * there), false);
             }
-        }
-        return new StationChange.Removal(messages, isExact, isByAge ? (Long) before : null);
+            default -> {
+                long keptFrom = firstSince(station, stored.partition(), limit);
+                long older = keptFrom - stored.firstSequence();
+                yield new Cut(Math.clamp(older, 0, there), older <= 0 || !stored.hasGaps(), keptFrom);
+            }
+        };
     }
 
-    /// The number of pending schedules, which retention does not remove.
-    private long schedules(StationsReply.Partition partition) {
-        String subject = TimingHeaders.scheduleSubject(partition.stream());
-        byte[] reply = link.request(
-                "$JS.API.STREAM.INFO." + partition.stream(), Json.bytes(Map.of("subjects_filter", subject)), TIMEOUT);
-        return Json.mapper().readTree(reply).at("/state/subjects").path(subject).asLong(0);
+    private static Cut oldest(PartitionContents stored, long messages, boolean isExact) {
+        return new Cut(messages, isExact, stored.firstSequence() + messages);
     }
 
     /// Sequence of the first message that is not older; behind the last one where all are.

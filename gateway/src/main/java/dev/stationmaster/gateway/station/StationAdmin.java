@@ -177,7 +177,7 @@ public final class StationAdmin {
         return reply;
     }
 
-    private static Refusal refused(String station, JsonNode error) {
+    static Refusal refused(String station, JsonNode error) {
         return error.path("code").asInt(0) == 404
                 ? Refusal.unknownStation(station)
                 : new Refusal(

@@ -17,7 +17,7 @@ public final class StationEditor {
 
     private final StationAdmin stations;
     private final StationQuery query;
-    private final Overdue overdue;
+    private final LossPreviews losses;
     private final Moves moves;
     private final TagStore tags;
     private final RecordingSettings recording;
@@ -26,7 +26,7 @@ public final class StationEditor {
             BrokerLink link, StationAdmin stations, StationQuery query, TagStore tags, RecordingSettings recording) {
         this.stations = stations;
         this.query = query;
-        this.overdue = new Overdue(link, stations);
+        this.losses = new LossPreviews(stations);
         this.moves = new Moves(link);
         this.tags = tags;
         this.recording = recording;
@@ -52,7 +52,12 @@ public final class StationEditor {
             stations.update(before, change);
         }
         if (Boolean.TRUE.equals(change.dryRun())) {
-            return new StationChange.Done(query.settings(before), overdue.under(before, change), planned);
+            LossPreviews.RetentionEffect effect = losses.ofRetention(before, change);
+            return StationChange.Done.builder(query.settings(before))
+                    .removal(effect.removal())
+                    .moves(planned)
+                    .loss(effect.loss())
+                    .build();
         }
         // Each can be done again: who is told that the metadata is away repeats the whole.
         added.forEach(tag -> tags.attach(TagStore.Kind.STATION, before.name(), tag, Tag.DEFAULT_COLOR));

@@ -58,6 +58,7 @@ import tools.jackson.databind.json.JsonMapper;
             ProduceCommand.class,
             ScheduleCommand.class,
             ConsumeCommand.class,
+            PeekCommand.class,
             SearchCommand.class,
             TailCommand.class,
             ExportCommand.class,

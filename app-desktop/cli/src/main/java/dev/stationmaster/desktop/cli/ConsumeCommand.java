@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,11 @@ final class ConsumeCommand implements Callable<Integer> {
     @Option(names = "--new", description = "If the group is new, skip the messages that are already stored.")
     private boolean fromNewest;
 
+    @Option(
+            names = "--yes",
+            description = "Confirm that --new deletes the messages of an ack-based station without groups.")
+    private boolean yes;
+
     /// By partition, for those whose last pull failed.
     private final NavigableMap<Integer, BrokerException> failures = new TreeMap<>();
 
@@ -68,12 +74,31 @@ final class ConsumeCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         TypedValues.requireAtLeast("--count", count, 1);
         try (StationClient client = remote.brokers()) {
+            Optional<NewGroupEffect> effect = NewGroupEffect.of(client.connection(), station, group);
+            long skipped = fromNewest ? effect.map(NewGroupEffect::unclaimed).orElse(0L) : 0;
+            if (skipped > 0 && !yes) {
+                throw ClusterException.wrongUsage(
+                        "Station " + station + " is ack-based and has no other group, so --new permanently deletes its "
+                                + TypedValues.formatCount(skipped, "stored message") + ". Add --yes to confirm");
+            }
             List<Integer> partitions =
                     client.createMember(station, MEMBER, group, fromNewest, StationClient.Redelivery.after(ACK_WAIT));
+            if (effect.isPresent()) {
+                warnOfNewGroup();
+            }
             take(client.connection(), partitions);
             client.connection().flush(Duration.ofSeconds(5));
         }
         return 0;
+    }
+
+    private void warnOfNewGroup() {
+        Output err = Output.stderr();
+        err.printNotice("Created group " + group + ". Station " + station + " is ack-based: it now keeps every message"
+                + " until this group has acknowledged it too, even after this command has ended.");
+        err.printNotice("Delete the group when you no longer need it. To preview that, run: "
+                + remote.shellCommand("group", "rm", group, "--station=" + station, "--dry-run"));
+        err.printNotice("To read messages without a group, run: " + remote.shellCommand("peek", station));
     }
 
     /// Begins with few and goes on with more, since a reader that wants few messages closes our output after them,

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.GroupEndpoints;
 import dev.stationmaster.gateway.contract.GroupChange;
@@ -159,6 +160,7 @@ final class GroupCommand extends CommandGroup {
             Output.stdout()
                     .println(TypedValues.formatCount(done.again(), "message") + verb + "redelivered and "
                             + done.skipped() + " skipped.");
+            LossText.ofReset(done).forEach(Output.stdout()::println);
             if (done.undo() != null) {
                 Output.stdout().println(Undo.hint(remote, "group", done.undo()));
             }
@@ -237,11 +239,20 @@ final class GroupCommand extends CommandGroup {
                     boolean dryRun) {
         if (!yes && !dryRun) {
             throw ClusterException.wrongUsage("Deleting " + which.describe()
-                    + " discards its position. Add --yes to confirm, or --dry-run to preview");
+                    + " discards its position and, in an ack-based station, the messages that no other group needs."
+                    + " Add --yes to confirm, or --dry-run to preview");
         }
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.json(dryRun ? which.call(GroupEndpoints.GET) : which.call(GroupEndpoints.DELETE));
-            remote.report(reply, (dryRun ? "Would delete " : "Deleted ") + which.describe() + ".");
+            if (dryRun) {
+                LossReport.print(
+                        remote,
+                        api,
+                        which.call(GroupEndpoints.GET),
+                        which.call(GroupEndpoints.PREVIEW_DELETE),
+                        "Would delete " + which.describe() + ".");
+            } else {
+                remote.report(api.json(which.call(GroupEndpoints.DELETE)), "Deleted " + which.describe() + ".");
+            }
         }
         return 0;
     }

@@ -1,9 +1,11 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.api.StationEndpoints;
+import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationRequest;
@@ -12,6 +14,7 @@ import dev.stationmaster.gateway.contract.StationsView;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -195,15 +198,20 @@ final class StationCommand extends CommandGroup {
                 JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change.tried(true)));
                 StationChange.Removal removal =
                         CommandLineMain.JSON.treeToValue(reply.path("removal"), StationChange.Removal.class);
+                MessageLoss loss = done(reply).loss();
+                List<String> details = loss == null ? List.of() : LossText.details(loss);
                 if (dryRun) {
                     List<String> lines = new ArrayList<>(List.of("Would delete " + StationEdit.words(removal) + "."));
+                    lines.addAll(details);
                     lines.addAll(MovesCommand.table(done(reply).moves()));
                     remote.report(reply, lines);
                     return 0;
                 }
                 if (removal.messages() > 0) {
-                    throw ClusterException.wrongUsage("This change to station " + name + " deletes "
-                            + StationEdit.words(removal) + ". Add --yes to confirm");
+                    throw ClusterException.wrongUsage(
+                            "This change to station " + name + " deletes " + StationEdit.words(removal) + ". "
+                                    + details.stream().map(line -> line + " ").collect(Collectors.joining())
+                                    + "Add --yes to confirm");
                 }
             }
             JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change));
@@ -234,8 +242,7 @@ final class StationCommand extends CommandGroup {
         }
         try (ApiClient api = remote.connect()) {
             if (dryRun) {
-                JsonNode station = api.json(StationEndpoints.GET.call(name));
-                remote.report(station, "Would delete all messages in station " + name + ".");
+                printLoss(remote, api, name, "purge", "Would delete all messages in station " + name + ".");
                 return 0;
             }
             JsonNode reply = api.json(StationEndpoints.PURGE.call(name));
@@ -259,10 +266,22 @@ final class StationCommand extends CommandGroup {
                     + " also deletes its messages. Add --yes to confirm, or --dry-run to preview");
         }
         try (ApiClient api = remote.connect()) {
-            JsonNode reply = api.json(dryRun ? StationEndpoints.GET.call(name) : StationEndpoints.DELETE.call(name));
-            remote.report(reply, (dryRun ? "Would delete" : "Deleted") + " station " + name + ".");
+            if (dryRun) {
+                printLoss(remote, api, name, "delete", "Would delete station " + name + ".");
+            } else {
+                remote.report(api.json(StationEndpoints.DELETE.call(name)), "Deleted station " + name + ".");
+            }
         }
         return 0;
+    }
+
+    private static void printLoss(Remote remote, ApiClient api, String name, String action, String headline) {
+        LossReport.print(
+                remote,
+                api,
+                StationEndpoints.GET.call(name),
+                StationEndpoints.PREVIEW_LOSS.call(name).query(StationEndpoints.ACTION, action),
+                headline);
     }
 
     private static void print(StationsView view, Output out) {

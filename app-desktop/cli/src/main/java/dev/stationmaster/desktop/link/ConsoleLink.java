@@ -19,6 +19,7 @@ import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MendPreview;
+import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.NotificationRequest;
@@ -102,6 +103,9 @@ public interface ConsoleLink {
 
     void node(int node, NodeAction action);
 
+    /// What replacing the node's disk would do and lose.
+    String previewReplacement(int node);
+
     BackupLink backups();
 
     BucketLink buckets();
@@ -123,6 +127,12 @@ public interface ConsoleLink {
     void removeStation(String name);
 
     void purgeStation(String name);
+
+    /// What [#purgeStation] would cost.
+    MessageLoss previewPurge(String name);
+
+    /// What [#removeStation] would cost.
+    MessageLoss previewStationRemoval(String name);
 
     MessagesView messages(String station, MessageQuery query);
 
@@ -159,6 +169,9 @@ public interface ConsoleLink {
     void changeGroup(String station, String group, GroupChange change);
 
     void removeGroup(String station, String group);
+
+    /// What [#removeGroup] would cost.
+    MessageLoss previewGroupRemoval(String station, String group);
 
     /// The deliveries to a group, and what they say of its order.
     default OrderView order(String station, String group) {

@@ -30,6 +30,7 @@ import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MendPreview;
+import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.NotificationRequest;
@@ -115,6 +116,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public String previewReplacement(int node) {
+        return api.send(ClusterEndpoints.PREVIEW_REPLACEMENT.call(node)).message();
+    }
+
+    @Override
     public BackupLink backups() {
         return new HttpBackupLink(api);
     }
@@ -172,6 +178,16 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public void purgeStation(String name) {
         api.execute(StationEndpoints.PURGE.call(name));
+    }
+
+    @Override
+    public MessageLoss previewPurge(String name) {
+        return api.send(StationEndpoints.PREVIEW_LOSS.call(name).query(StationEndpoints.ACTION, "purge"));
+    }
+
+    @Override
+    public MessageLoss previewStationRemoval(String name) {
+        return api.send(StationEndpoints.PREVIEW_LOSS.call(name).query(StationEndpoints.ACTION, "delete"));
     }
 
     @Override
@@ -253,6 +269,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public void removeGroup(String station, String group) {
         api.execute(GroupEndpoints.DELETE.call(station, group));
+    }
+
+    @Override
+    public MessageLoss previewGroupRemoval(String station, String group) {
+        return api.send(GroupEndpoints.PREVIEW_DELETE.call(station, group));
     }
 
     @Override

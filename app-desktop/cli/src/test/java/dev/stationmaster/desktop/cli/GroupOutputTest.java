@@ -111,7 +111,7 @@ class GroupOutputTest {
             if (!arguments.isEmpty()) {
                 Object command = switch (arguments.getFirst()) {
                     case "group" -> new GroupCommand();
-                    case "consume" -> new ConsumeCommand();
+                    case "peek" -> new PeekCommand();
                     case "tail" -> new TailCommand();
                     case "dls" -> new DeadLetterCommand();
                     default -> new StationCommand();
@@ -119,6 +119,15 @@ class GroupOutputTest {
                 new CommandLine(command).parseArgs(arguments.stream().skip(1).toArray(String[]::new));
             }
         }
+    }
+
+    @Test
+    void noSuggestedCommandConsumesSkipsOrDeletes() {
+        assertThat(Kind.values())
+                .extracting(kind -> GroupAdvice.command(row(kind, 0, null, CatchUp.NONE, false))
+                        .map(command -> String.join(" ", command.subcommand()))
+                        .orElse(""))
+                .isSubsetOf("", "peek", "tail", "group info", "group resume", "station info", "dls ls");
     }
 
     private static GroupsView.Row row(Kind kind, double trend, Long caughtUpIn, CatchUp catchUp, boolean isPartial) {

@@ -17,7 +17,7 @@ public final class VisibleText {
     }
 
     /// Keeps line breaks.
-    static String lines(String text) {
+    public static String lines(String text) {
         return marked(text.replace("\r\n", "\n"), true);
     }
 

@@ -9,20 +9,24 @@ import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.link.Browser;
+import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.FxTaskRunner;
+import dev.stationmaster.desktop.task.Problem;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Control;
+import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -138,15 +142,31 @@ public final class Actions {
                 dialogs.confirmHostIfRemote(
                         deed.label(), action.text(".text", on), action.text(".button", on), deed.run());
             case CONFIRM ->
-                dialogs.confirm(action.text(".ask", on), deed.consequence(), action.text(".verb", on), deed.run());
+                dialogs.confirm(action.text(".ask", on), consequence(deed), action.text(".verb", on), deed.run());
             case TYPE_NAME ->
                 dialogs.confirmTyped(
                         action.text(".ask", on),
-                        deed.consequence(),
+                        consequence(deed),
                         deed.on().getFirst(),
                         action.text(".verb", on),
                         deed.run());
         }
+    }
+
+    /// The question opens at once, and gets its preview when the cluster has responded.
+    private Label consequence(Deed deed) {
+        Label label = Labels.paragraph(deed.consequence(), "dialog-text");
+        label.setId("dialog-consequence");
+        deed.preview().ifPresent(preview -> {
+            Consumer<String> show = text -> label.setText(VisibleText.lines(text + "\n\n" + deed.consequence()));
+            ConsoleLink link = session.link();
+            show.accept(t("loss.loading"));
+            runner.run(BackgroundTask.quiet("preview " + deed.action().id(), _ -> preview.apply(link))
+                    .onSuccess(lines -> show.accept(String.join("\n", lines)))
+                    .onFailure(failure ->
+                            show.accept(t("loss.unknown", Problem.of(failure).message()))));
+        });
+        return label;
     }
 
     /// The command that does the same to the same cluster; none where only the computer of the cluster can do it.

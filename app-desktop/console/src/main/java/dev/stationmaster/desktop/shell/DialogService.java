@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.control.Labels;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -44,7 +45,7 @@ public final class DialogService {
         if (remoteHost.isEmpty()) {
             action.run();
         } else {
-            askTyped(title, consequence, remoteHost, verb, action);
+            askTyped(title, paragraph(consequence), remoteHost, verb, action);
         }
     }
 
@@ -97,6 +98,11 @@ public final class DialogService {
 
     /// Asks before something that cannot be undone; the button bears the verb, the focus is on Cancel.
     public void confirm(String title, String consequence, String verb, Runnable action) {
+        confirm(title, paragraph(consequence), verb, action);
+    }
+
+    /// The same with a text that can change while the dialog is open.
+    public void confirm(String title, Label consequence, String verb, Runnable action) {
         if (remoteHost.isEmpty()) {
             ask(title, consequence, verb, action);
         } else {
@@ -106,6 +112,14 @@ public final class DialogService {
 
     /// Asks in the same way for a local and a remote cluster.
     public void ask(String title, String consequence, String verb, Runnable action) {
+        ask(title, paragraph(consequence), verb, action);
+    }
+
+    private static Label paragraph(String text) {
+        return Labels.paragraph(text, "dialog-text");
+    }
+
+    private void ask(String title, Label consequence, String verb, Runnable action) {
         Button cancel = Labels.button("dialog-cancel", t("cancel"), this::close);
         Button act = Labels.button(
                 "dialog-act",
@@ -115,15 +129,20 @@ public final class DialogService {
                     action.run();
                 },
                 "danger");
-        show(title, Labels.paragraph(consequence, "dialog-text"), cancel, cancel, act);
+        show(title, consequence, cancel, cancel, act);
     }
 
     /// Asks for the name of what is to be destroyed; the button works only once it is typed, Enter does nothing.
     public void confirmTyped(String title, String consequence, String name, String verb, Runnable action) {
+        confirmTyped(title, paragraph(consequence), name, verb, action);
+    }
+
+    /// The same with a text that can change while the dialog is open.
+    public void confirmTyped(String title, Label consequence, String name, String verb, Runnable action) {
         askTyped(title, consequence, remoteHost.isEmpty() ? name : remoteHost + "/" + name, verb, action);
     }
 
-    private void askTyped(String title, String consequence, String name, String verb, Runnable action) {
+    private void askTyped(String title, Label consequence, String name, String verb, Runnable action) {
         TextField typed = new TextField();
         typed.setId("dialog-typed");
         typed.setPromptText(name);
@@ -138,8 +157,7 @@ public final class DialogService {
                 },
                 "danger");
         act.disableProperty().bind(typed.textProperty().isNotEqualTo(name));
-        VBox body = new VBox(
-                10, Labels.paragraph(consequence, "dialog-text"), Labels.text(t("dialog.type", name), "muted"), typed);
+        VBox body = new VBox(10, consequence, Labels.text(t("dialog.type", name), "muted"), typed);
         if (!remoteHost.isEmpty()) {
             body.getChildren()
                     .addFirst(Labels.paragraph(t("remote.confirm", remoteHost), "dialog-text", "tone-text-warn"));

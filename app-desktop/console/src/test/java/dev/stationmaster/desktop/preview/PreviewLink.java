@@ -32,6 +32,7 @@ import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MendPreview;
+import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.Notice;
@@ -540,6 +541,30 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public void purgeStation(String name) {
         answer("purge " + name);
+    }
+
+    @Override
+    public MessageLoss previewPurge(String name) {
+        answer("preview purge " + name);
+        return new MessageLoss(name, 6028, true, 0, 0L, List.of(new MessageLoss.Group("audit", 974)), 0);
+    }
+
+    @Override
+    public MessageLoss previewStationRemoval(String name) {
+        answer("preview removal " + name);
+        return new MessageLoss(name, 6028, true, 2, 17L, List.of(new MessageLoss.Group("audit", 974)), 0);
+    }
+
+    @Override
+    public MessageLoss previewGroupRemoval(String station, String group) {
+        answer("preview removal " + group);
+        return new MessageLoss(station, 0, true, 0, 0L, List.of(new MessageLoss.Group(group, 974)), 0);
+    }
+
+    @Override
+    public String previewReplacement(int node) {
+        answer("preview replacement " + node);
+        return "Its single-replica stations and streams are kept.";
     }
 
     @Override

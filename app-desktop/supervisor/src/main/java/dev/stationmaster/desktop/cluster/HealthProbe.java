@@ -76,8 +76,6 @@ public final class HealthProbe {
                                         || health.has(NodeHealth.Replica.RECOVERING))));
     }
 
-    
-
     static List<Node> assess(List<Node> nodes, Duration timeout) {
         List<CompletableFuture<Node>> asked =
                 nodes.stream().map(node -> async(() -> assess(node, timeout))).toList();

@@ -1,6 +1,5 @@
 package dev.stationmaster.desktop.doctor;
 
-import java.util.function.Predicate;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.gateway.contract.ClusterView;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The checks that rest on what the nodes report, for local and remote clusters alike.
@@ -19,7 +19,8 @@ final class NodeChecks {
                 .filter(node -> !node.responds()
                         || node.problem(NodeHealth.Finding.WORKER).isPresent()
                         || node.problem(NodeHealth.Finding.METADATA).isPresent())
-                .sorted(Comparator.comparing((NodeFacts node) -> !isFailed(node)).thenComparing(NodeFacts::isSilent))
+                .sorted(Comparator.comparing((NodeFacts node) -> !isFailed(node))
+                        .thenComparing(NodeFacts::isSilent))
                 .toList();
         if (troubled.isEmpty()) {
             return Check.NODES.ok(nodes.size() + " of " + nodes.size() + " running and responding.");
@@ -127,7 +128,8 @@ final class NodeChecks {
                 .mapToLong(ClusterView.Member::lag)
                 .sum();
         String text = node.isSilent() && lag == 0
-                ? "The replicas on node " + node.id() + " may be behind. Their state is unknown because the node is not responding."
+                ? "The replicas on node " + node.id()
+                        + " may be behind. Their state is unknown because the node is not responding."
                 : "The replicas on node " + node.id() + " are behind" + (lag > 0 ? " by " + entries(lag) : "")
                         + " because the node is not " + (node.isSilent() ? "responding." : "running.");
         Remedy remedy = remedy(node, nodes);

@@ -66,19 +66,16 @@ public final class GroupAdvice {
     }
 
     /// The command that fixes the problem or shows its cause; empty if there is nothing to do.
+    /// It never consumes, skips or deletes messages.
     public static Optional<Command> command(GroupsView.Row row) {
         String station = "--station=" + row.station();
         String group = "--group=" + row.group();
         return switch (row.diagnosis().kind()) {
             case PAUSED -> command("group resume", row.group(), station);
-            case NO_MEMBER ->
-                StationName.isStream(row.station())
-                        ? command("group rm", row.group(), station, "--dry-run")
-                        : command("consume", row.station(), group);
+            case NO_MEMBER, FALLING_BEHIND, BEHIND -> command("peek", row.station(), group);
             case NO_PULL, ALL_IN_HAND, SLOW_ACKS -> command("group info", row.group(), station);
             case HOT_PARTITION ->
                 command("tail", row.station(), "--partition=" + row.diagnosis().partition(), "--count=20");
-            case FALLING_BEHIND, BEHIND -> command("group reset", row.group(), station, "--newest", "--dry-run");
             case REDELIVERING -> Optional.of(new Command(List.of("dls", "ls"), List.of(), List.of(station, group)));
             case EXPIRING_UNREAD, REMOVED_UNREAD -> command("group info", row.group(), station);
             case UNKNOWN -> command("station info", row.station());

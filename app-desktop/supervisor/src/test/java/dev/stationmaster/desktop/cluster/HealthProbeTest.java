@@ -1,12 +1,10 @@
 package dev.stationmaster.desktop.cluster;
 
-import dev.stationmaster.gateway.contract.SupervisorStatus;
-import dev.stationmaster.gateway.Json;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.gateway.contract.SupervisorStatus.Node;
 import dev.stationmaster.gateway.contract.SupervisorStatus.Service;
 import java.io.IOException;
@@ -16,6 +14,8 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class HealthProbeTest {
@@ -70,7 +70,10 @@ class HealthProbeTest {
             SupervisorStatus status = Json.mapper()
                     .convertValue(
                             Map.of(
-                                    "nodes", List.of(node("healthy", monitor.getAddress().getPort())),
+                                    "nodes",
+                                            List.of(node(
+                                                    "healthy",
+                                                    monitor.getAddress().getPort())),
                                     "gateway", unused,
                                     "postgres", unused),
                             SupervisorStatus.class);

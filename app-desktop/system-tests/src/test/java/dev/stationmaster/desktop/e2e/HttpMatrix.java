@@ -36,6 +36,7 @@ final class HttpMatrix {
             Map.entry("kv/{bucket}", "kv/$bucket"),
             Map.entry("object-stores/{bucket}", "object-stores/$store"),
             Map.entry("{node}/{action}", "1/start"),
+            Map.entry("{node}/replacement", "9/replacement"),
             Map.entry("{action}", "cancel"),
             Map.entry("{job}", "$job"),
             Map.entry("{station}", "$station"),

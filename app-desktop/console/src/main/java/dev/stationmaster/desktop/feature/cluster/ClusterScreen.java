@@ -373,8 +373,9 @@ public final class ClusterScreen implements Screen {
                 NodeOutage.describe(model.live().state(), node) + "\n\n" + known.text(".text", connections);
             case REPLACE -> known.text(".text", connections);
         };
-        return Deed.of(known, List.of(String.valueOf(node)), () -> model.act(node, action))
+        Deed deed = Deed.of(known, List.of(String.valueOf(node)), () -> model.act(node, action))
                 .saying(consequence);
+        return action == NodeAction.REPLACE ? deed.previewing(link -> List.of(link.previewReplacement(node))) : deed;
     }
 
     private static String ports(List<Integer> ports) {

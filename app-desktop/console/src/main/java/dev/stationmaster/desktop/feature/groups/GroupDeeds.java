@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.shell.Desk;
@@ -58,7 +59,8 @@ final class GroupDeeds {
                             desk.runner().later(then);
                         },
                         t("group.removed", row.group()))
-                .saying(Action.GROUP_REMOVE.text(".text", Figures.count(row.lag()), row.members()));
+                .saying(Action.GROUP_REMOVE.text(".text", row.members()))
+                .previewing(link -> LossText.lines(link.previewGroupRemoval(row.station(), row.group())));
     }
 
     private Deed deed(Action action, GroupsView.Row row, Consumer<ConsoleLink> call, String done) {

@@ -7,10 +7,12 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.feature.groups.GroupModel.Preview;
 import dev.stationmaster.desktop.feature.groups.GroupModel.Target;
 import dev.stationmaster.desktop.feature.groups.GroupModel.Wish;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
@@ -215,6 +217,10 @@ final class ResetPane {
                         chosenOthers().isEmpty()
                                 ? t(known.again() > 0 ? "reset.again.detail" : "reset.skip.detail", model.group())
                                 : t("reset.several.detail", model.group() + ", " + others.getText()));
+                List<String> deleted = LossText.ofReset(known);
+                if (!deleted.isEmpty()) {
+                    detail.setText(VisibleText.line(String.join(" ", deleted)));
+                }
             }
         }
         Deed deed = Deed.of(Action.GROUP_RESET, words(), () -> model.reset(doing::wasReset, desk.notices()::failed))

@@ -5,10 +5,13 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Duration;
@@ -38,7 +41,7 @@ final class ChangeStation {
     private static final double WIDTH = 560;
 
     /// What was asked about, and what it removes.
-    private record Asked(StationChange change, StationChange.Removal removal) {}
+    private record Asked(StationChange change, StationChange.Removal removal, List<String> details) {}
 
     private final Desk desk;
     private final StationsModel model;
@@ -210,7 +213,8 @@ final class ChangeStation {
                         if (removal == null || removal.messages() == 0) {
                             change(change);
                         } else {
-                            asked.set(new Asked(change, removal));
+                            MessageLoss loss = would.loss();
+                            asked.set(new Asked(change, removal, loss == null ? List.of() : LossText.details(loss)));
                         }
                     },
                     this::failed);
@@ -250,7 +254,11 @@ final class ChangeStation {
         StationChange.Removal removal = last.removal();
         String count = (removal.isExact() ? "" : "≈ ") + Figures.count(removal.messages());
         Long before = removal.storedBeforeMillis();
-        return before == null ? t("change.removes", count) : t("change.removes.before", count, Figures.day(before));
+        String headline =
+                before == null ? t("change.removes", count) : t("change.removes.before", count, Figures.day(before));
+        return last.details().isEmpty()
+                ? headline
+                : headline + " " + VisibleText.line(String.join(" ", last.details()));
     }
 
     private String command() {

@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.StationView;
@@ -55,21 +56,23 @@ public final class StationDeeds {
     }
 
     Deed purge(Row row) {
-        String consequence =
-                Action.STATION_PURGE.text(".text", Figures.count(row.messages()), Figures.bytes(row.bytes()));
+        String consequence = Action.STATION_PURGE.text(".text", Figures.bytes(row.bytes()));
         Runnable purge = () -> model.purge(
                 row.name(), () -> desk.notices().done(t("stations.purged", row.name())), desk.notices()::failed);
-        return Deed.of(Action.STATION_PURGE, List.of(row.name()), purge).saying(consequence);
+        return Deed.of(Action.STATION_PURGE, List.of(row.name()), purge)
+                .saying(consequence)
+                .previewing(link -> LossText.lines(link.previewPurge(row.name())));
     }
 
     Deed remove(Row row) {
         String consequence = Action.STATION_REMOVE.text(
                 ".text",
-                Figures.count(row.messages()),
                 Figures.bytes(row.bytes()),
                 row.groups() == null ? Figures.UNKNOWN : String.valueOf(row.groups()));
         Runnable remove = () -> model.remove(
                 row.name(), () -> desk.notices().done(t("stations.removed", row.name())), desk.notices()::failed);
-        return Deed.of(Action.STATION_REMOVE, List.of(row.name()), remove).saying(consequence);
+        return Deed.of(Action.STATION_REMOVE, List.of(row.name()), remove)
+                .saying(consequence)
+                .previewing(link -> LossText.lines(link.previewStationRemoval(row.name())));
     }
 }

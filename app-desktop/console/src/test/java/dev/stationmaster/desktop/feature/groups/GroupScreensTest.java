@@ -32,7 +32,7 @@ class GroupScreensTest extends WindowTest {
         TableView<GroupsView.Row> table = filled(robot, "#groups-table");
         assertThat(table.getSelectionModel().getSelectedItem().group()).isEqualTo("audit");
         assertThat(robot.lookup("#group-command").queryLabeled().getText())
-                .startsWith("stationmaster consume orders --group=audit");
+                .startsWith("stationmaster peek orders --group=audit");
         robot.interact(table::requestFocus);
         robot.type(KeyCode.ENTER);
         seen(robot, "#screen-group");

@@ -150,6 +150,9 @@ class StationScreensTest extends WindowTest {
         String name = table.getSelectionModel().getSelectedItem().name();
         fire(robot, "#act-station-purge");
         seen(robot, "#dialog-typed");
+        await().untilAsserted(() -> assertThat(
+                        robot.lookup("#dialog-consequence").queryLabeled().getText())
+                .contains("Group audit loses 974 unacknowledged messages."));
         Button act = robot.lookup("#dialog-act").queryButton();
         assertThat(act.isDisabled()).isTrue();
         robot.type(KeyCode.ENTER);

@@ -1,0 +1,46 @@
+package dev.stationmaster.gateway.contract;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What an action costs one station. The previews of all actions on stations and consumer groups report this.
+///
+/// @param deleted stored messages that are permanently deleted
+/// @param isExact false if the numbers are estimates
+/// @param schedules pending schedules that are deleted
+/// @param deadLetters dead letters that are deleted; null if the database did not respond
+/// @param groups the groups that will not receive messages which they have not acknowledged; at most
+///     [#GROUPS_MAX], the most affected first
+/// @param moreGroups how many more groups are affected
+public record MessageLoss(
+        String station,
+        long deleted,
+        boolean isExact,
+        long schedules,
+        @Nullable Long deadLetters,
+        List<Group> groups,
+        int moreGroups) {
+    public static final int GROUPS_MAX = 20;
+
+    public record Group(String group, long unacknowledged) {}
+
+    public MessageLoss {
+        groups = List.copyOf(groups);
+    }
+
+    /// Whether the action is known to cost nothing.
+    public boolean losesNothing() {
+        return deleted == 0
+                && schedules == 0
+                && deadLetters != null
+                && deadLetters == 0
+                && groups.isEmpty()
+                && moreGroups == 0;
+    }
+
+    /// For a caller who may change the station, but not see its groups.
+    public MessageLoss withoutGroupNames() {
+        return new MessageLoss(
+                station, deleted, isExact, schedules, deadLetters, List.of(), groups.size() + moreGroups);
+    }
+}
