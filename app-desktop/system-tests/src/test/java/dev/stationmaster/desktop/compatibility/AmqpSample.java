@@ -66,7 +66,7 @@ final class AmqpSample {
         channel.waitForConfirmsOrDie(TIMEOUT.toMillis());
     }
 
-    private static Connection connect(ClusterProcess cluster) throws Exception {
+    static Connection connect(ClusterProcess cluster) throws Exception {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setHost("127.0.0.1");
         factory.setPort(cluster.port("amqp"));

@@ -1,8 +1,11 @@
 package dev.stationmaster.desktop.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +34,26 @@ final class ClusterContents {
         contents.readSchemas();
         contents.readUsersAndNotifications();
         return contents.items;
+    }
+
+    static void assertMatch(SortedMap<String, JsonNode> expected, SortedMap<String, JsonNode> actual) {
+        assertThat(actual.keySet()).containsExactlyElementsOf(expected.keySet());
+        List<String> differences = new ArrayList<>();
+        expected.forEach((name, item) -> compare(name, item, actual.get(name), differences));
+        assertThat(differences).isEmpty();
+    }
+
+    /// Fields that a later release adds are not differences.
+    private static void compare(String path, JsonNode expected, JsonNode actual, List<String> differences) {
+        if (expected.isObject() && actual.isObject()) {
+            expected.forEachEntry((name, value) -> compare(path + "/" + name, value, actual.path(name), differences));
+        } else if (expected.isArray() && actual.isArray() && expected.size() == actual.size()) {
+            for (int index = 0; index < expected.size(); index++) {
+                compare(path + "/" + index, expected.get(index), actual.get(index), differences);
+            }
+        } else if (!expected.equals(actual)) {
+            differences.add(path + ": expected " + expected + " but was " + actual);
+        }
     }
 
     private void readStations() throws IOException, InterruptedException {

@@ -16,17 +16,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// `stationmaster up` of any release, on free ports. Its log is written beside the data directory.
 final class ClusterProcess implements AutoCloseable {
     private static final int TIMEOUT_MINUTES = 4;
 
     private final Process supervisor;
-    private final JsonNode ready;
+    private JsonNode addresses;
 
-    private ClusterProcess(Process supervisor, JsonNode ready) {
+    private ClusterProcess(Process supervisor, JsonNode addresses) {
         this.supervisor = supervisor;
-        this.ready = ready;
+        this.addresses = addresses;
     }
 
     /// Returns once the cluster is ready.
@@ -73,13 +74,36 @@ final class ClusterProcess implements AutoCloseable {
                 });
     }
 
+    /// Runs a command that must succeed, and returns its JSON output.
+    static JsonNode run(Path launcher, Path data, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(launcher.toString()));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--json", "--data", data.toString()));
+        Path log = data.resolveSibling("command.log");
+        Process process =
+                new ProcessBuilder(command).redirectError(log.toFile()).start();
+        List<String> output = process.inputReader(UTF_8).lines().toList();
+        assertThat(process.waitFor())
+                .as("%s: %s %s", command, output, Files.readString(log))
+                .isZero();
+        return JsonMapper.shared().readTree(output.getLast());
+    }
+
+    /// From now on, uses the nodes that are running according to this output of `status`.
+    void useRunningNodes(JsonNode status) {
+        ObjectNode running = (ObjectNode) status.deepCopy();
+        running.withArrayProperty("nodes").removeIf(node -> !node.path("pid").isNumber());
+        addresses = running;
+    }
+
     String apiUrl() {
-        return ready.get("api").asString();
+        return addresses.get("api").asString();
     }
 
     /// Returns `host:port` of each node.
     List<String> clientAddresses() {
-        return ready.get("nodes")
+        return addresses
+                .get("nodes")
                 .valueStream()
                 .map(node -> node.get("client").asString())
                 .toList();
@@ -87,19 +111,34 @@ final class ClusterProcess implements AutoCloseable {
 
     /// Returns the first node's port for `mqtt` or `amqp`.
     int port(String protocol) {
-        String address = ready.at("/nodes/0/protocols/" + protocol).asString();
+        String address = addresses.at("/nodes/0/protocols/" + protocol).asString();
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 
     /// Kills all processes. They are suspended first, so that none reacts to the end of another.
     void kill() throws IOException, InterruptedException {
         List<ProcessHandle> processes = processes(supervisor);
-        List<String> suspend = new ArrayList<>(List.of("kill", "-STOP"));
-        processes.forEach(process -> suspend.add(Long.toString(process.pid())));
-        new ProcessBuilder(suspend).inheritIO().start().waitFor();
+        signal("STOP", processes);
         processes.forEach(ProcessHandle::destroyForcibly);
         processes.forEach(
                 process -> process.onExit().orTimeout(TIMEOUT_MINUTES, MINUTES).join());
+    }
+
+    /// Suspends all processes while the action runs.
+    void whileSuspended(Runnable action) throws IOException, InterruptedException {
+        List<ProcessHandle> processes = processes(supervisor);
+        signal("STOP", processes);
+        try {
+            action.run();
+        } finally {
+            signal("CONT", processes);
+        }
+    }
+
+    private static void signal(String name, List<ProcessHandle> processes) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("kill", "-" + name));
+        processes.forEach(process -> command.add(Long.toString(process.pid())));
+        new ProcessBuilder(command).inheritIO().start().waitFor();
     }
 
     /// Stops the cluster cleanly, unless it was killed.

@@ -54,6 +54,15 @@ final class MqttSample {
         }
     }
 
+    /// Gives the session of round 1 the backlog again that [#assertWorks] took.
+    static void refill(ClusterProcess cluster) throws IOException {
+        try (MqttTestClient publisher = new MqttTestClient(cluster.port("mqtt"))) {
+            connect(publisher, "publisher", false);
+            publisher.publish("readings/1/a", "first 1");
+            publisher.publish("readings/1/b", "second 1");
+        }
+    }
+
     /// Returns whether a session was resumed. One message is in flight at a time, so the others stay undelivered.
     private static boolean connect(MqttTestClient client, String clientId, boolean isPersistent) throws IOException {
         return client.connect(MqttTestClient.v5(clientId)

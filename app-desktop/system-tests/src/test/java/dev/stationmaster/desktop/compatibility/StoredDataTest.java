@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -41,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
 class StoredDataTest {
     static final Path FIXTURES = Checkout.path("app-desktop/system-tests/src/test/fixtures");
 
-    private static final Path LAUNCHER = Checkout.path(System.getProperty("stationmaster.command", "stationmaster"))
+    static final Path LAUNCHER = Checkout.path(System.getProperty("stationmaster.command", "stationmaster"))
             .toAbsolutePath();
 
     /// Holds the most kinds of data. The long run opens all fixtures.
@@ -119,7 +118,7 @@ class StoredDataTest {
             await().atMost(TIMEOUT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(500))
-                    .untilAsserted(() -> assertContents(expected, ClusterContents.read(client)));
+                    .untilAsserted(() -> ClusterContents.assertMatch(expected, ClusterContents.read(client)));
             assertCredentialsWork(client);
             assertStreamContinues(client, expected);
             assertSchemaIsEnforced(client);
@@ -159,27 +158,7 @@ class StoredDataTest {
                 .isEqualTo(stored.stream().map(event -> event.get("text")).toList());
     }
 
-    private static void assertContents(SortedMap<String, JsonNode> expected, SortedMap<String, JsonNode> actual) {
-        assertThat(actual.keySet()).containsExactlyElementsOf(expected.keySet());
-        List<String> differences = new ArrayList<>();
-        expected.forEach((name, item) -> compare(name, item, actual.get(name), differences));
-        assertThat(differences).isEmpty();
-    }
-
-    /// Fields that a later release adds are not differences.
-    private static void compare(String path, JsonNode expected, JsonNode actual, List<String> differences) {
-        if (expected.isObject() && actual.isObject()) {
-            expected.forEachEntry((name, value) -> compare(path + "/" + name, value, actual.path(name), differences));
-        } else if (expected.isArray() && actual.isArray() && expected.size() == actual.size()) {
-            for (int index = 0; index < expected.size(); index++) {
-                compare(path + "/" + index, expected.get(index), actual.get(index), differences);
-            }
-        } else if (!expected.equals(actual)) {
-            differences.add(path + ": expected " + expected + " but was " + actual);
-        }
-    }
-
-    private static void assertCredentialsWork(ClusterClient client) throws IOException, InterruptedException {
+    static void assertCredentialsWork(ClusterClient client) throws IOException, InterruptedException {
         assertThat(client.login("operator", SampleData.USER_PASSWORD)).isNotEmpty();
         client.connect(Options.builder().userInfo("app1", SampleData.USER_PASSWORD))
                 .close();
@@ -202,13 +181,12 @@ class StoredDataTest {
                 .isEqualTo(floor + 1);
     }
 
-    private static void assertSchemaIsEnforced(ClusterClient client) throws InterruptedException {
+    static void assertSchemaIsEnforced(ClusterClient client) throws InterruptedException {
         assertThat(publish(client, "invoices$1.final", "invalid").path("error").toString())
                 .contains("total");
     }
 
-    private static JsonNode publish(ClusterClient client, String subject, String messageId)
-            throws InterruptedException {
+    static JsonNode publish(ClusterClient client, String subject, String messageId) throws InterruptedException {
         Message reply = client.nats()
                 .request(subject, new Headers().add("Nats-Msg-Id", messageId), "{}".getBytes(UTF_8), TIMEOUT);
         assertThat(reply).as("response to a publish on %s", subject).isNotNull();
