@@ -26,6 +26,12 @@ public record ScheduleListing(Partitions streams, Router router, ScheduleCheck c
     /// A page ends early after this much payload was validated, to keep the turn short.
     private static final int VALIDATED_BYTES_MAX = 256 * 1024;
 
+    /// @deprecated lists no schedule as held; use the constructor with a [ScheduleCheck]
+    @Deprecated
+    public ScheduleListing(Partitions streams, Router router) {
+        this(streams, router, ScheduleCheck.NONE);
+    }
+
     public void handle(Message request) {
         router.deliver(request.reply(), Message.of(request.reply(), JSON.writeValueAsBytes(list(request))));
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,13 +20,22 @@ public final class DefaultStationSettings {
     /// Well within the time that clients wait for a station.
     private static final long READ_MILLIS_MAX = 2_000;
 
-    private final SettingsStore store;
+    private final Supplier<StationDefaults> source;
     private final IntSupplier nodeCount;
     private volatile StationDefaults latest = StationDefaults.BUILT_IN;
 
     public DefaultStationSettings(SettingsStore store, IntSupplier nodeCount) {
-        this.store = store;
+        this(() -> StationDefaults.of(store), nodeCount);
+    }
+
+    private DefaultStationSettings(Supplier<StationDefaults> source, IntSupplier nodeCount) {
+        this.source = source;
         this.nodeCount = nodeCount;
+    }
+
+    /// Always [StationDefaults#BUILT_IN], whatever the cluster's settings say.
+    static DefaultStationSettings builtIn() {
+        return new DefaultStationSettings(() -> StationDefaults.BUILT_IN, () -> 1);
     }
 
     StationRef.Settings current() {
@@ -38,8 +48,7 @@ public final class DefaultStationSettings {
 
     private StationDefaults read() {
         try {
-            StationDefaults defaults = CompletableFuture.supplyAsync(
-                            () -> StationDefaults.of(store), Thread::startVirtualThread)
+            StationDefaults defaults = CompletableFuture.supplyAsync(source, Thread::startVirtualThread)
                     .orTimeout(READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
                     .join();
             latest = defaults;

@@ -70,7 +70,37 @@ public final class StationApi {
             ResentAcks acks,
             ClientChanges changes,
             DefaultStationSettings defaults,
-            int node) {}
+            int node) {
+
+        /// @deprecated ignores the cluster's station defaults; use the constructor with [DefaultStationSettings]
+        @Deprecated
+        public Rooms(
+                Directory directory,
+                MetaClient meta,
+                Inquiries inquiries,
+                MetadataStores stores,
+                ClientRoster roster,
+                DeadLetterWriter office,
+                RejectionCounter rejections,
+                Resend resend,
+                ResentAcks acks,
+                ClientChanges changes,
+                int node) {
+            this(
+                    directory,
+                    meta,
+                    inquiries,
+                    stores,
+                    roster,
+                    office,
+                    rejections,
+                    resend,
+                    acks,
+                    changes,
+                    DefaultStationSettings.builtIn(),
+                    node);
+        }
+    }
 
     /// Takes the subjects; on a bare broker they only explain themselves. Called once, before clients connect.
     public void serve(Optional<Rooms> rooms) {

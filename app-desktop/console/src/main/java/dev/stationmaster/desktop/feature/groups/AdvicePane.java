@@ -18,6 +18,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /// Explains a group's diagnosis, with the command that helps.
 final class AdvicePane extends VBox {
@@ -26,13 +27,15 @@ final class AdvicePane extends VBox {
     private final Label text = Labels.paragraph("");
     private final Label commandLabel = Labels.paragraph("", "mono", "tone-text-accent");
     private final Button keep;
+    private final @Nullable Function<String, Deed> keepLonger;
     private String command = "";
     private String station = "";
 
-    /// @param keepLonger raises the retention of a station
-    AdvicePane(Desk desk, Function<String, Deed> keepLonger, boolean isOnGroupScreen) {
+    /// @param keepLonger raises the retention of a station; null if that is not offered
+    AdvicePane(Desk desk, @Nullable Function<String, Deed> keepLonger, boolean isOnGroupScreen) {
         super(4);
         this.desk = desk;
+        this.keepLonger = keepLonger;
         this.isOnGroupScreen = isOnGroupScreen;
         setId("group-advice");
         commandLabel.setId("group-command");
@@ -46,8 +49,7 @@ final class AdvicePane extends VBox {
                         () -> desk.actions().copy(command)));
         commandRow.visibleProperty().bind(commandLabel.textProperty().isNotEmpty());
         commandRow.managedProperty().bind(commandRow.visibleProperty());
-        keep = Labels.button(
-                "act-keep-longer", t("unread.keep-longer"), () -> desk.actions().run(keepLonger.apply(station)));
+        keep = Labels.button("act-keep-longer", t("unread.keep-longer"), this::keepLonger);
         keep.setMinWidth(USE_PREF_SIZE);
         keep.setVisible(false);
         keep.managedProperty().bind(keep.visibleProperty());
@@ -56,10 +58,17 @@ final class AdvicePane extends VBox {
         getChildren().setAll(Labels.row(12, text, keep), commandRow);
     }
 
+    private void keepLonger() {
+        if (keepLonger != null) {
+            desk.actions().run(keepLonger.apply(station));
+        }
+    }
+
     void show(GroupsView.Row row, long nowMillis) {
         text.setText(VisibleText.line(GroupAdvice.text(row, nowMillis)));
         station = row.station();
-        keep.setVisible(row.diagnosis().expiry() != null
+        keep.setVisible(keepLonger != null
+                && row.diagnosis().expiry() != null
                 && !StationName.isStream(station)
                 && desk.actions().isOpen(Action.STATION_EDIT, station));
         command = GroupAdvice.command(row)

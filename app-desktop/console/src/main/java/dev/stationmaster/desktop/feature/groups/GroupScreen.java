@@ -77,8 +77,15 @@ public final class GroupScreen implements Screen {
     private final Button pause;
     private final Button strict;
 
-    /// @param keepLonger raises the retention of a station
-    public GroupScreen(Desk desk, Lifetime life, GroupModel model, Function<String, Deed> keepLonger, Clock clock) {
+    /// @deprecated offers no *Keep longer*; use the constructor with `keepLonger`
+    @Deprecated
+    public GroupScreen(Desk desk, Lifetime life, GroupModel model, Clock clock) {
+        this(desk, life, model, null, clock);
+    }
+
+    /// @param keepLonger raises the retention of a station; null if that is not offered
+    public GroupScreen(
+            Desk desk, Lifetime life, GroupModel model, @Nullable Function<String, Deed> keepLonger, Clock clock) {
         this.desk = desk;
         this.model = model;
         this.clock = clock;

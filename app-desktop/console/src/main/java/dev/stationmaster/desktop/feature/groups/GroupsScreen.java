@@ -51,6 +51,7 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /// All consumer groups, the worst first, each as a line that ends now; below them the chosen one in a sentence,
 /// and what moved lag.
@@ -76,14 +77,20 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
     private final Card chosenCard = Card.titled("").with(chosen);
     private GroupsView seen = new GroupsView(List.of(), 0, 0, 0, 0, 0, List.of());
 
+    /// @deprecated offers no *Keep longer*; use the constructor with `keepLonger`
+    @Deprecated
+    public GroupsScreen(Desk desk, Lifetime life, GroupsModel model, ObservableList<EventView> events, Clock clock) {
+        this(desk, life, model, events, null, clock);
+    }
+
     /// @param events what happens in the cluster, the newest first
-    /// @param keepLonger raises the retention of a station
+    /// @param keepLonger raises the retention of a station; null if that is not offered
     public GroupsScreen(
             Desk desk,
             Lifetime life,
             GroupsModel model,
             ObservableList<EventView> events,
-            Function<String, Deed> keepLonger,
+            @Nullable Function<String, Deed> keepLonger,
             Clock clock) {
         super("groups", model);
         this.desk = desk;
