@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "definitions",
         mixinStandardHelpOptions = true,
-        description =
-                "Export and apply stations, streams, buckets, AMQP topology, schemas and users as a JSON file, without messages or secrets.")
+        description = "Export and apply stations, streams, buckets, object stores, AMQP topology, schemas and users"
+                + " as a JSON file, without messages or secrets.")
 final class DefinitionsCommand extends CommandGroup {
 
     @Command(name = "export", mixinStandardHelpOptions = true, description = "Print the cluster's definitions.")
@@ -40,7 +40,8 @@ final class DefinitionsCommand extends CommandGroup {
             name = "apply",
             mixinStandardHelpOptions = true,
             description =
-                    "Create and update stations, schemas and users to match a file. A retention that deletes stored messages needs --yes.")
+                    "Create and update stations, streams, buckets, object stores, AMQP topology, schemas and users to match a file."
+                            + " A retention that deletes stored messages needs --yes.")
     int apply(
             @Mixin Remote remote,
             @Parameters(index = "0", paramLabel = "FILE", description = "Definitions file.") Path file,
