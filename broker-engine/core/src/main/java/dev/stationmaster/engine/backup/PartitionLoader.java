@@ -81,7 +81,9 @@ final class PartitionLoader {
             loadConsumer(image, missing);
         }
         schedules.commands(stream.id(), features).forEach(command -> require(propose(command)));
-        Map<String, Long> marks = renaming == null ? RestorePoints.marksOf(head, features) : Map.of();
+        // A renamed copy has no origin, but needs a mark: expiry then knows that its times may not ascend.
+        Map<String, Long> marks =
+                renaming == null ? RestorePoints.marksOf(head, features) : Map.of(source, head.lastSequence());
         require(propose(new PartitionCommand.RestoreDone(
                 stream.id(), config, head.firstSequence(), head.lastSequence(), head.lastTimeNanos(), marks)));
     }

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class ConsumerTable implements ConsumerInterest, StreamFiles.RemovalListen
     private static final int CONSUMERS_MAX = 1 << 20;
 
     private final TreeMap<String, ConsumerEntry> entries = new TreeMap<>();
+    private final FilterIndex filters = new FilterIndex();
 
     @Nullable
     ConsumerEntry find(String name) {
@@ -41,12 +43,28 @@ final class ConsumerTable implements ConsumerInterest, StreamFiles.RemovalListen
 
     ConsumerEntry add(ConsumerState state) {
         ConsumerEntry entry = new ConsumerEntry(state);
+        remove(state.name());
         entries.put(state.name(), entry);
+        filters.add(entry);
         return entry;
     }
 
     void remove(String name) {
-        entries.remove(name);
+        ConsumerEntry removed = entries.remove(name);
+        if (removed != null) {
+            filters.remove(removed);
+        }
+    }
+
+    void update(ConsumerEntry entry, ConsumerConfig next) {
+        filters.remove(entry);
+        entry.update(next);
+        filters.add(entry);
+    }
+
+    /// See [FilterIndex#selecting].
+    Predicate<ConsumerEntry> selecting(String subject) {
+        return filters.selecting(subject);
     }
 
     @Override

@@ -397,7 +397,7 @@ public final class Partition implements PartitionView {
             }
             boolean filtersChange = !existing.config().filters().equals(config.filters());
             ledgers.beforeUpdate(existing, config);
-            existing.update(config);
+            consumers.update(existing, config);
             if (filtersChange) {
                 dropUnneeded();
             }

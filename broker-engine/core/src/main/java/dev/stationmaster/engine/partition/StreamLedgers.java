@@ -9,6 +9,7 @@ import dev.stationmaster.engine.stream.StreamState;
 import dev.stationmaster.engine.stream.SubjectFilter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /// Enters each message that leaves a backlog unacknowledged in its consumer's [ConsumerLedger]
@@ -53,11 +54,13 @@ final class StreamLedgers implements RemovalObserver {
 
     @Override
     public void beforeRemoval(long sequence, String subject, RemovalCause cause) {
+        Predicate<ConsumerEntry> selecting = consumers.selecting(subject);
         for (ConsumerEntry consumer : consumers.all()) {
             ConsumerState state = consumer.state();
-            if (sequence > state.ackFloorStreamSequence()
-                    && state.needs(sequence)
-                    && (state.isPending(sequence) || consumer.selects(subject))) {
+            boolean isInBacklog = sequence > state.deliveredStreamSequence()
+                    ? selecting.test(consumer) && state.needs(sequence)
+                    : sequence > state.ackFloorStreamSequence() && state.isPending(sequence);
+            if (isInBacklog) {
                 addRemoved(consumer, cause, 1);
             }
         }

@@ -48,8 +48,14 @@ class LedgerPropertyTest {
     private static final long SECOND = 1_000_000_000L;
     private static final int[] SEGMENT_BYTES = {2_000, 1 << 20};
     private static final List<String> SUBJECTS = List.of("s.a", "s.b", "s.b.c");
-    private static final List<List<String>> FILTERS =
-            List.of(List.of(), List.of("s.a"), List.of("s.>"), List.of("s.*"), List.of("s.b", "s.b.>"), List.of("t"));
+    private static final List<List<String>> FILTERS = List.of(
+            List.of(),
+            List.of("s.a"),
+            List.of("s.>"),
+            List.of("s.*"),
+            List.of("s.b", "s.b.>"),
+            List.of("t"),
+            List.of("s.a", "*.b.c", "t.1", "t.2", "t.3"));
 
     @TempDir
     private Path directory;
