@@ -30,7 +30,7 @@ class ActionCommandTest {
         if (action.guard() == Action.Guard.CONFIRM || action.guard() == Action.Guard.TYPE_NAME) {
             assertThat(List.of(
                             action.text(".ask", "1", "2"),
-                            action.text(".text", "1", 2),
+                            action.text(".text", 1, 2),
                             action.text(".verb", "1", "2")))
                     .noneMatch(String::isBlank);
         }
