@@ -29,9 +29,7 @@ class ActionCommandTest {
         assertThat(action.text(".button")).isNotBlank();
         if (action.guard() == Action.Guard.CONFIRM || action.guard() == Action.Guard.TYPE_NAME) {
             assertThat(List.of(
-                            action.text(".ask", "1", "2"),
-                            action.text(".text", 1, 2),
-                            action.text(".verb", "1", "2")))
+                            action.text(".ask", "1", "2"), action.text(".text", 1, 2), action.text(".verb", "1", "2")))
                     .noneMatch(String::isBlank);
         }
         List<String> where = action.isLocal() ? List.of("--data", "/a folder") : List.of("--api", "http://far:9000");
