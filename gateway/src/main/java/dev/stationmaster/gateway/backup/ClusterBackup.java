@@ -209,8 +209,6 @@ public final class ClusterBackup {
                     .mapToLong(queue -> queue == null ? 0 : queue.waiting())
                     .sum();
             if (queued == 0 || attempt == ATTEMPTS) {
-                // A batch that is being written is no longer counted.
-                Thread.sleep(BACKOFF_MILLIS / 2);
                 return queued;
             }
             Thread.sleep(BACKOFF_MILLIS << attempt);

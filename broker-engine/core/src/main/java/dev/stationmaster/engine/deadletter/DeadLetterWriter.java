@@ -483,9 +483,9 @@ public final class DeadLetterWriter implements DeadLetterSink, AutoCloseable {
         return written.sum();
     }
 
-    /// Dead letters that this node has still to record or to copy. One that is being worked on counts as done.
+    /// Dead letters that this node has not yet stored or copied, including those that are being written.
     public int waiting() {
-        return unwritten.size() + uncopied.size();
+        return unwritten.unfinished() + uncopied.unfinished();
     }
 
     /// The threads that write, for who looks whether they get on.

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
 
 /// Work that must be done however often it fails. One thread takes it in batches; what could not be done is tried again
@@ -19,6 +20,7 @@ public final class RetryQueue<T> implements AutoCloseable {
     private final ToLongFunction<T> bytes;
     private final Step<T> step;
     private final BlockingQueue<T> queue = new LinkedBlockingQueue<>();
+    private final AtomicInteger unfinished = new AtomicInteger();
     private final Worker worker;
 
     /// Confined to the worker.
@@ -44,11 +46,18 @@ public final class RetryQueue<T> implements AutoCloseable {
     }
 
     public void add(T work) {
+        unfinished.incrementAndGet();
         queue.add(work);
     }
 
+    /// The number of items that wait, without the running batch.
     public int size() {
         return queue.size();
+    }
+
+    /// The number of items that wait or are in the running batch.
+    public int unfinished() {
+        return unfinished.get();
     }
 
     public Worker worker() {
@@ -62,6 +71,7 @@ public final class RetryQueue<T> implements AutoCloseable {
         } finally {
             // After an unforeseen failure all of it.
             queue.addAll(left);
+            unfinished.addAndGet(left.size() - batch.size());
         }
         if (left.size() == batch.size()) {
             worker.rest(Duration.ofMillis(pauseMillis));
