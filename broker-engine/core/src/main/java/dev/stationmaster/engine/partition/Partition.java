@@ -4,7 +4,6 @@ import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.consumer.ConsumerStart;
-import dev.stationmaster.engine.consumer.ConsumerState;
 import dev.stationmaster.engine.error.JetStreamError;
 import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.image.Fields;
@@ -23,15 +22,12 @@ import dev.stationmaster.engine.stream.MessageTimers;
 import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.RemovalTrail;
 import dev.stationmaster.engine.stream.StreamConfig;
-import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.stream.StreamState;
 import dev.stationmaster.engine.stream.SubjectFilter;
 import dev.stationmaster.engine.stream.SubjectPage;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -68,13 +64,9 @@ public final class Partition implements PartitionView {
     private final StreamReads reads;
     private final Backlogs backlogs;
     private final StreamLedgers ledgers;
+    private final ConsumerCommands consumerCommands;
+    private final StreamPurges purges;
     private String halted = "";
-
-    /// No message up to `purgedThrough` matches `purgedFilters`, so the next slice of that purge begins there. Only a
-    /// shortcut: it is in no image and changes no outcome.
-    private List<String> purgedFilters = List.of();
-
-    private long purgedThrough;
 
     /// A message past its last delivery for one consumer, with its own copy.
     ///
@@ -91,6 +83,8 @@ public final class Partition implements PartitionView {
         this.reads = new StreamReads(stream, files);
         this.backlogs = new Backlogs(stream, reads, files);
         this.ledgers = new StreamLedgers(stream, consumers, backlogs);
+        this.consumerCommands = new ConsumerCommands(this, reads, backlogs);
+        this.purges = new StreamPurges(stream, reads, consumers);
         stream.observeRemovals(ledgers);
         files.limitTo(stream.config().maxBytes());
     }
@@ -244,19 +238,7 @@ public final class Partition implements PartitionView {
 
     /// Puts a consumer as an archive has it.
     public Outcome restoreConsumer(byte[] image) {
-        return change(() -> {
-            try {
-                ConsumerState state = ConsumerState.read(image);
-                if (consumers.find(state.name()) != null) {
-                    return new Outcome.Refused(JetStreamErrors.CONSUMER_NAME_ALREADY_IN_USE);
-                }
-                ledgers.onRestored(state);
-                consumers.add(state);
-                return new Outcome.Done(state.name().getBytes(StandardCharsets.UTF_8));
-            } catch (IOException e) {
-                return new Outcome.Refused(JetStreamErrors.RESTORE_FAILED.with("err", "a consumer cannot be read"));
-            }
-        });
+        return change(() -> consumerCommands.restore(image));
     }
 
     /// All messages of an archive are here.
@@ -319,52 +301,13 @@ public final class Partition implements PartitionView {
                 return new Outcome.Refused(problem.get());
             }
             files.limitTo(stream.config().maxBytes());
-            dropUnneeded();
+            consumerCommands.dropUnneeded();
             return Outcome.Done.EMPTY;
         });
     }
 
     public Outcome purge(PartitionCommand.PurgeStream command) {
-        return change(() -> {
-            Optional<JetStreamError> problem = stream.purgeProblem(command.beforeSequence(), command.keep());
-            if (problem.isPresent()) {
-                return new Outcome.Refused(problem.get());
-            }
-            List<String> filters = command.filter().isEmpty() ? List.of() : List.of(command.filter());
-            long purged = SubjectFilter.of(filters).isAll()
-                    ? purgeAll(command.beforeSequence(), command.keep())
-                    : purgeMatching(filters, command.beforeSequence(), command.keep());
-            return new Outcome.Done(ByteBuffer.allocate(8).putLong(purged).array());
-        });
-    }
-
-    private long purgeAll(long beforeSequence, long keep) {
-        long purged = beforeSequence > 0
-                ? stream.removeBelow(beforeSequence, RemovalCause.PURGE)
-                : stream.keepNewest(keep, RemovalCause.PURGE);
-        consumers.onPurgedBelow(stream.firstSequence());
-        return purged;
-    }
-
-    private long purgeMatching(List<String> filters, long beforeSequence, long keep) {
-        long to = beforeSequence > 0 ? beforeSequence - 1 : stream.lastSequence();
-        long before = stream.messages();
-        long from = Math.max(stream.firstSequence(), filters.equals(purgedFilters) ? purgedThrough + 1 : 0);
-        if (keep == 0 && reads.coversAll(filters)) {
-            stream.removeThrough(to, RemovalCause.PURGE);
-        } else {
-            SequenceSet matching = new SequenceSet();
-            reads.forEach(from, to, filters, matching::add);
-            long left = matching.count() - keep;
-            for (long at = matching.first(); at != 0 && left > 0; at = matching.next(at + 1), left--) {
-                stream.remove(at, RemovalCause.PURGE);
-            }
-        }
-        if (keep == 0) {
-            purgedFilters = filters;
-            purgedThrough = Math.min(to, stream.lastSequence());
-        }
-        return before - stream.messages();
+        return change(() -> purges.apply(command));
     }
 
     public Outcome deleteMessage(long sequence) {
@@ -379,30 +322,7 @@ public final class Partition implements PartitionView {
     }
 
     public Outcome putConsumer(PartitionCommand.PutConsumer command, long groupTimeNanos) {
-        return change(() -> {
-            ConsumerConfig config = command.config();
-            if (!config.name().equals(command.consumer())) {
-                return new Outcome.Refused(JetStreamErrors.CONSUMER_DURABLE_AND_NAME_HAVE_TO_BE_EQUAL);
-            }
-            Optional<JetStreamError> problem = consumers.problem(config, command.action(), stream.config());
-            if (problem.isPresent()) {
-                return new Outcome.Refused(problem.get());
-            }
-            ConsumerEntry existing = consumers.find(config.name());
-            if (existing == null) {
-                ConsumerState created = ConsumerState.create(config, groupTimeNanos, start(config));
-                ledgers.onCreated(created);
-                consumers.add(created);
-                return Outcome.Done.EMPTY;
-            }
-            boolean filtersChange = !existing.config().filters().equals(config.filters());
-            ledgers.beforeUpdate(existing, config);
-            consumers.update(existing, config);
-            if (filtersChange) {
-                dropUnneeded();
-            }
-            return Outcome.Done.EMPTY;
-        });
+        return change(() -> consumerCommands.put(command, groupTimeNanos));
     }
 
     /// Whether the consumer has this mark; also when there is none of the name, which has nothing to lose.
@@ -412,72 +332,22 @@ public final class Partition implements PartitionView {
     }
 
     public Outcome deleteConsumer(String name, long groupTimeNanos) {
-        return change(() -> {
-            if (consumers.find(name) == null) {
-                return new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
-            }
-            consumers.remove(name);
-            if (consumers.hasConsumers()) {
-                dropUnneeded();
-            } else if (stream.config().retention() == Retention.INTEREST) {
-                stream.onConsumersGone(groupTimeNanos);
-                if (stream.config().holdWithoutConsumersNanos() <= 0) {
-                    stream.removeBelow(stream.lastSequence() + 1, RemovalCause.CONSUMED);
-                }
-            }
-            return Outcome.Done.EMPTY;
-        });
+        return change(() -> consumerCommands.delete(name, groupTimeNanos));
     }
 
     /// Puts a consumer elsewhere; the reply says where it was.
     public Outcome moveConsumer(String name, ConsumerPosition to) {
-        return change(() -> {
-            ConsumerEntry entry = consumers.find(name);
-            if (entry == null) {
-                return new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
-            }
-            ConsumerPosition within = new ConsumerPosition(
-                    Math.clamp(to.delivered(), 0, stream.lastSequence()), to.unsettled(), to.settledSince());
-            ConsumerEntry unmoved = ledgers.beforeReset(entry);
-            ConsumerPosition before = entry.state()
-                    .moveTo(
-                            within,
-                            (from, through, action) ->
-                                    reads.forEach(from, through, entry.config().selection(), action));
-            ledgers.afterReset(unmoved, entry);
-            dropUnneeded();
-            return new Outcome.Done(before.toBytes());
-        });
+        return change(() -> consumerCommands.move(name, to));
     }
 
     /// Replaces a consumer's state with that of a new one that starts at this sequence.
     public Outcome resetConsumer(String name, long sequence) {
-        return change(() -> {
-            ConsumerEntry entry = consumers.find(name);
-            if (entry == null) {
-                return new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
-            }
-            ConsumerState restarted =
-                    ConsumerState.create(entry.config(), entry.createdNanos(), restart(entry.config(), sequence));
-            ledgers.afterReset(entry, consumers.add(restarted));
-            dropUnneeded();
-            return Outcome.Done.EMPTY;
-        });
+        return change(() -> consumerCommands.reset(name, sequence));
     }
 
     /// See [PartitionCommand.SkipLost]. Does nothing if the message is not in the consumer's backlog.
     Outcome skipLost(String name, long sequence) {
-        return change(() -> {
-            ConsumerEntry entry = consumers.find(name);
-            if (entry != null && backlogs.contains(entry, sequence)) {
-                entry.state().skip(sequence);
-                ledgers.onLost(entry);
-                if (stream.config().retention() != Retention.LIMITS) {
-                    removeUnlessNeeded(sequence);
-                }
-            }
-            return Outcome.Done.EMPTY;
-        });
+        return change(() -> consumerCommands.skipLost(name, sequence));
     }
 
     /// Takes in what a consumer's leader did. Twice, or after a later record, it changes nothing. A consumer that is
@@ -490,7 +360,7 @@ public final class Partition implements PartitionView {
             return;
         }
         change(() -> {
-            applyProgress(entry, progress, letters);
+            consumerCommands.applyProgress(entry, progress, letters);
             return Outcome.Done.EMPTY;
         });
     }
@@ -498,58 +368,6 @@ public final class Partition implements PartitionView {
     /// Whether records of this consumer change anything.
     boolean takesProgressOf(String consumer) {
         return !isHalted() && consumers.find(consumer) != null;
-    }
-
-    private void applyProgress(ConsumerEntry entry, ConsumerProgress progress, Predicate<ExhaustedMessage> letters) {
-        boolean removes = stream.config().retention() != Retention.LIMITS;
-        SequenceSet settled = new SequenceSet();
-        entry.state()
-                .apply(
-                        progress,
-                        (from, to, action) ->
-                                reads.forEach(from, to, entry.config().selection(), action),
-                        stream.lastSequence(),
-                        gone -> tryDeadLetter(entry, gone, letters),
-                        removes ? settled::add : _ -> {},
-                        stream.config().exhaustedCountsAsAcked());
-        settled.forEach(this::removeUnlessNeeded);
-    }
-
-    private boolean tryDeadLetter(
-            ConsumerEntry entry, ConsumerProgress.Exhausted gone, Predicate<ExhaustedMessage> letters) {
-        StoredMessage message = loadUnlessLost(gone.sequence());
-        if (message == null) {
-            ledgers.onLost(entry);
-            return true;
-        }
-        boolean accepted = letters.test(new ExhaustedMessage(entry.name(), gone.deliveries(), gone.reason(), message));
-        if (accepted) {
-            ledgers.onDeadLettered(entry);
-        }
-        return accepted;
-    }
-
-    private void removeUnlessNeeded(long sequence) {
-        if (!stream.has(sequence) || stream.timers().isRetained(sequence)) {
-            return;
-        }
-        boolean needed = stream.config().retention() == Retention.INTEREST
-                && consumers.isNeeded(sequence, () -> files.subject(sequence));
-        if (!needed) {
-            stream.remove(sequence, RemovalCause.CONSUMED);
-        }
-    }
-
-    /// With interest retention and consumers: removes what none of them has to settle any more.
-    private void dropUnneeded() {
-        if (stream.config().retention() != Retention.INTEREST || !consumers.hasConsumers()) {
-            return;
-        }
-        stream.releaseThrough(consumers.lowestAckFloor());
-        long bound = Math.min(consumers.highestSettledByAll(), stream.lastSequence());
-        for (long at = stream.nextMessage(0); at != 0 && at <= bound; at = stream.nextMessage(at + 1)) {
-            removeUnlessNeeded(at);
-        }
     }
 
     /// Group time at which [#expire] has something to do, [Long#MAX_VALUE] for never.

@@ -1,0 +1,190 @@
+package dev.stationmaster.engine.partition;
+
+import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.ConsumerPosition;
+import dev.stationmaster.engine.consumer.ConsumerProgress;
+import dev.stationmaster.engine.consumer.ConsumerState;
+import dev.stationmaster.engine.error.JetStreamError;
+import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.message.RemovalCause;
+import dev.stationmaster.engine.partition.Partition.ExhaustedMessage;
+import dev.stationmaster.engine.replication.Outcome;
+import dev.stationmaster.engine.replication.PartitionCommand;
+import dev.stationmaster.engine.sequence.SequenceSet;
+import dev.stationmaster.engine.stream.StreamConfig.Retention;
+import dev.stationmaster.engine.stream.StreamState;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Applies the commands that change the consumers of a [Partition], and removes the messages that interest or work
+/// queue retention no longer needs. Runs inside [Partition#change]. Confined to the group loop.
+final class ConsumerCommands {
+    private final PartitionView view;
+    private final StreamState stream;
+    private final StreamFiles files;
+    private final ConsumerTable consumers;
+    private final StreamLedgers ledgers;
+    private final StreamReads reads;
+    private final Backlogs backlogs;
+
+    ConsumerCommands(Partition partition, StreamReads reads, Backlogs backlogs) {
+        this.view = partition;
+        this.stream = partition.state();
+        this.files = partition.files();
+        this.consumers = partition.consumerTable();
+        this.ledgers = partition.ledgers();
+        this.reads = reads;
+        this.backlogs = backlogs;
+    }
+
+    Outcome put(PartitionCommand.PutConsumer command, long groupTimeNanos) {
+        ConsumerConfig config = command.config();
+        if (!config.name().equals(command.consumer())) {
+            return new Outcome.Refused(JetStreamErrors.CONSUMER_DURABLE_AND_NAME_HAVE_TO_BE_EQUAL);
+        }
+        Optional<JetStreamError> problem = consumers.problem(config, command.action(), stream.config());
+        if (problem.isPresent()) {
+            return new Outcome.Refused(problem.get());
+        }
+        ConsumerEntry existing = consumers.find(config.name());
+        if (existing == null) {
+            ConsumerState created = ConsumerState.create(config, groupTimeNanos, view.start(config));
+            ledgers.onCreated(created);
+            consumers.add(created);
+            return Outcome.Done.EMPTY;
+        }
+        boolean filtersChange = !existing.config().filters().equals(config.filters());
+        ledgers.beforeUpdate(existing, config);
+        consumers.update(existing, config);
+        if (filtersChange) {
+            dropUnneeded();
+        }
+        return Outcome.Done.EMPTY;
+    }
+
+    Outcome restore(byte[] image) {
+        try {
+            ConsumerState state = ConsumerState.read(image);
+            if (consumers.find(state.name()) != null) {
+                return new Outcome.Refused(JetStreamErrors.CONSUMER_NAME_ALREADY_IN_USE);
+            }
+            ledgers.onRestored(state);
+            consumers.add(state);
+            return new Outcome.Done(state.name().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            return new Outcome.Refused(JetStreamErrors.RESTORE_FAILED.with("err", "a consumer cannot be read"));
+        }
+    }
+
+    Outcome delete(String name, long groupTimeNanos) {
+        if (consumers.find(name) == null) {
+            return new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
+        }
+        consumers.remove(name);
+        if (consumers.hasConsumers()) {
+            dropUnneeded();
+        } else if (stream.config().retention() == Retention.INTEREST) {
+            stream.onConsumersGone(groupTimeNanos);
+            if (stream.config().holdWithoutConsumersNanos() <= 0) {
+                stream.removeBelow(stream.lastSequence() + 1, RemovalCause.CONSUMED);
+            }
+        }
+        return Outcome.Done.EMPTY;
+    }
+
+    Outcome move(String name, ConsumerPosition to) {
+        ConsumerEntry entry = consumers.find(name);
+        if (entry == null) {
+            return new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
+        }
+        ConsumerPosition within = new ConsumerPosition(
+                Math.clamp(to.delivered(), 0, stream.lastSequence()), to.unsettled(), to.settledSince());
+        ConsumerEntry unmoved = ledgers.beforeReset(entry);
+        ConsumerPosition before = entry.state()
+                .moveTo(
+                        within,
+                        (from, through, action) ->
+                                reads.forEach(from, through, entry.config().selection(), action));
+        ledgers.afterReset(unmoved, entry);
+        dropUnneeded();
+        return new Outcome.Done(before.toBytes());
+    }
+
+    Outcome reset(String name, long sequence) {
+        ConsumerEntry entry = consumers.find(name);
+        if (entry == null) {
+            return new Outcome.Refused(JetStreamErrors.CONSUMER_NOT_FOUND);
+        }
+        ConsumerState restarted =
+                ConsumerState.create(entry.config(), entry.createdNanos(), view.restart(entry.config(), sequence));
+        ledgers.afterReset(entry, consumers.add(restarted));
+        dropUnneeded();
+        return Outcome.Done.EMPTY;
+    }
+
+    Outcome skipLost(String name, long sequence) {
+        ConsumerEntry entry = consumers.find(name);
+        if (entry != null && backlogs.contains(entry, sequence)) {
+            entry.state().skip(sequence);
+            ledgers.onLost(entry);
+            if (stream.config().retention() != Retention.LIMITS) {
+                removeUnlessNeeded(sequence);
+            }
+        }
+        return Outcome.Done.EMPTY;
+    }
+
+    void applyProgress(ConsumerEntry entry, ConsumerProgress progress, Predicate<ExhaustedMessage> letters) {
+        boolean removes = stream.config().retention() != Retention.LIMITS;
+        SequenceSet settled = new SequenceSet();
+        entry.state()
+                .apply(
+                        progress,
+                        (from, to, action) ->
+                                reads.forEach(from, to, entry.config().selection(), action),
+                        stream.lastSequence(),
+                        gone -> tryDeadLetter(entry, gone, letters),
+                        removes ? settled::add : _ -> {},
+                        stream.config().exhaustedCountsAsAcked());
+        settled.forEach(this::removeUnlessNeeded);
+    }
+
+    private boolean tryDeadLetter(
+            ConsumerEntry entry, ConsumerProgress.Exhausted gone, Predicate<ExhaustedMessage> letters) {
+        StoredMessage message = view.loadUnlessLost(gone.sequence());
+        if (message == null) {
+            ledgers.onLost(entry);
+            return true;
+        }
+        boolean accepted = letters.test(new ExhaustedMessage(entry.name(), gone.deliveries(), gone.reason(), message));
+        if (accepted) {
+            ledgers.onDeadLettered(entry);
+        }
+        return accepted;
+    }
+
+    private void removeUnlessNeeded(long sequence) {
+        if (!stream.has(sequence) || stream.timers().isRetained(sequence)) {
+            return;
+        }
+        boolean needed = stream.config().retention() == Retention.INTEREST
+                && consumers.isNeeded(sequence, () -> files.subject(sequence));
+        if (!needed) {
+            stream.remove(sequence, RemovalCause.CONSUMED);
+        }
+    }
+
+    /// With interest retention, removes the messages that every consumer has acknowledged.
+    void dropUnneeded() {
+        if (stream.config().retention() != Retention.INTEREST || !consumers.hasConsumers()) {
+            return;
+        }
+        stream.releaseThrough(consumers.lowestAckFloor());
+        long bound = Math.min(consumers.highestSettledByAll(), stream.lastSequence());
+        for (long at = stream.nextMessage(0); at != 0 && at <= bound; at = stream.nextMessage(at + 1)) {
+            removeUnlessNeeded(at);
+        }
+    }
+}
