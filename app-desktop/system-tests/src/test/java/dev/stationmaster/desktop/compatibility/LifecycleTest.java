@@ -147,7 +147,7 @@ class LifecycleTest {
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> {
-                        SortedMap<String, JsonNode> actual = ClusterContents.read(client);
+                        SortedMap<String, JsonNode> actual = read(client);
                         assertReplicas(actual);
                         ClusterContents.assertMatch(comparable(expected, step), comparable(actual, step));
                     });
@@ -182,6 +182,10 @@ class LifecycleTest {
                             && original.path("data").asString("").isEmpty())) {
                 return;
             }
+            // A restore stores queues again with their new station IDs. The definitions are compared instead.
+            if (step == LifecycleStep.RESTORE && name.startsWith("message $SM_amqp_topology ")) {
+                return;
+            }
             ObjectNode item = (ObjectNode) original.deepCopy();
             if (name.startsWith("stream $SM_")) {
                 item.remove("state");
@@ -212,13 +216,20 @@ class LifecycleTest {
         return name;
     }
 
+    private static SortedMap<String, JsonNode> read(ClusterClient client) throws Exception {
+        SortedMap<String, JsonNode> contents = ClusterContents.read(client);
+        ObjectNode definitions = (ObjectNode) client.get("definitions");
+        contents.put("AMQP definitions", definitions.retain("exchanges", "queues", "bindings"));
+        return contents;
+    }
+
     /// Deliveries that are not acknowledged are replicated in the background, and the gateway polls for stations.
     private static SortedMap<String, JsonNode> readSettled(ClusterClient client) {
         AtomicReference<SortedMap<String, JsonNode>> previous = new AtomicReference<>();
         return await("contents that no longer change")
                 .atMost(TIMEOUT.multipliedBy(2))
                 .pollInterval(Duration.ofSeconds(2))
-                .until(() -> ClusterContents.read(client), contents -> contents.equals(previous.getAndSet(contents)));
+                .until(() -> read(client), contents -> contents.equals(previous.getAndSet(contents)));
     }
 
     private void startEmptyCluster(String name) throws Exception {
