@@ -554,8 +554,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             return;
         }
         long now = context.ticker();
-        // Whoever works on messages need not ask for more: until the last ack wait is over, nobody is gone.
-        boolean inWork = state.inWork() > 0;
+        // A pull client need not pull while it processes messages. A push client stays subscribed.
+        boolean inWork = config.deliverSubject().isEmpty() && state.inWork() > 0;
         state.expire(now);
         onTick(now);
         if (inWork || isAttended()) {

@@ -135,10 +135,12 @@ public final class PushDelivery extends ConsumerDelivery {
 
     @Override
     void onTick(long now) {
-        if (!active || nextPoll <= now) {
-            active = isActive();
-            nextPoll = now + INTEREST_POLL_NANOS * (active ? 10 : 1);
+        if (active) {
+            // The subscriber may have left just now, so the inactive threshold counts from here.
+            touch();
         }
+        active = isActive();
+        nextPoll = now + INTEREST_POLL_NANOS * (active ? 10 : 1);
         long beat = Math.min(config().idleHeartbeatNanos(), Long.MAX_VALUE / 2);
         if (active && beat > 0 && lastSentTicks + beat <= now) {
             lastSentTicks = now;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.message.Message;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class PushDeliveryTest {
@@ -75,6 +77,21 @@ class PushDeliveryTest {
         world.router.deaf.add("D");
         world.group.advance(7000);
         assertThat(world.info("S", "p").get("error").get("err_code").asInt()).isEqualTo(10014);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {50, 5_000})
+    void theInactiveThresholdCountsFromTheLossOfInterestDespiteUnacknowledgedMessages(long thresholdMillis) {
+        world.store("S", "s.a", 1);
+        push(",\"ack_policy\":\"explicit\",\"inactive_threshold\":" + thresholdMillis * 1_000_000);
+        world.group.advance(1_920);
+        assertThat(world.messages("D")).hasSize(1);
+
+        world.router.deaf.add("D");
+        world.group.advance(thresholdMillis - 1);
+        assertThat(world.info("S", "p").has("error")).isFalse();
+        world.group.advance(Math.min(thresholdMillis, 1_000) + 2);
+        assertThat(world.info("S", "p").at("/error/err_code").asInt(0)).isEqualTo(10014);
     }
 
     @Test
