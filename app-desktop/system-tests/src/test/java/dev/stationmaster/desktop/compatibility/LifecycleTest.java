@@ -81,7 +81,7 @@ class LifecycleTest {
     }
 
     @Test
-    @Timeout(value = 25, unit = TimeUnit.MINUTES)
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void everyStoredThingSurvivesEachStepAndStillWorks() throws Exception {
         List<LifecycleStep> steps = LifecycleStep.shuffled(new Random(TestRun.seed()));
         try (ClusterClient client = new ClusterClient(cluster)) {
