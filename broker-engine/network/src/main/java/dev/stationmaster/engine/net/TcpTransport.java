@@ -50,7 +50,7 @@ final class TcpTransport implements Transport {
 
     @Override
     public ServerInfo info() {
-        return info.get();
+        return info.get().seenAt(channel.localAddress());
     }
 
     @Override

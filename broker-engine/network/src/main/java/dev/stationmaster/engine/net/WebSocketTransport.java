@@ -49,7 +49,7 @@ final class WebSocketTransport implements Transport {
 
     @Override
     public ServerInfo info() {
-        return info.get();
+        return info.get().seenAt(channel.localAddress());
     }
 
     @Override

@@ -1,8 +1,11 @@
 package dev.stationmaster.engine.protocol;
 
 import dev.stationmaster.engine.message.NatsCompatibility;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -36,11 +39,41 @@ public record ServerInfo(
 
     public static final int API_LEVEL = NatsCompatibility.API_LEVEL;
 
+    private static final String LOOPBACK_PREFIX = "127.0.0.1:";
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     public ServerInfo {
         connectUrls = List.copyOf(connectUrls);
         webSocketUrls = List.copyOf(webSocketUrls);
+    }
+
+    /// The nodes of a cluster on one machine advertise its loopback address. A client on another machine is given the
+    /// address that it connected to instead, so that it can fail over.
+    public ServerInfo seenAt(SocketAddress local) {
+        if (!(local instanceof InetSocketAddress socket) || socket.getAddress().isLoopbackAddress()) {
+            return this;
+        }
+        String address = socket.getAddress().getHostAddress().replaceFirst("%.*", "");
+        String prefix = (address.contains(":") ? "[" + address + "]" : address) + ":";
+        UnaryOperator<String> rewrite =
+                url -> url.startsWith(LOOPBACK_PREFIX) ? prefix + url.substring(LOOPBACK_PREFIX.length()) : url;
+        return new ServerInfo(
+                serverId,
+                serverName,
+                version,
+                host,
+                port,
+                maxPayload,
+                authRequired,
+                tlsRequired,
+                tlsAvailable,
+                tlsVerify,
+                jetstream,
+                domain,
+                cluster,
+                connectUrls.stream().map(rewrite).toList(),
+                webSocketUrls.stream().map(rewrite).toList(),
+                lameDuck);
     }
 
     /// The whole `INFO` line for one client.
