@@ -5,6 +5,8 @@ import dev.stationmaster.desktop.cluster.ClusterOptions;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.desktop.cluster.ExternalDatabase;
+import dev.stationmaster.desktop.cluster.MachineAddress;
+import dev.stationmaster.desktop.cluster.NetworkSettings;
 import dev.stationmaster.desktop.cluster.PortBases;
 import dev.stationmaster.desktop.cluster.Programs;
 import dev.stationmaster.desktop.cluster.StartedCluster;
@@ -56,16 +58,25 @@ final class UpCommand implements Callable<Integer> {
                             + "at its limit rejects new messages (default: none).")
     private @Nullable String diskLimit;
 
-    @Option(names = "--host", paramLabel = "ADDRESS", description = "Address to listen on (default: ${DEFAULT-VALUE}).")
-    private String host = ClusterOptions.LOOPBACK;
+    @Option(
+            names = "--host",
+            paramLabel = "ADDRESS",
+            description =
+                    "Address to listen on, such as 0.0.0.0 to allow other devices; saved for later starts (default: initially 127.0.0.1).")
+    private @Nullable String host;
 
-    @Option(names = "--ports", paramLabel = "auto", description = "Choose free ports and save them for later starts.")
+    @Option(
+            names = "--ports",
+            paramLabel = "auto|free",
+            description = "With free, move only the ports that are in use, and save them for later starts. With auto, "
+                    + "choose all ports; later starts with auto use them again.")
     private @Nullable String ports;
 
     @Option(
             names = "--port-base",
             paramLabel = "KEY=PORT,...",
-            description = "First port of each kind, such as client=6666,rest=4444.")
+            description =
+                    "First port of each kind, such as client=6666,rest=4444; saved for later starts, except with --ports auto.")
     private @Nullable String portBase;
 
     @Mixin
@@ -217,26 +228,29 @@ final class UpCommand implements Callable<Integer> {
     }
 
     private ClusterOptions options() {
-        if (ports != null && !ports.equals("auto")) {
+        if (ports != null && !List.of("auto", "free").contains(ports)) {
             throw ClusterException.wrongUsage(
-                    "Invalid --ports '" + ports + "': expected auto. To set port numbers, use --port-base");
+                    "Invalid --ports '" + ports + "': expected auto or free. To set port numbers, use --port-base");
         }
-        return new ClusterOptions(
-                common.data(),
-                Optional.ofNullable(nodes),
-                host,
-                ports != null,
-                portBase == null ? PortBases.NONE : PortBases.parse(portBase),
-                given(password, "STATIONMASTER_PASSWORD").or(() -> firstPassword(common.data(), System.getenv())),
-                Optional.ofNullable(sync),
-                given(postgres, "STATIONMASTER_POSTGRES").map(UpCommand::withEnvironment),
-                allowedOrigins,
-                given(token, "STATIONMASTER_TOKEN"),
-                new TlsChoice(tls, whole(certificate), whole(key), whole(authorities)),
-                Optional.ofNullable(nodeMemory),
-                Optional.ofNullable(trustedProxies).map(given -> given.equals(List.of("none")) ? List.of() : given),
-                Optional.ofNullable(diskLimit),
-                protocols.choice());
+        return ClusterOptions.builder(common.data())
+                .nodes(Optional.ofNullable(nodes))
+                .host(host)
+                .portsAuto("auto".equals(ports))
+                .movesTakenPorts("free".equals(ports))
+                .bases(portBase == null ? PortBases.NONE : PortBases.parse(portBase))
+                .password(given(password, "STATIONMASTER_PASSWORD")
+                        .or(() -> firstPassword(common.data(), System.getenv())))
+                .sync(Optional.ofNullable(sync))
+                .postgresUrl(given(postgres, "STATIONMASTER_POSTGRES").map(UpCommand::withEnvironment))
+                .allowedOrigins(allowedOrigins)
+                .token(given(token, "STATIONMASTER_TOKEN"))
+                .tls(new TlsChoice(tls, whole(certificate), whole(key), whole(authorities)))
+                .nodeMemory(Optional.ofNullable(nodeMemory))
+                .trustedProxies(Optional.ofNullable(trustedProxies)
+                        .map(given -> given.equals(List.of("none")) ? List.of() : given))
+                .diskLimit(Optional.ofNullable(diskLimit))
+                .protocols(protocols.choice())
+                .build();
     }
 
     /// The next start may be from another folder.
@@ -277,7 +291,7 @@ final class UpCommand implements Callable<Integer> {
     private void say(StartedCluster started, ClusterOptions options, Output out) {
         boolean hasTls = started.api().startsWith("https:");
         if (!options.isLocal() && !hasTls) {
-            notice("Listening on " + host
+            notice("Listening on " + options.host()
                     + " without TLS. Anyone on the network can read or modify passwords, tokens and"
                     + " messages in transit, and reach the monitoring and cluster ports. Use --tls to prevent this");
         }
@@ -308,6 +322,11 @@ final class UpCommand implements Callable<Integer> {
             out.println("  HTTP        " + started.rest());
             out.println("  dashboard   " + started.api());
             out.println("  metrics     " + started.exporter());
+            if (options.host().equals(NetworkSettings.ALL_ADDRESSES)) {
+                MachineAddress.all()
+                        .forEach(address ->
+                                out.println("  network     " + address.host() + " (" + address.interfaceName() + ")"));
+            }
             if (hasTls) {
                 out.println("  TLS files   " + options.data().tls());
             }

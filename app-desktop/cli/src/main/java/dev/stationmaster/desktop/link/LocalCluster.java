@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.link;
 
+import dev.stationmaster.desktop.cluster.NetworkSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +15,7 @@ public interface LocalCluster {
     ///
     /// @param nodes 1, 3 or 5
     /// @param data folder for everything the cluster keeps
-    /// @param freePorts true takes free ports where the usual ones are taken
+    /// @param freePorts whether to move the ports that are in use, and save the new ones
     record Plan(int nodes, Path data, boolean freePorts) {}
 
     /// One step of a start, reported when it begins and when it is done.
@@ -72,6 +73,16 @@ public interface LocalCluster {
     /// The release that is installed and waits for a restart. `""` when none does, or when the cluster on this folder
     /// is not the one behind `api`.
     String waitingRelease(Path data, URI api);
+
+    /// The network settings of the running cluster, or else those of its next start.
+    NetworkSettings network(Path data);
+
+    boolean hasDefaultPassword(Path data);
+
+    /// Saves network settings and restarts the cluster if it is running. A failed start is rolled back.
+    ///
+    /// @param rootPassword `""` keeps the present one
+    void changeNetwork(Path data, NetworkSettings settings, String rootPassword) throws InterruptedException;
 
     /// Restarts it node by node as the installed release.
     void restart(Path data);

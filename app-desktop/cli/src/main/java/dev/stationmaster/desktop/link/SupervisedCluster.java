@@ -5,7 +5,8 @@ import dev.stationmaster.desktop.cluster.ClusterOptions;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
-import dev.stationmaster.desktop.cluster.PortBases;
+import dev.stationmaster.desktop.cluster.NetworkChange;
+import dev.stationmaster.desktop.cluster.NetworkSettings;
 import dev.stationmaster.desktop.cluster.PortSurvey;
 import dev.stationmaster.desktop.cluster.StartedCluster;
 import dev.stationmaster.gateway.Refusal;
@@ -106,17 +107,32 @@ public final class SupervisedCluster implements LocalCluster {
         asked(() -> LocalSupervisor.require(new DataDirectory(data)).restart());
     }
 
+    @Override
+    public NetworkSettings network(Path data) {
+        return asked(new NetworkChange(new DataDirectory(data))::current);
+    }
+
+    @Override
+    public boolean hasDefaultPassword(Path data) {
+        return asked(new NetworkChange(new DataDirectory(data))::hasDefaultPassword);
+    }
+
+    @Override
+    public void changeNetwork(Path data, NetworkSettings settings, String rootPassword) throws InterruptedException {
+        try {
+            new NetworkChange(new DataDirectory(data)).apply(settings, rootPassword);
+        } catch (ClusterException failure) {
+            throw said(failure);
+        } catch (Refusal failure) {
+            throw LinkException.refused(failure.code(), failure.text());
+        }
+    }
+
     private static ClusterOptions options(Plan plan) {
-        DataDirectory data = new DataDirectory(plan.data());
-        return new ClusterOptions(
-                data,
-                Optional.of(plan.nodes()),
-                ClusterOptions.LOOPBACK,
-                plan.freePorts(),
-                PortBases.NONE,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return ClusterOptions.builder(new DataDirectory(plan.data()))
+                .nodes(Optional.of(plan.nodes()))
+                .movesTakenPorts(plan.freePorts())
+                .build();
     }
 
     private static Running running(DataDirectory data, String api, int nodes) {

@@ -42,6 +42,8 @@ import dev.stationmaster.desktop.feature.scale.ScaleControls;
 import dev.stationmaster.desktop.feature.scale.ScaleModel;
 import dev.stationmaster.desktop.feature.schemas.SchemasModel;
 import dev.stationmaster.desktop.feature.schemas.SchemasScreen;
+import dev.stationmaster.desktop.feature.settings.NetworkDialog;
+import dev.stationmaster.desktop.feature.settings.NetworkModel;
 import dev.stationmaster.desktop.feature.settings.SettingsScreen;
 import dev.stationmaster.desktop.feature.station.StationScreens;
 import dev.stationmaster.desktop.feature.stations.StationDeeds;
@@ -64,6 +66,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preferences.ClusterPreferences;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.remote.KnownCluster;
+import dev.stationmaster.desktop.shell.ClusterEvent;
 import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.DeadLetterCalls;
 import dev.stationmaster.desktop.shell.Desk;
@@ -100,6 +103,7 @@ public final class ConsoleRooms {
     private final ClusterScreen.Beginning beginning;
     private final UpgradeModel upgrade;
     private final DrillsModel drills;
+    private final NetworkModel network;
     private final ShellView shell;
     private FirstRunModel firstRun;
     private LocalCluster.@Nullable Running running;
@@ -146,6 +150,8 @@ public final class ConsoleRooms {
                         desk.notices()::failed),
                 this::sendFirst);
         this.shell = new ShellView(desk, shellModel, this::screen, stations::names, this::notifying);
+        this.network = new NetworkModel(local, runner, this::onNetworkChanged);
+        shell.addEventHandler(ClusterEvent.EDIT_NETWORK, _ -> NetworkDialog.open(desk, network, localData()));
     }
 
     public ShellView shell() {
@@ -425,6 +431,9 @@ public final class ConsoleRooms {
 
     /// One beat of the clock.
     public void tick() {
+        if (network.isApplying()) {
+            return;
+        }
         shell.tick();
         LocalCluster.Running known = running;
         ViewState<ClusterView> state = shellModel.state();
@@ -437,13 +446,22 @@ public final class ConsoleRooms {
         }
     }
 
+    private void onNetworkChanged() {
+        LocalCluster.Running known = running;
+        if (known != null) {
+            lookFor(known);
+        } else if (!desk.session().connected()) {
+            firstRun.check();
+        }
+    }
+
     /// The local cluster does not answer: somebody may have stopped it, or started it anew at other ports.
     private void lookFor(LocalCluster.Running known) {
         isLooking = true;
         desk.runner()
                 .run(BackgroundTask.quiet("look for the cluster", progress -> local.running(known.data()))
                         .onSuccess(found -> {
-                            if (!known.equals(running)) {
+                            if (!known.equals(running) || network.isApplying()) {
                                 return;
                             }
                             if (found.isEmpty()) {

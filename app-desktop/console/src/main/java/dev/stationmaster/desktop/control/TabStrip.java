@@ -12,6 +12,7 @@ public final class TabStrip extends FlowPane {
     private final StackPane body;
     private final List<ToggleButton> buttons = new ArrayList<>();
     private final List<Node> nodes = new ArrayList<>();
+    private int selected;
 
     public TabStrip(StackPane body) {
         this.body = body;
@@ -30,7 +31,12 @@ public final class TabStrip extends FlowPane {
         getChildren().add(button);
     }
 
+    public int selected() {
+        return selected;
+    }
+
     public void select(int index) {
+        selected = index;
         for (int i = 0; i < buttons.size(); i++) {
             buttons.get(i).setSelected(i == index);
         }

@@ -7,6 +7,7 @@ import javafx.event.EventType;
 public final class ClusterEvent extends Event {
     public static final EventType<ClusterEvent> SHOW_LIST = new EventType<>(Event.ANY, "CLUSTER_SHOW_LIST");
     public static final EventType<ClusterEvent> RECONNECT = new EventType<>(Event.ANY, "CLUSTER_RECONNECT");
+    public static final EventType<ClusterEvent> EDIT_NETWORK = new EventType<>(Event.ANY, "CLUSTER_EDIT_NETWORK");
 
     public ClusterEvent(EventType<ClusterEvent> type) {
         super(type);

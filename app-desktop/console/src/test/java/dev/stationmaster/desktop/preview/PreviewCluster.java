@@ -1,13 +1,18 @@
 package dev.stationmaster.desktop.preview;
 
+import dev.stationmaster.desktop.cluster.NetworkSettings;
 import dev.stationmaster.desktop.link.Credentials;
+import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.MachineCheck;
+import dev.stationmaster.gateway.contract.ClientProtocol;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// A local cluster that never starts anything.
@@ -19,6 +24,10 @@ public class PreviewCluster implements LocalCluster {
     public boolean mqttPortTaken;
     public volatile boolean isRunning;
     public volatile String waitingRelease = "";
+    public volatile NetworkSettings network = new NetworkSettings(
+            "127.0.0.1", Map.of(), Set.of(ClientProtocol.MQTT, ClientProtocol.AMQP), NetworkSettings.TLS_OFF, "");
+    public volatile String rootPassword = "memphis";
+    public volatile String networkFailure = "";
 
     @Override
     public Path defaultData() {
@@ -41,7 +50,7 @@ public class PreviewCluster implements LocalCluster {
         int[] ports = {6666, 7770, 8222, 4444, 9000, 7777, 5432};
         String[] names = {"client", "websocket", "monitor", "rest", "api", "exporter", "postgres"};
         for (int i = 0; i < ports.length; i++) {
-            boolean taken = portTaken && ports[i] == 5432;
+            boolean taken = portTaken && ports[i] == 9000;
             checks.add(new PortCheck(
                     names[i],
                     i < 3 ? 1 : 0,
@@ -49,7 +58,7 @@ public class PreviewCluster implements LocalCluster {
                     portReserved && ports[i] == 8222
                             ? PortCheck.Finding.RESERVED
                             : taken ? PortCheck.Finding.TAKEN : PortCheck.Finding.FREE,
-                    taken ? "postgres (pid 812)" : ""));
+                    taken ? "php-fpm (pid 812)" : ""));
         }
         PortCheck.Finding mqtt = mqttPortTaken ? PortCheck.Finding.TAKEN : PortCheck.Finding.FREE;
         checks.add(new PortCheck("mqtt", 1, 1883, mqtt, "", mqttPortTaken));
@@ -80,6 +89,25 @@ public class PreviewCluster implements LocalCluster {
     @Override
     public String waitingRelease(Path data, URI api) {
         return waitingRelease;
+    }
+
+    @Override
+    public NetworkSettings network(Path data) {
+        return network;
+    }
+
+    @Override
+    public boolean hasDefaultPassword(Path data) {
+        return rootPassword.equals("memphis");
+    }
+
+    @Override
+    public void changeNetwork(Path data, NetworkSettings settings, String newPassword) {
+        if (!networkFailure.isEmpty()) {
+            throw LinkException.refused("SM-PORT-TAKEN", networkFailure);
+        }
+        rootPassword = newPassword.isEmpty() ? rootPassword : newPassword;
+        network = settings;
     }
 
     @Override

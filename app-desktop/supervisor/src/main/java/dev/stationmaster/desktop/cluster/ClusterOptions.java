@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param nodeMemory heap of each node, such as `2g`, or `auto`; empty: the stored one
 /// @param trustedProxies addresses and CIDR ranges of reverse proxies; empty: the stored ones
 /// @param diskLimit of each node, such as `10GB`, or `none`; empty: the stored one
+/// @param movesTakenPorts whether each port that is in use and was not given is replaced by a free one
 public record ClusterOptions(
         DataDirectory data,
         Optional<Integer> nodes,
@@ -33,7 +34,8 @@ public record ClusterOptions(
         Optional<String> nodeMemory,
         Optional<List<String>> trustedProxies,
         Optional<String> diskLimit,
-        ProtocolChoice protocols) {
+        ProtocolChoice protocols,
+        boolean movesTakenPorts) {
     public static final String LOOPBACK = "127.0.0.1";
     public static final String DEFAULT_PASSWORD = PasswordRule.DEFAULT;
 
@@ -69,6 +71,42 @@ public record ClusterOptions(
             throw ClusterException.wrongUsage(
                     "--postgres must be a JDBC URL such as jdbc:postgresql://host:port/database");
         });
+    }
+
+    /// Without `movesTakenPorts`. New code uses [#builder].
+    public ClusterOptions(
+            DataDirectory data,
+            Optional<Integer> nodes,
+            String host,
+            boolean portsAuto,
+            PortBases bases,
+            Optional<String> password,
+            Optional<String> sync,
+            Optional<String> postgresUrl,
+            List<String> allowedOrigins,
+            Optional<String> token,
+            TlsChoice tls,
+            Optional<String> nodeMemory,
+            Optional<List<String>> trustedProxies,
+            Optional<String> diskLimit,
+            ProtocolChoice protocols) {
+        this(
+                data,
+                nodes,
+                host,
+                portsAuto,
+                bases,
+                password,
+                sync,
+                postgresUrl,
+                allowedOrigins,
+                token,
+                tls,
+                nodeMemory,
+                trustedProxies,
+                diskLimit,
+                protocols,
+                false);
     }
 
     /// With the stored protocols.
@@ -134,19 +172,20 @@ public record ClusterOptions(
 
     /// Everything as it is stored, or the defaults.
     public static ClusterOptions standard(DataDirectory data) {
-        return new ClusterOptions(
-                data,
-                Optional.empty(),
-                LOOPBACK,
-                false,
-                PortBases.NONE,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return builder(data).build();
+    }
+
+    /// Starts from what is stored in the data directory, or the defaults.
+    public static ClusterOptionsBuilder builder(DataDirectory data) {
+        return new ClusterOptionsBuilder(data);
     }
 
     /// Whether it listens on the loopback alone.
     public boolean isLocal() {
+        return isLoopback(host);
+    }
+
+    static boolean isLoopback(String host) {
         return host.equals(LOOPBACK) || host.equals("localhost") || host.equals("::1");
     }
 }

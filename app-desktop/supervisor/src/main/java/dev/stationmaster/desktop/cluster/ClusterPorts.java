@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 /// All ports of one cluster, by name: `client-1`, …, `rest`, `api`, `exporter`, `postgres`, and `mqtt-1`, … for
 /// the protocols that are on. Immutable, in a fixed order.
 record ClusterPorts(Map<String, Integer> byName) {
+    static final int NODES_MAX = 5;
+
     /// What listens on one port.
     record Name(PortKey key, int node) {
         @Override
@@ -44,10 +46,16 @@ record ClusterPorts(Map<String, Integer> byName) {
 
     /// The standard ports, with the bases that were given.
     static ClusterPorts fixed(int nodes, Set<ClientProtocol> protocols, PortBases bases) {
+        return fixed(nodes, protocols, bases, SavedNetwork.DEFAULT);
+    }
+
+    /// The saved ports, with the bases that were given.
+    static ClusterPorts fixed(int nodes, Set<ClientProtocol> protocols, PortBases bases, SavedNetwork saved) {
+        SavedNetwork network = saved.withBases(bases);
         Map<String, Integer> ports = new LinkedHashMap<>();
         Map<Integer, Name> users = new LinkedHashMap<>();
         for (Name name : names(nodes, protocols)) {
-            int port = bases.of(name.key()).orElse(name.key().standard()) + name.offset();
+            int port = network.port(name);
             if (port > 65_535) {
                 throw ClusterException.wrongUsage("the " + name.words() + " must be between 1 and 65535, got " + port);
             }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,15 +30,24 @@ import org.slf4j.LoggerFactory;
 /// [#refresh] is confined to the supervisor's loop.
 final class ClusterTls {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTls.class);
+    private static final Duration ADDRESS_CHECK_PERIOD = Duration.ofSeconds(30);
 
     private final Path run;
     private final TlsChoice choice;
     private final Authority authority;
     private final Set<String> names;
     private final Map<Path, String> written = new HashMap<>();
+    private final Supplier<List<MachineAddress>> addresses;
+    private Instant addressesCheckedAt = Instant.EPOCH;
     private String problem = "";
 
-    private ClusterTls(Path run, TlsChoice choice, Authority authority, Set<String> names) {
+    private ClusterTls(
+            Path run,
+            TlsChoice choice,
+            Authority authority,
+            Set<String> names,
+            Supplier<List<MachineAddress>> addresses) {
+        this.addresses = addresses;
         this.run = run;
         this.choice = choice;
         this.authority = authority;
@@ -45,12 +56,18 @@ final class ClusterTls {
 
     /// Makes all files, and keeps the choice once they are there. Empty for a cluster without TLS.
     static Optional<ClusterTls> prepare(ClusterOptions options, String cluster) {
+        return prepare(options, cluster, options.isLocal() ? List::of : MachineAddress::all);
+    }
+
+    static Optional<ClusterTls> prepare(
+            ClusterOptions options, String cluster, Supplier<List<MachineAddress>> addresses) {
         DataDirectory data = options.data();
         TlsChoice kept = JsonFile.read(data.tlsFile(), TlsChoice.class).orElse(TlsChoice.UNSAID);
         TlsChoice choice = options.tls().over(kept);
         Optional<ClusterTls> tls = choice.equals(TlsChoice.UNSAID)
                 ? Optional.empty()
-                : Optional.of(new ClusterTls(data.run(), choice, new Authority(data.tls(), cluster), names(options)));
+                : Optional.of(new ClusterTls(
+                        data.run(), choice, new Authority(data.tls(), cluster), names(options), addresses));
         tls.ifPresent(made -> made.provide(Instant.now()));
         if (!choice.equals(kept)) {
             JsonFile.write(data.tlsFile(), choice);
@@ -66,6 +83,7 @@ final class ClusterTls {
                 NetworkInterface.networkInterfaces()
                         .flatMap(NetworkInterface::inetAddresses)
                         .forEach(address -> names.add(address.getHostAddress().replaceFirst("%.*", "")));
+                names.add(MachineAddress.FROM_DOCKER);
                 names.add(InetAddress.getLocalHost().getHostName());
             } catch (IOException unknown) {
                 LOG.warn(
@@ -79,6 +97,11 @@ final class ClusterTls {
 
     /// Takes over files that have changed; what is wrong with them is logged once.
     void refresh(Instant now) {
+        // A laptop gets other addresses as it moves between networks.
+        if (Duration.between(addressesCheckedAt, now).abs().compareTo(ADDRESS_CHECK_PERIOD) >= 0) {
+            addressesCheckedAt = now;
+            addresses.get().forEach(address -> names.add(address.host()));
+        }
         try {
             provide(now);
             problem = "";

@@ -143,6 +143,10 @@ public record DataDirectory(Path root) {
         return root.resolve("proxies.json");
     }
 
+    Path networkFile() {
+        return root.resolve("network.json");
+    }
+
     Path protocolsFile() {
         return root.resolve("protocols.json");
     }

@@ -143,6 +143,8 @@ public final class DetachedSupervisor {
         words.addAll(options.protocols().arguments());
         if (options.portsAuto()) {
             words.addAll(List.of("--ports", "auto"));
+        } else if (options.movesTakenPorts()) {
+            words.addAll(List.of("--ports", "free"));
         }
         if (!options.bases().given().isEmpty()) {
             words.addAll(List.of("--port-base", options.bases().toString()));

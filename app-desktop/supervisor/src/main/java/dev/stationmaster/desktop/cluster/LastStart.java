@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// `<data>/run/last-start.json`: the options of the latest `up` that no other file keeps, and why it failed.
 ///
@@ -37,9 +36,22 @@ public record LastStart(
 
     /// The ports that the same start would use, and whether they are free.
     public List<PortSurvey.Finding> surveyPorts(DataDirectory data) {
-        PortBases bases = portBases.isEmpty() ? PortBases.NONE : PortBases.parse(portBases);
-        return PortSurvey.of(new ClusterOptions(
-                data, Optional.empty(), host, portsAuto, bases, Optional.empty(), Optional.empty(), Optional.empty()));
+        return PortSurvey.of(ClusterOptions.builder(data)
+                .host(host)
+                .portsAuto(portsAuto)
+                .bases(bases())
+                .build());
+    }
+
+    PortBases bases() {
+        return portBases.isEmpty() ? PortBases.NONE : PortBases.parse(portBases);
+    }
+
+    /// The arguments of a start that moves the ports which are in use.
+    public List<String> commandOnFreePorts() {
+        return portsAuto
+                ? withFreePorts().command()
+                : new LastStart(host, false, "", allowedOrigins, code, message).command("--ports", "free");
     }
 
     public LastStart withFreePorts() {

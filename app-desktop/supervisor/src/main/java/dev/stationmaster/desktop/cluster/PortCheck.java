@@ -1,9 +1,12 @@
 package dev.stationmaster.desktop.cluster;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +16,8 @@ import java.util.Set;
 final class PortCheck {
     /// How Java names the system's refusal, on all three of them.
     private static final String DENIED = "denied";
+
+    private static final int PROBE_TIMEOUT_MILLIS = 200;
 
     /// Takes a port and lets it go again.
     @FunctionalInterface
@@ -24,7 +29,7 @@ final class PortCheck {
     private final Binding binding;
 
     PortCheck(String host) {
-        this(host, PortCheck::bind);
+        this(host, probing(PortCheck::bind));
     }
 
     PortCheck(String host, Binding binding) {
@@ -68,7 +73,7 @@ final class PortCheck {
                 "SM-PORT-TAKEN",
                 ClusterException.PORT_TAKEN,
                 "port " + port + " (" + what + ") is already in use" + holder
-                        + "; stop that program, or use `--ports auto` or `--port-base`");
+                        + "; stop that program, or use `--ports free`, `--ports auto` or `--port-base`");
     }
 
     private static ClusterException reserved(String what, int port) {
@@ -76,7 +81,28 @@ final class PortCheck {
                 "SM-PORT-RESERVED",
                 ClusterException.PORT_TAKEN,
                 "port " + port + " (" + what + ") is reserved by the operating system;"
-                        + " use `--ports auto` or `--port-base`");
+                        + " use `--ports free`, `--ports auto` or `--port-base`");
+    }
+
+    /// macOS and Windows let a loopback address be bound beside another program's wildcard listener, whose local
+    /// clients would then reach the cluster. A connection finds that listener, and causes no firewall prompt.
+    static Binding probing(Binding binding) {
+        return (address, port) -> {
+            binding.bind(address, port);
+            if (address.isLoopbackAddress() && accepts(address, port)) {
+                throw new BindException("Another program accepts connections on port " + port);
+            }
+        };
+    }
+
+    private static boolean accepts(InetAddress address, int port) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(address, port), PROBE_TIMEOUT_MILLIS);
+            // TCP connects a socket to itself if the system gives it this very port.
+            return socket.getLocalPort() != port;
+        } catch (IOException refused) {
+            return false;
+        }
     }
 
     private static void bind(InetAddress address, int port) throws IOException {
@@ -95,7 +121,8 @@ final class PortCheck {
             }
             for (InetAddress served : InetAddress.getAllByName(host)) {
                 if (!exists(served)) {
-                    throw ClusterException.wrongUsage("--host " + host + " is not an address of this machine");
+                    throw ClusterException.wrongUsage("--host " + host
+                            + " is not an address of this machine; use 127.0.0.1, or 0.0.0.0 for all addresses");
                 }
                 all.add(served);
             }

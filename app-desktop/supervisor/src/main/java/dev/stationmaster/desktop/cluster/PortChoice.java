@@ -35,11 +35,15 @@ final class PortChoice {
     /// Ports as they were remembered.
     record Kept(Map<String, Integer> ports) {}
 
-    /// @param bases ports that were given all the same; these are not chosen
-    ClusterPorts choose(int nodes, Set<ClientProtocol> protocols, PortBases bases, DataDirectory data) {
-        Map<String, Integer> kept = JsonFile.readIfWhole(data.portsFile(), Kept.class)
+    static Map<String, Integer> saved(DataDirectory data) {
+        return JsonFile.readIfWhole(data.portsFile(), Kept.class)
                 .map(Kept::ports)
                 .orElse(Map.of());
+    }
+
+    /// @param bases ports that were given all the same; these are not chosen
+    ClusterPorts choose(int nodes, Set<ClientProtocol> protocols, PortBases bases, DataDirectory data) {
+        Map<String, Integer> kept = saved(data);
         Set<Integer> used = new LinkedHashSet<>();
         Map<String, Integer> ports = new LinkedHashMap<>();
         for (ClusterPorts.Name name : ClusterPorts.names(nodes, protocols)) {

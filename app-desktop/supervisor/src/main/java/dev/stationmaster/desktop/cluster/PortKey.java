@@ -37,6 +37,11 @@ public enum PortKey {
         return perNode;
     }
 
+    /// Whether only the cluster's own processes use it.
+    public boolean isInternal() {
+        return this == CLUSTER || this == LINK || this == POSTGRES;
+    }
+
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -46,7 +51,7 @@ public enum PortKey {
         return ClientProtocol.of(word());
     }
 
-    static PortKey of(ClientProtocol protocol) {
+    public static PortKey of(ClientProtocol protocol) {
         return valueOf(protocol.name());
     }
 

@@ -63,7 +63,7 @@ record Secrets(
         }
     }
 
-    private void requireToken(ClusterOptions options) {
+    void requireToken(ClusterOptions options) {
         if (!options.isLocal() && !connectionToken.isEmpty() && connectionToken.length() < PUBLIC_TOKEN_LENGTH_MIN) {
             throw ClusterException.wrongUsage("--host " + options.host() + " requires a connection token of at least "
                     + PUBLIC_TOKEN_LENGTH_MIN + " characters, got " + connectionToken.length()

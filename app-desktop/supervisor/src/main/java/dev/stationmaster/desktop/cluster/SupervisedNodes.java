@@ -60,9 +60,7 @@ final class SupervisedNodes {
     ClusterPorts portsFor(int nodes) {
         ClusterPlan plan = plan();
         PortCheck check = new PortCheck(options.host());
-        ClusterPorts ports = options.portsAuto()
-                ? PortChoice.of(check, options.data()).extend(plan.ports(), nodes, options.bases())
-                : ClusterPorts.fixed(nodes, plan.ports().protocols(), options.bases());
+        ClusterPorts ports = PortAssignment.extend(options, plan.ports(), nodes, check);
         ClusterPorts.names(nodes, ports.protocols()).stream()
                 .filter(name -> name.node() > plan.nodes().size())
                 .forEach(name -> check.require(ports, name));

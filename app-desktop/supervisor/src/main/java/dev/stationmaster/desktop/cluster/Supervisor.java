@@ -9,6 +9,7 @@ import dev.stationmaster.metadata.OlderDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -74,12 +75,14 @@ public final class Supervisor {
     /// @throws ClusterException saying why not; what was started is stopped before it is thrown
     public StartedCluster start(Consumer<String> notice) {
         try {
-            ManagedCluster made = prepare(notice);
+            List<String> warnings = new ArrayList<>();
+            ManagedCluster made = prepare(notice, warnings);
             cluster = made;
             Instant begun = Instant.now();
             List<String> problems = new ClusterStartup(options, loop, state, processControl).run(made, notice);
             HealthProbe.awaitInSync(state.status(made).nodes(), state::isStopping);
-            List<String> warnings = OlderDatabase.reports(made.plan().database(), begun);
+            warnings.addAll(OlderDatabase.reports(made.plan().database(), begun));
+            saveNetwork(made.plan().ports());
             state.markRunning();
             loop.repeat(
                     LOG_CHECK_PERIOD, () -> BoundedLog.cutIfFull(options.data().log(Database.NAME)));
@@ -136,7 +139,7 @@ public final class Supervisor {
         }
     }
 
-    private ManagedCluster prepare(Consumer<String> notice) {
+    private ManagedCluster prepare(Consumer<String> notice, List<String> warnings) {
         DataDirectory data = options.data();
         PortCheck check = new PortCheck(options.host());
         if (!options.isLocal()
@@ -162,6 +165,7 @@ public final class Supervisor {
         NodeDisks disks = new NodeDisks(data, identity, secrets);
         markFormed(disks);
         PortAssignment assignment = assignPorts(identity.nodes(), protocols, check);
+        warnings.addAll(assignment.moves());
         ClusterPorts ports = assignment.ports();
         Database database = secrets.externalDatabase()
                 .map(url -> Database.external(ExternalDatabase.parse(url), loop, processes))
@@ -210,6 +214,15 @@ public final class Supervisor {
                     new PortChoice.Kept(assignment.ports().byName()));
         }
         return assignment;
+    }
+
+    /// A full disk must not fail a start that has succeeded.
+    private void saveNetwork(ClusterPorts ports) {
+        try {
+            SavedNetwork.read(options.data()).afterStart(options, ports).write(options.data());
+        } catch (ClusterException failure) {
+            LOG.warn("Failed to save the address and ports for later starts: {}", failure.text());
+        }
     }
 
     private EmbeddedDatabase.Config bundled(Secrets secrets, int port) {

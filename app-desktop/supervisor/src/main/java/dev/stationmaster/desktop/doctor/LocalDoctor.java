@@ -169,8 +169,7 @@ public final class LocalDoctor {
     /// @param warnings about protocols that are off
     private Finding ports(List<MachineChecks.TakenPort> taken, List<String> warnings, String otherwise) {
         if (!taken.isEmpty()) {
-            return MachineChecks.portsTaken(
-                    taken, restart(lastStart.withFreePorts().command()));
+            return MachineChecks.portsTaken(taken, restart(lastStart.commandOnFreePorts()));
         }
         return warnings.isEmpty()
                 ? Check.PORTS.ok(otherwise)

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.metadata.Release;
 import java.io.File;
+import java.net.BindException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +51,15 @@ final class ClusterFixture {
                 Optional.empty(),
                 Optional.empty(),
                 protocols);
+    }
+
+    /// Binds nothing, and reports these ports as in use.
+    static PortCheck taken(Integer... ports) {
+        return new PortCheck(ClusterOptions.LOOPBACK, (_, port) -> {
+            if (List.of(ports).contains(port)) {
+                throw new BindException("Address already in use");
+            }
+        });
     }
 
     static ProtocolChoice choice(String protocols, String mqttAnonymous) {

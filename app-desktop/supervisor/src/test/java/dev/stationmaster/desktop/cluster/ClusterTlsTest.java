@@ -56,6 +56,18 @@ class ClusterTlsTest {
         return up(new TlsChoice(mode, "", "", ""));
     }
 
+    @Test
+    void theCertificateFollowsTheMachinesAddress() throws Exception {
+        ClusterOptions options = options("127.0.0.1", Optional.empty(), new TlsChoice("on", "", "", ""));
+        ClusterTls tls = ClusterTls.prepare(options, "test", () -> List.of(new MachineAddress("192.0.2.7", "wlan0")))
+                .orElseThrow();
+
+        tls.refresh(Instant.now());
+
+        assertThat(PemFiles.certificates(Path.of(tls.ofListeners().certificate()))[0].getSubjectAlternativeNames())
+                .anyMatch(name -> name.contains("192.0.2.7"));
+    }
+
     private Authority another(String host) {
         Authority authority = new Authority(folder.resolve(host), host);
         authority.provide(Set.of(host), Instant.now());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.stationmaster.testing.TestPorts;
 import dev.stationmaster.testing.TestRun;
 import java.io.IOException;
 import java.net.BindException;
@@ -91,6 +92,16 @@ class PortsTest {
                 assertThat(cause.exitCode()).isEqualTo(ClusterException.PORT_TAKEN);
                 assertThat(cause.text()).contains("client port of node 1");
             });
+        }
+    }
+
+    @Test
+    void aListenerIsFoundWhereBindingBesideItSucceeds() throws IOException {
+        PortCheck check = new PortCheck("127.0.0.1", PortCheck.probing((_, _) -> {}));
+        int port = TestPorts.next();
+        assertThat(check.state(port)).isEqualTo(PortState.FREE);
+        try (var _ = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            assertThat(check.state(port)).isEqualTo(PortState.TAKEN);
         }
     }
 

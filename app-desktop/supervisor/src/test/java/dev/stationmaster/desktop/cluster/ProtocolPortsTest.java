@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import static dev.stationmaster.desktop.cluster.ClusterFixture.taken;
 import static dev.stationmaster.gateway.contract.ClientProtocol.AMQP;
 import static dev.stationmaster.gateway.contract.ClientProtocol.GRPC;
 import static dev.stationmaster.gateway.contract.ClientProtocol.MQTT;
@@ -9,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.stationmaster.gateway.contract.ClientProtocol;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.io.IOException;
-import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -160,13 +160,5 @@ class ProtocolPortsTest {
 
     private PortAssignment assign(PortBases bases, PortCheck check) {
         return PortAssignment.of(ClusterFixture.options(data, bases, ProtocolChoice.UNSPECIFIED), 3, ALL, check);
-    }
-
-    private static PortCheck taken(Integer... ports) {
-        return new PortCheck(ClusterOptions.LOOPBACK, (_, port) -> {
-            if (List.of(ports).contains(port)) {
-                throw new BindException("Address already in use");
-            }
-        });
     }
 }

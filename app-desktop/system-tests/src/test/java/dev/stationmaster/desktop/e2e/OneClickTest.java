@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.boot.ConsoleRooms;
+import dev.stationmaster.desktop.cluster.ClusterOptions;
+import dev.stationmaster.desktop.cluster.DataDirectory;
+import dev.stationmaster.desktop.cluster.MachineAddress;
+import dev.stationmaster.desktop.cluster.PortSurvey;
 import dev.stationmaster.desktop.control.Payload;
+import dev.stationmaster.desktop.feature.connect.ClientOrigin;
 import dev.stationmaster.desktop.feature.connect.ConnectModel;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.LocalCluster.PortCheck;
 import dev.stationmaster.desktop.link.SupervisedCluster;
+import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.shell.Session;
 import dev.stationmaster.desktop.task.FxTaskRunner;
@@ -25,18 +31,21 @@ import io.nats.client.Options;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -51,14 +60,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
+import tools.jackson.databind.json.JsonMapper;
 
 /// From an empty folder to the first message on the screen: two times Enter, a real cluster, no other input.
 @ExtendWith(ApplicationExtension.class)
 @NeedsPosix
 @StartsProcesses
 class OneClickTest {
-    private static final int USUAL_PORT = 6666;
-
     @TempDir
     static Path folder;
 
@@ -90,12 +98,14 @@ class OneClickTest {
         runner.close();
     }
 
-    /// Criteria 1 and 18 of the console. The usual port of clients is held by this process, if not by another one.
+    /// Criteria 1 and 18 of the console. This process holds the ports of clients and of the database.
     @Test
     void oneClickStartsAClusterAndTheFirstMessageIsSeenWithItsLag(FxRobot robot) throws Exception {
         List<PortCheck> offered;
-        try (ServerSocket holder = new ServerSocket()) {
-            offered = offered(holder);
+        Map<String, Integer> ports = savePorts(local.defaultData());
+        try (var _ = new ServerSocket(ports.get("client"), 1, InetAddress.getLoopbackAddress());
+                var _ = new ServerSocket(ports.get("postgres"), 1, InetAddress.getLoopbackAddress())) {
+            offered = offered(ports);
             firstMessage(robot);
         }
         snippetsHave(offered);
@@ -109,6 +119,36 @@ class OneClickTest {
         });
         anOrderCheckPasses(robot);
         aClientIsAwaited(robot);
+        otherDevicesAreAllowed(robot, offered);
+    }
+
+    /// The ports that were moved stay moved, although the first ones are free again.
+    private void otherDevicesAreAllowed(FxRobot robot, List<PortCheck> offered) throws Exception {
+        ConsoleLink before = rooms.desk().session().link();
+        robot.interact(() -> rooms.desk().navigator().go(new Place.Settings()));
+        seen(robot, "#act-network", 60);
+        robot.interact(() -> robot.lookup("#act-network").queryButton().fire());
+        seen(robot, "#network-dialog", 60);
+        robot.interact(() -> {
+            robot.lookup("#network-devices").<CheckBox>query().setSelected(true);
+            robot.lookup("#network-password").queryTextInputControl().setText("a long secret");
+            robot.lookup("#network-repeated").queryTextInputControl().setText("a long secret");
+            robot.lookup("#dialog-act").queryButton().fire();
+        });
+        await().atMost(Duration.ofMinutes(5))
+                .untilAsserted(() -> assertThat(rooms.desk().session().link())
+                        .as("%s", texts(robot))
+                        .isNotSameAs(before));
+        snippetsHave(offered);
+        ConnectView view = rooms.desk().session().link().connect();
+        assertThat(view.host()).isEqualTo("0.0.0.0");
+        // The second origin is this machine's network address, if it has one.
+        ConnectView fromOutside =
+                ClientOrigin.ofLocalCluster(MachineAddress.all()).get(1).apply(view);
+        try (Connection connection = client(fromOutside)) {
+            assertThat(connection.jetStreamManagement().getMessage("hello$1", 1).getData())
+                    .isNotEmpty();
+        }
     }
 
     private void anOrderCheckPasses(FxRobot robot) {
@@ -142,8 +182,9 @@ class OneClickTest {
 
     @Test
     @LongRunOnly
-    void aCancelledStartLeavesNoProcessAndSaysSo(FxRobot robot) {
+    void aCancelledStartLeavesNoProcessAndSaysSo(FxRobot robot) throws IOException {
         Path data = folder.resolve("cancelled");
+        savePorts(data);
         seen(robot, "#act-start", 60);
         robot.interact(() -> rooms.firstRun().dataProperty().set(data));
         robot.interact(() -> robot.lookup("#act-start").queryButton().fire());
@@ -166,23 +207,35 @@ class OneClickTest {
                 .toList();
     }
 
-    /// Says who holds the usual port, and what is offered instead.
-    private List<PortCheck> offered(ServerSocket holder) throws IOException {
-        try {
-            holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), USUAL_PORT));
-        } catch (BindException held) {
-            System.out.println("port " + USUAL_PORT + " is held already");
-        }
+    /// Saves random ports in place of the standard ones, which other programs may take at any time.
+    private static Map<String, Integer> savePorts(Path data) throws IOException {
+        Map<String, Integer> ports = new HashMap<>();
+        PortSurvey.of(ClusterOptions.builder(new DataDirectory(data))
+                        .portsAuto(true)
+                        .build())
+                .forEach(found -> ports.put(found.key().name().toLowerCase(Locale.ROOT), found.port()));
+        Files.createDirectories(data);
+        Files.writeString(
+                data.resolve("network.json"), JsonMapper.shared().writeValueAsString(Map.of("portBases", ports)));
+        return ports;
+    }
+
+    /// Says who holds the client port, and moves only that and the database's.
+    private List<PortCheck> offered(Map<String, Integer> ports) {
         Path data = local.defaultData();
         assertThat(local.check(new LocalCluster.Plan(1, data, false)))
-                .filteredOn(check -> check.port() == USUAL_PORT)
+                .filteredOn(check -> check.finding() != PortCheck.Finding.FREE)
                 .singleElement()
                 .satisfies(check -> {
-                    assertThat(check.finding()).isEqualTo(PortCheck.Finding.TAKEN);
+                    assertThat(check.port()).isEqualTo(ports.get("client"));
                     assertThat(check.holder()).matches(".+ \\(pid \\d+\\)");
                 });
         List<PortCheck> offered = local.check(new LocalCluster.Plan(1, data, true));
         assertThat(offered).extracting(PortCheck::finding).containsOnly(PortCheck.Finding.FREE);
+        assertThat(offered)
+                .filteredOn(check -> check.port() != ports.get(check.service()))
+                .extracting(PortCheck::service)
+                .containsExactly("client", "postgres");
         return offered;
     }
 
@@ -242,10 +295,13 @@ class OneClickTest {
     }
 
     private Connection client() throws Exception {
-        var connect = rooms.desk().session().link().connect();
+        return client(rooms.desk().session().link().connect());
+    }
+
+    private Connection client(ConnectView connect) throws Exception {
         Options options = Options.builder()
                 .server("nats://" + connect.clients().getFirst())
-                .userInfo(connect.user(), "memphis")
+                .userInfo(connect.user(), rooms.desk().session().link().password())
                 .connectionTimeout(Duration.ofSeconds(60))
                 .build();
         return Nats.connect(options);

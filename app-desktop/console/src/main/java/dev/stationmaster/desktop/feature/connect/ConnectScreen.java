@@ -15,6 +15,7 @@ import dev.stationmaster.desktop.link.FirstStation;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.shell.ClusterEvent;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.gateway.contract.ClientProtocol;
@@ -52,7 +53,9 @@ public final class ConnectScreen implements Screen {
     private final Card snippets = new Card();
     private final ToggleButton reveal = new ToggleButton(t("connect.reveal"));
     private final HBox arrival = Labels.row(8);
+    private final OriginBar origin;
     private final VBox root;
+    private TabStrip tabs = new TabStrip(body);
     private @Nullable ConnectView shown;
 
     /// @param events what happens in the cluster, the newest first
@@ -73,7 +76,8 @@ public final class ConnectScreen implements Screen {
         HBox both = new HBox(12, where, snippets);
         StatePane<ConnectView> states = new StatePane<>(life, both, model, Map.of());
         VBox.setVgrow(states, Priority.ALWAYS);
-        root = new VBox(12, head, firstStationStrip(life), states);
+        origin = new OriginBar(desk, () -> model.state().best().ifPresent(this::show));
+        root = new VBox(12, head, firstStationStrip(life), origin.node(), states);
         root.setId("screen-connect");
         arrival.setId("connect-arrival");
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
@@ -122,7 +126,8 @@ public final class ConnectScreen implements Screen {
         return model.firstStation().exists() ? List.of(model) : List.of(model, model.firstStation());
     }
 
-    private void show(ConnectView view) {
+    private void show(ConnectView reported) {
+        ConnectView view = origin.show(reported);
         if (view.equals(shown)) {
             return;
         }
@@ -140,7 +145,8 @@ public final class ConnectScreen implements Screen {
                 .add(desk.actions().button(desk.actions().open(new Place.Cluster()), "quiet"));
         address(t("connect.exporter"), scheme + view.host() + ":" + view.exporterPort() + "/metrics");
         address(t("connect.user"), view.user());
-        TabStrip tabs = new TabStrip(body);
+        int selected = tabs.selected();
+        tabs = new TabStrip(body);
         List<ConnectModel.Snippet> copied = ConnectModel.snippets(view, model.password());
         List<ConnectModel.Snippet> masked = ConnectModel.snippets(view, MASK);
         for (int i = 0; i < copied.size(); i++) {
@@ -150,7 +156,7 @@ public final class ConnectScreen implements Screen {
         for (ClientProtocol protocol : ConnectModel.protocolsOff(view)) {
             tabs.add("snippet-" + protocol.id(), t("connect.off.tab", protocol.title()), howToTurnOn(view, protocol));
         }
-        tabs.select(0);
+        tabs.select(Math.min(selected, tabs.getChildren().size() - 1));
         VBox.setVgrow(body, Priority.ALWAYS);
         HBox foot = Labels.row(10, arrival, Labels.spring(), reveal);
         foot.getStyleClass().add("card-foot");
@@ -188,6 +194,15 @@ public final class ConnectScreen implements Screen {
     }
 
     private Node howToTurnOn(ConnectView view, ClientProtocol protocol) {
+        if (desk.session().local()) {
+            Button edit = Labels.button(
+                    "act-network",
+                    t("network.open"),
+                    () -> root.fireEvent(new ClusterEvent(ClusterEvent.EDIT_NETWORK)));
+            VBox box = new VBox(8, Labels.paragraph(t("connect.off.local", protocol.title())), edit);
+            box.getStyleClass().add("card-body");
+            return box;
+        }
         String option = ConnectModel.optionToTurnOn(view, protocol);
         VBox box = new VBox(
                 8,

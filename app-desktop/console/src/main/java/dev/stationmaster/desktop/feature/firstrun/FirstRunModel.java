@@ -93,7 +93,7 @@ public final class FirstRunModel {
         return data;
     }
 
-    /// Whether other ports may be taken where the usual ones are in use.
+    /// Whether the ports that are in use are moved.
     public BooleanProperty freePortsProperty() {
         return freePorts;
     }

@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.control.BrandMark;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.StopLine;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.LocalCluster.PortCheck;
@@ -20,6 +21,7 @@ import dev.stationmaster.desktop.shell.Screen;
 import java.io.File;
 import java.util.List;
 import javafx.application.Platform;
+import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -63,7 +65,12 @@ public final class FirstRunScreen implements Screen {
         card.getStyleClass().addAll("card", "first-run");
         card.setMaxSize(660, Region.USE_PREF_SIZE);
         root.setId("screen-first-run");
-        root.getChildren().add(card);
+        StackPane centered = new StackPane(card);
+        PlainScroll scroll = new PlainScroll(centered);
+        centered.minHeightProperty()
+                .bind(Bindings.createDoubleBinding(
+                        () -> scroll.getViewportBounds().getHeight(), scroll.viewportBoundsProperty()));
+        root.getChildren().add(scroll);
         life.onChange(model.checks(), this::showPorts);
         life.onChange(model.steps(), this::showSteps);
         life.follow(model.phaseProperty(), this::show);
@@ -137,7 +144,7 @@ public final class FirstRunScreen implements Screen {
                         Labels.paragraph(t("first.sentence"), "muted"),
                         section(t("first.nodes"), startsOnEnter(choices(), start), memory),
                         section(t("first.data"), folder(), disk),
-                        section(t("first.ports"), startsOnEnter(portBox(), start)),
+                        section(t("first.ports"), startsOnEnter(portBox(), start), networkLink()),
                         why,
                         Labels.row(14, start, Labels.text(t("first.hint"), "key-value"), Labels.spring(), other));
         Platform.runLater(() -> {
@@ -240,6 +247,18 @@ public final class FirstRunScreen implements Screen {
         if (chosen != null) {
             model.dataProperty().set(chosen.toPath());
         }
+    }
+
+    /// A new data directory has no settings to edit yet.
+    private Node networkLink() {
+        Button link = Labels.button(
+                "act-network",
+                t("network.open"),
+                () -> root.fireEvent(new ClusterEvent(ClusterEvent.EDIT_NETWORK)),
+                "link");
+        link.setVisible(model.storedNodes() > 0);
+        link.setManaged(link.isVisible());
+        return link;
     }
 
     private Node portBox() {

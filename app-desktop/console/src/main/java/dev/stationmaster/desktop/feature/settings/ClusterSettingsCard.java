@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.masking.FieldMask;
 import dev.stationmaster.desktop.preferences.ClusterPreferences;
+import dev.stationmaster.desktop.shell.ClusterEvent;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
@@ -58,6 +59,9 @@ final class ClusterSettingsCard {
     }
 
     private void addLocalRows(DataDirectory data) {
+        Button network = Labels.button(
+                "act-network", t("network.open"), () -> card.fireEvent(new ClusterEvent(ClusterEvent.EDIT_NETWORK)));
+        card.getChildren().add(1, new SettingRow(t("settings.network"), t("settings.network.detail"), network));
         addRow("memory", memory, () -> saveLimits(data));
         addRow("disk", disk, () -> saveLimits(data));
         card.getChildren().add(new SettingRow(t("settings.close"), t("settings.close.detail"), closeChoices()));

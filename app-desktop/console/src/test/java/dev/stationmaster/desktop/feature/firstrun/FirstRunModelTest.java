@@ -32,7 +32,7 @@ class FirstRunModelTest {
         model.check();
         assertThat(model.portsProperty().get()).isEqualTo(Ports.TAKEN);
         assertThat(model.checks())
-                .anySatisfy(check -> assertThat(check.holder()).isEqualTo("postgres (pid 812)"));
+                .anySatisfy(check -> assertThat(check.holder()).isEqualTo("php-fpm (pid 812)"));
     }
 
     @Test

@@ -1,0 +1,110 @@
+package dev.stationmaster.desktop.cluster;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The listen address and the ports that a start uses unless it is given others, stored in `network.json`. Immutable.
+///
+/// @param portBases node 1's ports by the keys of `--port-base`
+/// @param movedPorts single ports that replace what the bases give, by names such as `client-2`
+record SavedNetwork(int formatVersion, String host, Map<String, Integer> portBases, Map<String, Integer> movedPorts) {
+    private static final int FORMAT_VERSION = 1;
+    static final SavedNetwork DEFAULT = new SavedNetwork(FORMAT_VERSION, ClusterOptions.LOOPBACK, Map.of(), Map.of());
+
+    /// The file, in which every field is optional.
+    private record Stored(
+            @Nullable Integer formatVersion,
+            @Nullable String host,
+            @Nullable Map<String, Integer> portBases,
+            @Nullable Map<String, Integer> movedPorts) {}
+
+    SavedNetwork {
+        portBases = new TreeMap<>(portBases);
+        movedPorts = new TreeMap<>(movedPorts);
+    }
+
+    /// @throws ClusterException if the file is damaged or has a newer format
+    static SavedNetwork read(DataDirectory data) {
+        return JsonFile.read(data.networkFile(), Stored.class)
+                .map(stored -> validate(stored, data))
+                .orElse(DEFAULT);
+    }
+
+    private static SavedNetwork validate(Stored stored, DataDirectory data) {
+        int version = Objects.requireNonNullElse(stored.formatVersion(), FORMAT_VERSION);
+        if (version > FORMAT_VERSION) {
+            throw ClusterException.failed(
+                    "SM-DATA-VERSION",
+                    data.networkFile() + " has format version " + version + ", but this release reads up to "
+                            + FORMAT_VERSION + "; start the newer release");
+        }
+        return new SavedNetwork(
+                FORMAT_VERSION,
+                Objects.requireNonNullElse(stored.host(), ClusterOptions.LOOPBACK),
+                validate(stored.portBases(), data),
+                validate(stored.movedPorts(), data));
+    }
+
+    private static Map<String, Integer> validate(@Nullable Map<String, Integer> ports, DataDirectory data) {
+        if (ports == null) {
+            return Map.of();
+        }
+        ports.forEach((name, port) -> {
+            if (port == null || port < 1 || port > 65_535) {
+                throw ClusterException.failed(
+                        "SM-DATA-DAMAGED",
+                        data.networkFile() + ": port " + name + " must be between 1 and 65535, got " + port);
+            }
+        });
+        return ports;
+    }
+
+    /// Writes nothing if the file would not change.
+    void write(DataDirectory data) {
+        if (!equals(read(data))) {
+            JsonFile.write(data.networkFile(), this);
+        }
+    }
+
+    int port(ClusterPorts.Name name) {
+        int base = portBases.getOrDefault(name.key().word(), name.key().standard());
+        return movedPorts.getOrDefault(name.toString(), base + name.offset());
+    }
+
+    SavedNetwork withHost(String newHost) {
+        return new SavedNetwork(formatVersion, newHost, portBases, movedPorts);
+    }
+
+    /// Each base replaces all saved ports of its kind.
+    SavedNetwork withBases(PortBases bases) {
+        Map<String, Integer> newBases = new TreeMap<>(portBases);
+        Map<String, Integer> newMoved = new TreeMap<>(movedPorts);
+        bases.given().forEach((key, port) -> {
+            newBases.put(key.word(), port);
+            ClusterPorts.names(ClusterPorts.NODES_MAX, key).forEach(name -> newMoved.remove(name.toString()));
+        });
+        return new SavedNetwork(formatVersion, host, newBases, newMoved);
+    }
+
+    /// Records each of these ports that the present settings would not give.
+    SavedNetwork withPorts(ClusterPorts ports) {
+        Map<String, Integer> newMoved = new TreeMap<>(movedPorts);
+        for (PortKey key : PortKey.values()) {
+            for (ClusterPorts.Name name : ClusterPorts.names(ClusterPorts.NODES_MAX, key)) {
+                Integer port = ports.byName().get(name.toString());
+                if (port != null && port != port(name)) {
+                    newMoved.put(name.toString(), port);
+                }
+            }
+        }
+        return new SavedNetwork(formatVersion, host, portBases, newMoved);
+    }
+
+    /// What to save once a start with these options and ports has succeeded.
+    SavedNetwork afterStart(ClusterOptions options, ClusterPorts ports) {
+        SavedNetwork next = withHost(options.host());
+        return options.portsAuto() ? next : next.withBases(options.bases()).withPorts(ports);
+    }
+}
