@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.cluster.ExternalDatabase;
 import dev.stationmaster.desktop.cluster.MachineAddress;
 import dev.stationmaster.desktop.cluster.NetworkSettings;
 import dev.stationmaster.desktop.cluster.PortBases;
+import dev.stationmaster.desktop.cluster.ProcessSession;
 import dev.stationmaster.desktop.cluster.Programs;
 import dev.stationmaster.desktop.cluster.StartedCluster;
 import dev.stationmaster.desktop.cluster.Supervisor;
@@ -160,6 +161,9 @@ final class UpCommand implements Callable<Integer> {
         if (detach) {
             say(DetachedSupervisor.start(options), options, Output.stdout());
             return 0;
+        }
+        if (stopsOnInput) {
+            ProcessSession.detach();
         }
         SupervisorLog log = new SupervisorLog(options);
         // The standard error of a detached supervisor is a log file already.

@@ -1,9 +1,11 @@
 package dev.stationmaster.desktop.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.tools.attach.VirtualMachine;
 import dev.stationmaster.desktop.cluster.DetachedSupervisor;
+import dev.stationmaster.desktop.cluster.ProcessSession;
 import dev.stationmaster.testing.StartsProcesses;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
@@ -79,6 +81,18 @@ class LauncherTest {
             assertThat(up.exitValue()).isZero();
         } finally {
             up.destroy();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
+    void aDetachedSupervisorLeavesTheSessionWithoutTheProgramSetsid() throws Exception {
+        Process up = up("--ports", "auto", DetachedSupervisor.STOP_ON_INPUT);
+        try {
+            await().atMost(2, TimeUnit.MINUTES).until(() -> ProcessSession.isLeader(up.pid()));
+        } finally {
+            up.destroy();
+            up.waitFor(2, TimeUnit.MINUTES);
         }
     }
 
