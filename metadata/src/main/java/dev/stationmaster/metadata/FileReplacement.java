@@ -1,53 +1,31 @@
 package dev.stationmaster.metadata;
 
 import java.io.IOException;
-import java.nio.file.FileSystemException;
+import java.nio.file.CopyOption;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
-/// Puts a file in the place of another in one step, for all modules. Windows refuses that while somebody has one of
-/// them open, as readers and virus scanners do for a moment: there it is tried again for about a second.
+/// Renames files and directories, for all modules, and waits out [SharingViolations]. Flushes nothing.
 public final class FileReplacement {
-    static final int TRIES_MAX = 10;
+    private static final Duration FILE_TIMEOUT = Duration.ofSeconds(5);
 
-    interface Move {
-        void run() throws IOException;
-    }
+    /// A directory cannot be renamed while any file in it is open, and a scanner reads all new ones in turn.
+    private static final Duration DIRECTORY_TIMEOUT = Duration.ofSeconds(30);
 
     private FileReplacement() {}
 
-    /// Both are on one volume; `to` need not exist. Flushes nothing.
+    /// Replaces `to` atomically. Both are on one volume; `to` need not exist.
     public static void replace(Path from, Path to) throws IOException {
-        insist(
+        move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /// As [Files#move].
+    public static void move(Path from, Path to, CopyOption... options) throws IOException {
+        SharingViolations.retry(
                 OperatingSystem.current(),
-                () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
-    }
-
-    static void insist(OperatingSystem system, Move move) throws IOException {
-        for (int tries = 1; ; tries++) {
-            try {
-                move.run();
-                return;
-            } catch (FileSystemException refused) {
-                // A sharing violation has no class of its own.
-                boolean mayPass = system == OperatingSystem.WINDOWS && !(refused instanceof NoSuchFileException);
-                if (!mayPass || tries == TRIES_MAX || !paused(1L << tries)) {
-                    throw refused;
-                }
-            }
-        }
-    }
-
-    private static boolean paused(long millis) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(millis);
-            return true;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+                Files.isDirectory(from) ? DIRECTORY_TIMEOUT : FILE_TIMEOUT,
+                () -> Files.move(from, to, options));
     }
 }

@@ -15,6 +15,7 @@ import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.storage.PinnedFiles;
 import dev.stationmaster.engine.storage.StagedFiles;
 import dev.stationmaster.engine.storage.WholeFile;
+import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -361,7 +362,7 @@ final class NodeDirectory {
         if (Files.exists(source)) {
             Path target = aside.resolve(root.relativize(source));
             Files.createDirectories(Objects.requireNonNull(target.getParent()));
-            Files.move(source, target);
+            FileReplacement.move(source, target);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.group;
 
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.metadata.FileReplacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class DivergedCopies {
         Path target = nextDirectory();
         Files.createDirectories(root);
         new FlushTarget(root.resolveSibling(".")).flush();
-        Files.move(replicaDirectory, target);
+        FileReplacement.move(replicaDirectory, target);
         new FlushTarget(root).flush();
         LOG.warn(
                 "[group {}] Moved the files of the diverged replica to {}. They may hold acknowledged data that the"

@@ -6,6 +6,7 @@ import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.replication.ReplicationException;
 import dev.stationmaster.engine.storage.CheckpointFile;
+import dev.stationmaster.engine.storage.FileInUseException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -245,6 +246,13 @@ final class GroupCheckpoints {
         try {
             files.run();
             return true;
+        } catch (FileInUseException e) {
+            LOG.warn(
+                    "[group {}] Postponed the checkpoint at entry {}: {}",
+                    loop.group(),
+                    position.index(),
+                    e.getMessage());
+            return false;
         } catch (IOException | RuntimeException | Error e) {
             LOG.error(
                     "[group {}] Failed to fsync the files of the checkpoint at entry {}",

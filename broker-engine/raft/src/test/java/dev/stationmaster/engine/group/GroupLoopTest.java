@@ -11,6 +11,7 @@ import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import dev.stationmaster.engine.simulation.disk.SimulatedDisk;
 import dev.stationmaster.engine.storage.CheckpointFile;
+import dev.stationmaster.engine.storage.FileInUseException;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -42,6 +43,7 @@ class GroupLoopTest {
     private final Checkpointer checkpointer = new Checkpointer();
     private volatile boolean leaderReady;
     private volatile boolean effectsFail;
+    private volatile GroupMachine.FileFlush flush = GroupMachine.FileFlush.NOTHING;
     private GroupLoop loop;
     private long index;
 
@@ -166,6 +168,26 @@ class GroupLoopTest {
         assertThat(loop.isBroken()).isFalse();
     }
 
+    @Test
+    void aFileInUsePostponesTheCheckpointAndStopsNothing() {
+        flush = () -> {
+            heard.add("refused");
+            throw new FileInUseException(directory, new IOException("sharing violation"));
+        };
+        go.countDown();
+        apply(batch(1, "a", outcome -> {}));
+        await().atMost(PATIENCE).until(() -> heard.contains("a"));
+        loop.execute(loop::requestCheckpoint);
+        await().atMost(PATIENCE).until(() -> heard.contains("refused"));
+        assertThat(loop.durablePosition().index()).isNegative();
+
+        flush = GroupMachine.FileFlush.NOTHING;
+        loop.execute(loop::requestCheckpoint);
+
+        await().atMost(PATIENCE).until(() -> loop.durablePosition().index() >= 0);
+        assertThat(loop.isBroken()).isFalse();
+    }
+
     private void lead() {
         go.countDown();
         leaderReady = true;
@@ -191,6 +213,11 @@ class GroupLoopTest {
 
     /// Writes down what it hears; waits at its first command until it may go.
     private final class Machine implements GroupMachine {
+        @Override
+        public FileFlush filesOfImage() {
+            return flush;
+        }
+
         @Override
         public boolean understands(int kind, int version) {
             return true;

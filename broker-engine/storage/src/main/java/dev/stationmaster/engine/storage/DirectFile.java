@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.storage;
 
+import dev.stationmaster.metadata.SharingViolations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -36,7 +37,7 @@ final class DirectFile {
 
     /// Durable only after [FlushTarget#flush].
     static void overwrite(Path path, long offset, byte[] bytes) {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = SharingViolations.retry(() -> FileChannel.open(path, StandardOpenOption.WRITE))) {
             for (int done = 0; done < bytes.length; ) {
                 done += channel.write(slice(bytes, done, bytes.length), offset + done);
             }

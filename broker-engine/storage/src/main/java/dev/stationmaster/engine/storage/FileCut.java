@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.storage;
 
+import dev.stationmaster.metadata.SharingViolations;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -18,7 +19,7 @@ final class FileCut {
     /// @throws StorageException when it is shorter: bytes that were durable are gone
     static void cutBack(Path file, long length) {
         ObsoleteFiles.reclaim(file);
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = SharingViolations.retry(() -> FileChannel.open(file, StandardOpenOption.WRITE))) {
             long size = channel.size();
             if (size < length) {
                 throw new StorageException(

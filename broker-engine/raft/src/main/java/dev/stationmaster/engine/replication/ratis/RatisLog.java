@@ -62,6 +62,7 @@ final class RatisLog implements ReplicatedLog {
     private final LeaderCommits leaderCommits;
     private final GroupMembers members;
     private final ClientId writer = ClientId.randomId();
+    private final LogPurge purge;
     private final ReplicaMonitor monitor;
     private final AtomicLong calls = new AtomicLong();
 
@@ -81,6 +82,7 @@ final class RatisLog implements ReplicatedLog {
         this.leaderCommits = leaderCommits;
         this.members = new GroupMembers(group, names, division, members);
         RaftFiles files = stateMachine.files();
+        this.purge = new LogPurge(files, (RaftLogBase) division.getRaftLog(), stateMachine::isClosing);
         LogScrub scrub =
                 new LogScrub(files, division.getRaftLog(), stateMachine.replica(), this::forgetUpTo, scrubInterval);
         this.monitor = new ReplicaMonitor(this, division, files, scrub, new MemberPoll(names, division, this.members));
@@ -116,6 +118,10 @@ final class RatisLog implements ReplicatedLog {
     @Override
     public Optional<LogProblem> problem() {
         return monitor.problem();
+    }
+
+    LogPurge purge() {
+        return purge;
     }
 
     ReplicaMonitor monitor() {
@@ -221,9 +227,8 @@ final class RatisLog implements ReplicatedLog {
     /// it Ratis asks for a snapshot instead, and the follower never catches up.
     @Override
     public void forgetUpTo(long index) {
-        RaftLog log = division.getRaftLog();
-        if (index > 0 && log instanceof RaftLogBase base) {
-            base.purge(index - 1);
+        if (index > 0) {
+            purge.request(index - 1);
         }
     }
 

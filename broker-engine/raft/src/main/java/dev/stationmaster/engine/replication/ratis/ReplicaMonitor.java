@@ -1,7 +1,7 @@
 package dev.stationmaster.engine.replication.ratis;
 
 import dev.stationmaster.engine.replication.LogProblem;
-import dev.stationmaster.engine.storage.FileTrees;
+import dev.stationmaster.engine.storage.ObsoleteFiles;
 import dev.stationmaster.engine.storage.StorageException;
 import java.io.IOException;
 import java.util.Optional;
@@ -33,6 +33,7 @@ final class ReplicaMonitor {
     private final Job polling = new Job();
     private final Job syncing = new Job();
     private final Job scrubbing = new Job();
+    private final Job purging = new Job();
 
     // Written by the job `watching`, which needs locks that Ratis can hold while it waits for the disk.
     private volatile long lastIndex = -1;
@@ -81,6 +82,9 @@ final class ReplicaMonitor {
         if (++ticks % TICKS_PER_SYNC == 0) {
             syncing.start(background, () -> guard.disk().watch(machine.mark()::sync));
             scrubbing.start(background, scrub::run);
+            if (log.purge().hasLeftovers()) {
+                purging.start(background, log.purge()::retry);
+            }
         }
     }
 
@@ -101,11 +105,7 @@ final class ReplicaMonitor {
 
     private void poll() throws IOException {
         if (guard.abstention().isActive() && poll.run(guard.abstention())) {
-            try {
-                FileTrees.delete(files.damagedDirectory());
-            } catch (IOException e) {
-                LOG.warn("[group {}] Failed to delete {}: {}", log.group(), files.damagedDirectory(), e.toString());
-            }
+            ObsoleteFiles.deleteTree(files.damagedDirectory());
         }
     }
 

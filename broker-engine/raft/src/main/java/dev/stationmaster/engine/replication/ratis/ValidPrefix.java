@@ -4,6 +4,9 @@ import dev.stationmaster.engine.replication.LogReplica.Position;
 import dev.stationmaster.engine.replication.ratis.SegmentFile.Scan;
 import dev.stationmaster.engine.replication.ratis.SegmentFile.Tail;
 import dev.stationmaster.engine.storage.FlushTarget;
+import dev.stationmaster.engine.storage.ObsoleteFiles;
+import dev.stationmaster.metadata.FileReplacement;
+import dev.stationmaster.metadata.SharingViolations;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -125,12 +128,13 @@ final class ValidPrefix {
         if (tail() == Tail.INTACT) {
             return;
         }
+        ObsoleteFiles.reclaim(aside);
         Files.createDirectories(aside);
         Path damaged = kept.getLast().file().path();
         Files.copy(damaged, aside.resolve(damaged.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         for (SegmentFile segment : invalid.reversed()) {
             Path file = segment.path();
-            Files.move(file, aside.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            FileReplacement.move(file, aside.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
@@ -165,7 +169,7 @@ final class ValidPrefix {
         }
         boolean staysOpen = file.isOpen() && scan.equals(kept.getLast());
         if (!staysOpen && file.lastIndex() != scan.lastIndex()) {
-            Files.move(file.path(), file.closedName(scan.lastIndex()));
+            FileReplacement.move(file.path(), file.closedName(scan.lastIndex()));
         }
         if (unflushed || scan.tail() != Tail.INTACT) {
             new FlushTarget(directory).flush();
@@ -174,7 +178,8 @@ final class ValidPrefix {
 
     private void delete(List<SegmentFile> files) throws IOException {
         for (SegmentFile file : files) {
-            Files.deleteIfExists(file.path());
+            // Ratis would load a leftover, so this deletion cannot be deferred.
+            SharingViolations.retry(() -> Files.deleteIfExists(file.path()));
             new FlushTarget(directory).flush();
         }
     }

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.testing.IntegrationTest;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +27,44 @@ class LogPurgeTest {
     @Test
     void aFollowerWhoseCheckpointEndsJustBeforeTheLeadersLogCatchesUp(@TempDir Path directory) throws Exception {
         catchUpAfterPurge(directory, true);
+    }
+
+    @Test
+    void aFileThatCannotBeDeletedLeavesNoGapAndIsDeletedLater(@TempDir Path directory) throws Exception {
+        try (ThreeLogs group = new ThreeLogs()) {
+            group.start(directory);
+            Path node = directory.resolve("node-1");
+            await().atMost(TIMEOUT).pollInSameThread().until(() -> {
+                int leader = group.awaitLeader();
+                group.log(leader).transferLeadership(leader % 3 + 1, TIMEOUT.toMillis());
+                return closedSegments(node).size() >= 4;
+            });
+            List<SegmentFile> segments = closedSegments(node);
+            // A directory that is not empty cannot be deleted, even by root.
+            Path held = segments.getFirst().path();
+            Files.delete(held);
+            Path obstacle = Files.createFile(Files.createDirectory(held).resolve("obstacle"));
+            RatisLog log = (RatisLog) group.log(1);
+
+            log.forgetUpTo(segments.get(1).lastIndex() + 1);
+            await().atMost(TIMEOUT).until(log.purge()::hasLeftovers);
+            log.forgetUpTo(segments.get(2).lastIndex() + 1);
+            group.propose(group.awaitLeader(), 1);
+            await().atMost(TIMEOUT).until(() -> group.replica(1).entries.get() == 1);
+            assertThat(closedSegments(node)).containsAll(segments);
+
+            Files.delete(obstacle);
+            await().atMost(TIMEOUT).until(() -> Files.notExists(segments.get(2).path()));
+            assertThat(SegmentFile.list(held.getParent())).first().isEqualTo(segments.get(3));
+        }
+    }
+
+    private static List<SegmentFile> closedSegments(Path node) throws IOException {
+        try (Stream<Path> found = Files.find(node, Integer.MAX_VALUE, (path, _) -> path.endsWith("current"))) {
+            return SegmentFile.list(found.findFirst().orElseThrow()).stream()
+                    .filter(file -> !file.isOpen())
+                    .toList();
+        }
     }
 
     private static void catchUpAfterPurge(Path directory, boolean purgeItsLastEntry) throws Exception {

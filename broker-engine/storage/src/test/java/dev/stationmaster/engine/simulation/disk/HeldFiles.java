@@ -9,4 +9,9 @@ public final class HeldFiles {
     public static void setHeld(Path mount, boolean held) {
         ((MemoryProvider) mount.getFileSystem().provider()).refusesDeletes = held;
     }
+
+    /// As a program that shares no access: the files cannot be opened.
+    public static void setExclusive(Path mount, boolean exclusive) {
+        ((MemoryProvider) mount.getFileSystem().provider()).refusesOpening = exclusive;
+    }
 }

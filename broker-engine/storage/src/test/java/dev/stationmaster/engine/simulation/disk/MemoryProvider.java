@@ -40,6 +40,8 @@ final class MemoryProvider extends FileSystemProvider {
     /// See [HeldFiles].
     boolean refusesDeletes;
 
+    boolean refusesOpening;
+
     /// @param beforeWrite runs before each change and each fsync, and may close the file system
     MemoryProvider(DirectoryInode root, Runnable beforeWrite) {
         this.root = root;
@@ -112,6 +114,9 @@ final class MemoryProvider extends FileSystemProvider {
     @Override
     public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
+        if (refusesOpening) {
+            throw new AccessDeniedException(path.toString());
+        }
         if (options.contains(StandardOpenOption.CREATE_NEW)
                 || (options.contains(StandardOpenOption.CREATE) && find(path) == null)) {
             create(path, new FileInode());
