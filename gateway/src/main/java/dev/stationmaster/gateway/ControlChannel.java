@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway;
 
+import dev.stationmaster.metadata.OwnerOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,15 +11,10 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.AclEntry;
-import java.nio.file.attribute.AclEntryPermission;
-import java.nio.file.attribute.AclEntryType;
-import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -165,18 +161,7 @@ public final class ControlChannel implements AutoCloseable {
 
     private static void createForOwner(Path file) throws IOException {
         Files.deleteIfExists(file);
-        if (isPosix(file)) {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            return;
-        }
-        AclFileAttributeView rights = Files.getFileAttributeView(Files.createFile(file), AclFileAttributeView.class);
-        if (rights != null) {
-            rights.setAcl(List.of(AclEntry.newBuilder()
-                    .setType(AclEntryType.ALLOW)
-                    .setPrincipal(rights.getOwner())
-                    .setPermissions(AclEntryPermission.values())
-                    .build()));
-        }
+        OwnerOnly.create(file);
     }
 
     private static boolean isPosix(Path path) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.metadata.embedded;
 
 import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.OwnerOnly;
 import dev.stationmaster.metadata.postgres.connection.PostgresDataSource;
 import dev.stationmaster.metadata.postgres.migration.Migrations;
 import java.io.BufferedOutputStream;

@@ -3,6 +3,7 @@ package dev.stationmaster.metadata.embedded;
 import dev.stationmaster.metadata.DurableFiles;
 import dev.stationmaster.metadata.EmbeddedDatabase;
 import dev.stationmaster.metadata.EmbeddedDatabaseException;
+import dev.stationmaster.metadata.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ final class DatabaseFiles {
         Path passwordFile = data.resolveSibling(data.getFileName() + ".password");
         try {
             Binaries.delete(aside);
+            OwnerOnly.maybeRestrict(Files.createDirectories(aside));
             Files.deleteIfExists(passwordFile);
             OwnerOnly.write(passwordFile, config.password());
             initialise(aside, passwordFile, user);

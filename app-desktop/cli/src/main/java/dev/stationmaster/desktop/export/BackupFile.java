@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.backup.VerifiedBackup;
 import dev.stationmaster.gateway.contract.BackupManifest;
 import dev.stationmaster.metadata.FileReplacement;
 import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.OwnerOnly;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,6 +50,7 @@ public final class BackupFile {
         }
         try {
             Path temporary = Files.createTempFile(directory, target.getFileName() + ".", ".part");
+            OwnerOnly.maybeRestrict(temporary);
             // For Ctrl-C.
             temporary.toFile().deleteOnExit();
             try {

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.metadata.DurableFiles;
 import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.OwnerOnly;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -10,7 +11,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 
 /// Where a cluster keeps everything: `postgres`, `node-<k>`, `logs`, `run`. Immutable.
@@ -58,9 +58,7 @@ public record DataDirectory(Path root) {
             for (Path directory : new Path[] {run(), logs()}) {
                 Files.createDirectories(directory);
             }
-            if (root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.setPosixFilePermissions(run(), PosixFilePermissions.fromString("rwx------"));
-            }
+            OwnerOnly.maybeRestrict(run());
         } catch (IOException cause) {
             throw new ClusterException(
                     "SM-DATA",

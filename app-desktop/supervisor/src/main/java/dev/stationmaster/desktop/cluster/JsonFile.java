@@ -3,6 +3,8 @@ package dev.stationmaster.desktop.cluster;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.TextFiles;
 import dev.stationmaster.metadata.DurableFiles;
+import dev.stationmaster.metadata.OwnerOnly;
+import dev.stationmaster.metadata.SharingViolations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,10 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.DeserializationFeature;
@@ -93,7 +92,9 @@ final class JsonFile {
         Path aside = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.deleteIfExists(aside);
-            try (FileChannel channel = FileChannel.open(aside, openOptions(), ownerOnly(file))) {
+            OwnerOnly.create(aside);
+            try (FileChannel channel =
+                    SharingViolations.retry(() -> FileChannel.open(aside, StandardOpenOption.WRITE))) {
                 ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
@@ -108,18 +109,5 @@ final class JsonFile {
                     "failed to write " + file + ": " + DataDirectory.reason(cause),
                     cause);
         }
-    }
-
-    private static Set<StandardOpenOption> openOptions() {
-        return Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    }
-
-    private static FileAttribute<?>[] ownerOnly(Path file) {
-        boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-        return posix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
     }
 }

@@ -1,15 +1,15 @@
 package dev.stationmaster.desktop.doctor;
 
 import dev.stationmaster.desktop.cluster.DataInspection;
+import dev.stationmaster.metadata.OperatingSystem;
+import dev.stationmaster.metadata.OwnerOnly;
+import dev.stationmaster.metadata.OwnerOnly.Access;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 final class PermissionCheck {
     /// Reaches the directories of Raft groups; the files of every stream would be too many.
     private static final int DEPTH = 3;
-
-    private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rwx------");
 
     private final DataInspection inspection;
 
@@ -34,15 +32,18 @@ final class PermissionCheck {
                             + ", which is owned by "
                             + Files.getOwner(denied.get()).getName() + ".",
                     Remedy.manual(
-                            "Run Stationmaster as the owner of the data directory, or give this user access to all of it, such as with `chown -R` and `chmod -R u+rwX`.",
+                            "Run Stationmaster as the owner of the data directory, or give this user access to all of it, such as with "
+                                    + (OperatingSystem.current() == OperatingSystem.WINDOWS
+                                            ? "`icacls /grant`."
+                                            : "`chown -R` and `chmod -R u+rwX`."),
                             List.of()));
         }
-        List<Path> exposed = exposed();
+        List<Path> exposed = withAccess(Access.OTHERS);
         if (exposed.isEmpty()) {
-            return Check.PERMISSIONS.ok(
-                    isPosix()
-                            ? "The data directory is writable, and its secrets are private."
-                            : "The data directory is writable.");
+            return withAccess(Access.UNKNOWN).isEmpty()
+                    ? Check.PERMISSIONS.ok("The data directory is writable, and its secrets are private.")
+                    : Check.PERMISSIONS.unknown(
+                            "The data directory is writable, but its file system does not report who can read the secrets.");
         }
         String names = exposed.stream().map(Path::toString).collect(Collectors.joining(", "));
         return Check.PERMISSIONS.failed(
@@ -51,29 +52,19 @@ final class PermissionCheck {
     }
 
     void fix() throws IOException {
-        for (Path path : exposed()) {
-            Files.setPosixFilePermissions(
-                    path, Files.isDirectory(path) ? OWNER : PosixFilePermissions.fromString("rw-------"));
+        for (Path path : withAccess(Access.OTHERS)) {
+            OwnerOnly.restrict(path);
         }
     }
 
-    private List<Path> exposed() throws IOException {
-        List<Path> exposed = new ArrayList<>();
-        for (Path path : isPosix() ? inspection.privatePaths() : List.<Path>of()) {
-            if (!OWNER.containsAll(Files.getPosixFilePermissions(path))) {
-                exposed.add(path);
+    private List<Path> withAccess(Access access) throws IOException {
+        List<Path> paths = new ArrayList<>();
+        for (Path path : inspection.privatePaths()) {
+            if (OwnerOnly.access(path) == access) {
+                paths.add(path);
             }
         }
-        return exposed;
-    }
-
-    private boolean isPosix() {
-        return inspection
-                .data()
-                .root()
-                .getFileSystem()
-                .supportedFileAttributeViews()
-                .contains("posix");
+        return paths;
     }
 
     /// Skips what is not the cluster's, and files that vanish during the walk.
