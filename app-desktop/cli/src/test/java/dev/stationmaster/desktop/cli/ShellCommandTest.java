@@ -46,8 +46,9 @@ class ShellCommandTest {
         Remote remote = CommandLine.populateCommand(
                 new Remote(), "--api=https://mq:9000", "--user=ops", "--password=secret-1", "--tls-ca=my ca.pem");
         assertThat(Undo.hint(remote, "group", 12))
-                .endsWith(": stationmaster group undo 12 --api https://mq:9000 --user ops --tls-ca 'my ca.pem'");
+                .endsWith(": stationmaster group undo 12 --api https://mq:9000 --user ops --tls-ca "
+                        + ShellCommand.quote("my ca.pem"));
         assertThat(CommandLine.populateCommand(new Remote(), "--data=test data").shellCommand("dls", "ls"))
-                .isEqualTo("stationmaster dls ls --data 'test data'");
+                .isEqualTo("stationmaster dls ls --data " + ShellCommand.quote("test data"));
     }
 }

@@ -1,12 +1,14 @@
 package dev.stationmaster.desktop.action;
 
+import dev.stationmaster.desktop.cli.WindowsCommand;
 import dev.stationmaster.desktop.i18n.GroupAdvice;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Builds a `stationmaster` command for a POSIX shell in which no value is read as shell syntax or as an option.
+/// Builds a `stationmaster` command for this system's shell in which no value is read as shell syntax or as an option.
 public final class CommandText {
     private static final String END_OF_OPTIONS = "--";
     /// zsh expands a leading `=`.
@@ -83,7 +85,9 @@ public final class CommandText {
             all.addAll(operands);
             all.addAll(options);
         }
-        return all.stream().map(CommandText::quoted).collect(Collectors.joining(" "));
+        return OperatingSystem.current() == OperatingSystem.WINDOWS
+                ? WindowsCommand.of(all)
+                : all.stream().map(CommandText::quoted).collect(Collectors.joining(" "));
     }
 
     private static String quoted(String argument) {
