@@ -1,8 +1,9 @@
 package dev.stationmaster.desktop.cluster;
 
 import dev.stationmaster.metadata.OperatingSystem;
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -12,11 +13,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// Who listens on a port, where the system tells: on Linux through `/proc`, on macOS through `lsof`.
+/// Who listens on a port, where the system tells: on Linux through `/proc`, on macOS through `lsof`, on Windows
+/// through `netstat`.
 final class PortHolder {
     private static final Path PROC = Path.of("/proc");
     private static final String LISTENING = "0A";
-    private static final int LSOF_SECONDS_MAX = 5;
+    private static final int PROGRAM_SECONDS_MAX = 5;
 
     private PortHolder() {}
 
@@ -24,26 +26,43 @@ final class PortHolder {
     static Optional<String> of(int port) {
         return switch (OperatingSystem.current()) {
             case LINUX -> byProc(port);
-            case MACOS -> byLsof(port);
-            case WINDOWS -> Optional.empty();
+            case MACOS ->
+                firstOf(output("/usr/sbin/lsof", "-nP", "-t", "-iTCP:" + port, "-sTCP:LISTEN")
+                        .lines());
+            case WINDOWS -> {
+                String windows = System.getenv().getOrDefault("SystemRoot", "C:\\Windows");
+                yield firstOf(netstatListeners(output(windows + "\\System32\\netstat.exe", "-ano"), port));
+            }
         };
     }
 
-    private static Optional<String> byLsof(int port) {
+    /// Lines are `TCP local remote state pid`. The state is localized, so a listener is known by its remote port 0.
+    static Stream<String> netstatListeners(String output, int port) {
+        return output.lines()
+                .map(line -> line.strip().split("\\s+"))
+                .filter(fields -> fields.length >= 5
+                        && fields[0].equals("TCP")
+                        && fields[1].endsWith(":" + port)
+                        && fields[2].endsWith(":0"))
+                .map(fields -> fields[fields.length - 1]);
+    }
+
+    /// Empty if the program is missing; a slow one is killed.
+    private static String output(String... command) {
         try {
-            Process lsof = new ProcessBuilder("/usr/sbin/lsof", "-nP", "-t", "-iTCP:" + port, "-sTCP:LISTEN")
+            Process process = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            try (BufferedReader pids = lsof.inputReader()) {
-                return lsof.waitFor(LSOF_SECONDS_MAX, TimeUnit.SECONDS) ? firstOf(pids.lines()) : Optional.empty();
-            } finally {
-                lsof.destroyForcibly();
+            process.onExit()
+                    .completeOnTimeout(process, PROGRAM_SECONDS_MAX, TimeUnit.SECONDS)
+                    .thenAccept(started -> started.toHandle().destroyForcibly());
+            try (InputStream out = process.getInputStream()) {
+                String text = new String(out.readAllBytes(), StandardCharsets.ISO_8859_1);
+                // The last line of a program that was killed may be incomplete.
+                return text.substring(0, text.lastIndexOf('\n') + 1);
             }
         } catch (IOException unknown) {
-            return Optional.empty();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
+            return "";
         }
     }
 

@@ -144,7 +144,7 @@ final class VarzPage implements Page {
         json.put("start", sources.start().toString()).put("now", now.toString());
         json.put("uptime", Spans.uptime(Duration.between(sources.start(), now)));
         json.put("config_load_time", sources.start().toString());
-        json.put("mem", process.memoryBytes())
+        json.put("mem", ResidentMemory.bytes())
                 .put("gomemlimit", Runtime.getRuntime().maxMemory());
         json.put("cores", process.cores()).put("gomaxprocs", process.cores()).put("cpu", process.cpuPercent());
     }

@@ -14,6 +14,7 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.StreamRef;
+import dev.stationmaster.engine.monitor.ResidentMemory;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.time.Ticker;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ public final class NodeApi {
         own.put("link", peerAddress(config.ports().link()));
         own.put("up", true);
         own.setAll((ObjectNode) JSON.valueToTree(counters.get()));
-        own.put("cpuPercent", usage.cpuPercent()).put("memoryBytes", usage.memoryBytes());
+        own.put("cpuPercent", usage.cpuPercent()).put("memoryBytes", ResidentMemory.bytes());
         own.put("heapBytes", usage.heapBytes()).put("uptimeMs", usage.uptimeMillis());
         usage.disk().ifPresent(disk -> own.put("diskBytes", disk.usedBytes()).put("diskFreeBytes", disk.freeBytes()));
         MemoryStatus memory = groups.memory().status();

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// What this process uses of the machine. Thread-safe.
 final class ProcessUsage {
     private static final long DISK_LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final int PAGE_BYTES = 4096;
 
     private final Path directory;
     private final Executor worker;
@@ -36,23 +35,11 @@ final class ProcessUsage {
         this.worker = worker;
     }
 
-    /// Share of all processors since the last call, in percent; -1 when the system does not say.
-    double cpuPercent() {
+    /// Share of all processors since the last call, in percent; null when the system does not say.
+    @Nullable
+    Double cpuPercent() {
         double load = system().getProcessCpuLoad();
-        return load < 0 ? -1 : Math.round(load * system().getAvailableProcessors() * 1_000) / 10.0;
-    }
-
-    /// Resident bytes where the system tells, else the heap in use.
-    long memoryBytes() {
-        Path statm = Path.of("/proc/self/statm");
-        try {
-            if (Files.isReadable(statm)) {
-                return Long.parseLong(Files.readString(statm).split(" ")[1]) * PAGE_BYTES;
-            }
-        } catch (IOException cause) {
-            // Said as heap below.
-        }
-        return heapBytes();
+        return load < 0 ? null : Math.round(load * system().getAvailableProcessors() * 1_000) / 10.0;
     }
 
     long heapBytes() {
