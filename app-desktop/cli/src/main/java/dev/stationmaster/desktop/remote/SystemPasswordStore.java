@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.remote;
 import com.microsoft.credentialstorage.SecretStore;
 import com.microsoft.credentialstorage.StorageProvider;
 import com.microsoft.credentialstorage.model.StoredCredential;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -12,6 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class SystemPasswordStore implements PasswordStore {
     private static final Logger LOG = LoggerFactory.getLogger(SystemPasswordStore.class);
     private static final String PREFIX = "Stationmaster:";
+    private static final boolean IS_KEYCHAIN = OperatingSystem.current() == OperatingSystem.MACOS;
 
     @Override
     public boolean isAvailable() {
@@ -20,18 +22,21 @@ public final class SystemPasswordStore implements PasswordStore {
 
     @Override
     public Optional<String> read(String account) {
-        return call(store -> Optional.ofNullable(store.get(PREFIX + account)))
+        return call(store -> Optional.ofNullable(store.get(PREFIX + encode(account))))
                 .flatMap(Function.identity())
-                .map(credential -> new String(credential.getPassword()));
+                .map(credential -> new String(credential.getPassword()))
+                .map(stored -> IS_KEYCHAIN ? KeychainText.decode(stored) : stored);
     }
 
     /// Reads the password back, because a store may alter or drop it without reporting an error.
     @Override
     public boolean tryWrite(String account, String password) {
-        boolean isStored =
-                call(store -> store.add(PREFIX + account, new StoredCredential(account, password.toCharArray())))
-                                .orElse(false)
-                        && read(account).equals(Optional.of(password));
+        boolean isStored = call(store -> store.add(
+                                PREFIX + encode(account),
+                                new StoredCredential(
+                                        encode(account), encode(password).toCharArray())))
+                        .orElse(false)
+                && read(account).equals(Optional.of(password));
         if (!isStored) {
             delete(account);
         }
@@ -40,7 +45,11 @@ public final class SystemPasswordStore implements PasswordStore {
 
     @Override
     public void delete(String account) {
-        var _ = call(store -> store.delete(PREFIX + account));
+        var _ = call(store -> store.delete(PREFIX + encode(account)));
+    }
+
+    private static String encode(String text) {
+        return IS_KEYCHAIN ? KeychainText.encode(text) : text;
     }
 
     /// Returns empty if the system has no usable store.
