@@ -62,7 +62,7 @@ export const PARTS = [
   { name: "simulation", classes: ["SimulationTest", "RatisFaultsTest"] },
   {
     name: "power-cuts",
-    classes: ["ClusterPowerCutTest", "PowerCutTest", "ProtocolFaultsTest"],
+    classes: ["ClusterPowerCutTest", "PowerCutTest", "ProtocolFaultsTest", "SlowFsyncTest"],
     tools: ["cc", "disks", "nats-server"],
     needsRoot: true,
   },

@@ -43,7 +43,8 @@ public final class SystemFaults {
     private static final int TRAP_COUNT_OFFSET = 8;
     private static final int TRAPS_OFFSET = 12;
     private static final int TRAP_BYTES = 128;
-    private static final int SETTINGS_BYTES = TRAPS_OFFSET + 4 * TRAP_BYTES;
+    private static final int FSYNC_DELAY_OFFSET = TRAPS_OFFSET + 4 * TRAP_BYTES;
+    private static final int SETTINGS_BYTES = FSYNC_DELAY_OFFSET + 4;
 
     private final Path directory;
     private final List<ByteBuffer> settings = new ArrayList<>();
@@ -103,6 +104,11 @@ public final class SystemFaults {
 
     public Duration clockOffset(int node) {
         return Duration.ofSeconds(settings.get(node).getInt(CLOCK_OFFSET));
+    }
+
+    /// Adds to the duration of every fsync of all processes.
+    public void delayFsyncs(Duration delay) {
+        settings.forEach(ofNode -> ofNode.putInt(FSYNC_DELAY_OFFSET, Math.toIntExact(delay.toMillis())));
     }
 
     /// Blocks every fsync in the node's directory until [#resumeDisk].

@@ -23,6 +23,7 @@ struct settings {
     int bytes_min;
     char path_part[124];
   } traps[4];
+  _Atomic int fsync_delay_millis;
 };
 
 static const struct settings no_faults;
@@ -101,13 +102,18 @@ ssize_t pwrite64(int file, const void *data, size_t length, off64_t offset) {
   return syscall(SYS_pwrite64, file, data, length, offset);
 }
 
-int fsync(int file) {
+static void before_fsync(int file) {
   wait_for_disk(file, FSYNCS_HANG);
+  if (settings->fsync_delay_millis) usleep(settings->fsync_delay_millis * 1000);
+}
+
+int fsync(int file) {
+  before_fsync(file);
   return syscall(SYS_fsync, file);
 }
 
 int fdatasync(int file) {
-  wait_for_disk(file, FSYNCS_HANG);
+  before_fsync(file);
   return syscall(SYS_fdatasync, file);
 }
 
