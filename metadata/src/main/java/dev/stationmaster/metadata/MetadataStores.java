@@ -46,6 +46,11 @@ public interface MetadataStores extends AutoCloseable {
         return new PostgresStores(config);
     }
 
+    /// As [#open(MetadataConfig)], but calls wait while the supervisor is still starting the database.
+    static MetadataStores openAfter(DatabaseStartup startup, MetadataConfig config) {
+        return new PostgresStores(config, startup::await);
+    }
+
     /// The same for a start, which cannot go on without them: connects now, and waits for a slow server much longer
     /// than a client's request may.
     ///

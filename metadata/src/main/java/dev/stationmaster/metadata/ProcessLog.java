@@ -42,6 +42,7 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
         stderr.setContext(context);
         stderr.setTarget("System.err");
         stderr.setEncoder(encoder);
+        stderr.addFilter(new ClosedReplicaFilter());
         stderr.start();
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.addAppender(stderr);

@@ -56,6 +56,22 @@ class ProcessLogTest {
                 .anyMatch(line -> line.startsWith("\tat " + getClass().getName()));
     }
 
+    @Test
+    void anAppendToAClosingReplicaIsNoErrorButOtherFailuresAre() {
+        Logger ratis = context.getLogger("org.apache.ratis.server.RaftServer$Division");
+        String format = "{}: Failed appendEntries* {}";
+        ratis.error(format, "n1", "#1", new ServerNotReadyException());
+        ratis.error(format, "n1", "#2", new IllegalStateException("log is expected to be opened but it is CLOSED"));
+        assertThat(lines()).isEmpty();
+
+        ratis.error(format, "n1", "#3", new IllegalStateException("gap between entries"));
+        log.error("Proposal failed", new ServerNotReadyException());
+        assertThat(lines()).filteredOn(line -> line.contains(" ERROR ")).hasSize(2);
+    }
+
+    /// This module does not depend on Ratis.
+    private static final class ServerNotReadyException extends IOException {}
+
     private List<String> lines() {
         return output.toString(StandardCharsets.UTF_8).lines().toList();
     }

@@ -47,12 +47,18 @@ final class Database implements AutoCloseable {
     private final HikariDataSource pool;
     private final Jdbi jdbi;
     private final String where;
+    private final Runnable beforeCall;
 
     Database(MetadataConfig config) {
-        this(poolConfig(config, Map.of()), config.jdbcUrl());
+        this(config, () -> {});
     }
 
-    private Database(HikariConfig config, String jdbcUrl) {
+    Database(MetadataConfig config, Runnable beforeCall) {
+        this(poolConfig(config, Map.of()), config.jdbcUrl(), beforeCall);
+    }
+
+    private Database(HikariConfig config, String jdbcUrl, Runnable beforeCall) {
+        this.beforeCall = beforeCall;
         pool = new HikariDataSource(config);
         jdbi = Jdbi.create(this::borrow).installPlugin(new PostgresPlugin());
         where = jdbcUrl;
@@ -65,7 +71,7 @@ final class Database implements AutoCloseable {
         pool.setInitializationFailTimeout(CONNECTION_WAIT.toMillis());
         pool.setConnectionTimeout(START_WAIT.toMillis());
         try {
-            return new Database(pool, config.jdbcUrl());
+            return new Database(pool, config.jdbcUrl(), () -> {});
         } catch (HikariPool.PoolInitializationException cause) {
             throw unavailable(config.jdbcUrl(), cause);
         }
@@ -91,6 +97,7 @@ final class Database implements AutoCloseable {
     }
 
     <T> T call(Function<Handle, T> work) {
+        beforeCall.run();
         try {
             return jdbi.inTransaction(handle -> {
                 handle.execute("set local idle_in_transaction_session_timeout = '" + SILENT_SECONDS_MAX + "s'");

@@ -27,6 +27,11 @@ public final class PostgresStores implements MetadataStores {
         this(new Database(config));
     }
 
+    /// @param beforeCall runs before each call takes a connection, and may block
+    public PostgresStores(MetadataConfig config, Runnable beforeCall) {
+        this(new Database(config, beforeCall));
+    }
+
     private PostgresStores(Database database) {
         this.database = database;
     }

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.metadata.DatabaseStartup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,9 +32,12 @@ final class ClusterStartup {
 
     /// @return why nodes did not start, while a quorum did
     List<String> run(ManagedCluster made, Consumer<String> notice) {
+        DatabaseStartup databaseStartup = new DatabaseStartup(options.data().run());
+        databaseStartup.begin();
         CompletableFuture<Boolean> database = loop.call(
                         () -> made.database().start(made.plan().secrets().rootPassword()))
-                .thenCompose(started -> started);
+                .thenCompose(started -> started)
+                .whenComplete((_, _) -> databaseStartup.end());
         Map<Integer, CompletableFuture<JsonNode>> starts = new LinkedHashMap<>();
         for (int number = 1; number <= made.plan().identity().stableNodes(); number++) {
             starts.put(

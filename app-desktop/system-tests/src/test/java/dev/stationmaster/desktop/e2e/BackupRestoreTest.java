@@ -74,7 +74,9 @@ class BackupRestoreTest {
         Path data = Product.newData("backup-source");
         Before before;
         try (RunningCluster source = RunningCluster.start(data, "--nodes", String.valueOf(nodesBefore))) {
+            ClusterLogs.assertNoWarnings(data);
             before = backUpUnderLoad(source, file);
+            ClusterLogs.assertNoWarningsDuring(data, source::interrupt);
         }
         Product.deleteTree(data);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -82,6 +84,7 @@ class BackupRestoreTest {
 
         data = Product.newData("backup-target");
         try (RunningCluster target = RunningCluster.start(data, "--nodes", String.valueOf(nodesAfter))) {
+            ClusterLogs.assertNoWarnings(data);
             assertDamagedFilesChangeNothing(target, file);
             interruptRestore(target, file, nodesAfter);
             JsonNode report = nodesAfter == 1

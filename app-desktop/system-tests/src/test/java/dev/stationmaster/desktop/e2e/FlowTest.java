@@ -118,7 +118,7 @@ class FlowTest {
     void ctrlCStopsEverythingAndTheNextStartHasAllMessages() {
         Set<ProcessHandle> processes = cluster.processes();
         assertThat(processes).hasSizeGreaterThan(4);
-        cluster.interrupt();
+        ClusterLogs.assertNoWarningsDuring(data, cluster::interrupt);
         assertThat(cluster.exitValue()).isZero();
         assertThat(processes.stream().filter(ProcessHandle::isAlive).map(ProcessHandle::info))
                 .as("processes left after Ctrl-C")
@@ -132,7 +132,7 @@ class FlowTest {
                 1,
                 "has 1 node, not 3");
 
-        cluster = RunningCluster.start(data);
+        ClusterLogs.assertNoWarningsDuring(data, () -> cluster = RunningCluster.start(data));
         NpmClient.read(cluster.clientPort(1), "flow", COUNT);
         JsonNode again = NpmClient.run(
                 "consume", Map.of("port", cluster.clientPort(1), "station", "flow", "count", COUNT, "group", "second"));

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.worker;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,11 +58,23 @@ public final class TimedStep {
     /// @param longest counted from the step's start
     /// @return whether it ended in time and without a failure; the log tells what was wrong
     public boolean await(Duration longest) {
+        return await(longest, () -> false);
+    }
+
+    /// As [#await(Duration)], for a step whose last part is optional.
+    ///
+    /// @param isEnough asked if the step is late: whether its essential part is done, so that no warning is due
+    public boolean await(Duration longest, BooleanSupplier isEnough) {
         boolean ended = false;
         try {
             ended = thread.join(longest.minusNanos(System.nanoTime() - startNanos));
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
+        }
+        if (!ended && isEnough.getAsBoolean()) {
+            LOG.debug("Skipping the rest of {} after {}. Stack trace: {}", name, longest, whereItIs());
+            thread.interrupt();
+            return true;
         }
         if (!ended) {
             LOG.warn("Timed out {} after {}; no longer waiting for it. Stack trace: {}", name, longest, whereItIs());

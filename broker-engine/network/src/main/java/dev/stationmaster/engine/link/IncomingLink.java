@@ -5,6 +5,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
@@ -181,6 +182,9 @@ final class IncomingLink extends SimpleChannelInboundHandler<LinkFrame> {
                     "TLS authentication failed: "
                             + Objects.requireNonNullElse(cause.getCause(), cause)
                                     .getMessage());
+        } else if (cause instanceof SocketException) {
+            // A node that stops with unread data resets its connections.
+            log.info("Cluster connection from {} ended: {}", context.channel().remoteAddress(), cause.getMessage());
         } else {
             log.warn("Closed cluster connection from {}: {}", context.channel().remoteAddress(), cause.getMessage());
         }

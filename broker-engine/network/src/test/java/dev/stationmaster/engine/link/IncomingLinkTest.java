@@ -7,7 +7,10 @@ import dev.stationmaster.engine.link.LinkFrame.Lane;
 import dev.stationmaster.engine.origin.Batch;
 import dev.stationmaster.engine.origin.BatchReply;
 import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.engine.worker.LoggedWarnings;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +44,19 @@ class IncomingLinkTest {
         now.close();
         assertThat(heard.words).endsWith("silent");
         now.finishAndReleaseAll();
+    }
+
+    @Test
+    void aResetByAStoppingNodeIsNoWarningButMissingHeartbeatsAre() {
+        try (LoggedWarnings warnings = new LoggedWarnings(IncomingLink.class)) {
+            EmbeddedChannel reset = joined();
+            reset.pipeline().fireExceptionCaught(new SocketException("Connection reset"));
+            assertThat(reset.isActive()).isFalse();
+            assertThat(warnings.messages()).isEmpty();
+
+            joined().pipeline().fireExceptionCaught(new SocketTimeoutException("no heartbeat"));
+            assertThat(warnings.messages()).singleElement().asString().endsWith("no heartbeat");
+        }
     }
 
     private EmbeddedChannel joined() {

@@ -3,10 +3,14 @@ package dev.stationmaster.engine.boot;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.NodeConfigFile;
 import dev.stationmaster.engine.replication.DamagedRaftLogException;
+import dev.stationmaster.metadata.DatabaseStartup;
+import dev.stationmaster.metadata.MetadataConfig;
+import dev.stationmaster.metadata.MetadataStores;
 import dev.stationmaster.metadata.ProcessLog;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /// One node of a cluster as a process. A supervisor starts it with `--config FILE`, and it ends when its stdin ends or
 /// on a signal; supervisors of earlier releases rely on both.
@@ -19,22 +23,25 @@ public final class NodeMain {
 
     /// Runs the node as a service, which ignores stdin, and ends the process when it has stopped.
     public static void serve(NodeConfig config) {
-        Program.json(System.out).serve(() -> start(config));
+        Program.json(System.out).serve(() -> start(config, MetadataStores::open));
     }
 
     private static Program.Running start(String[] arguments) throws Exception {
         if (arguments.length != 2 || !arguments[0].equals("--config")) {
             throw new StartFailure("SM-USAGE", "Usage: --config FILE", 2, null);
         }
-        return start(NodeConfigFile.read(Path.of(arguments[1])));
+        Path file = Path.of(arguments[1]);
+        DatabaseStartup startup = new DatabaseStartup(file.resolveSibling("."));
+        return start(NodeConfigFile.read(file), database -> MetadataStores.openAfter(startup, database));
     }
 
-    private static Program.Running start(NodeConfig file) throws Exception {
+    private static Program.Running start(NodeConfig file, Function<MetadataConfig, MetadataStores> metadata)
+            throws Exception {
         NodeConfig config =
                 file.withTimeouts(TimeoutOverrides.from(System.getenv()).applyTo(file.timeouts()));
         NodeDirectory directory = new NodeDirectory(config);
         directory.prepareStart();
-        Node node = Node.ofCluster(config);
+        Node node = Node.ofCluster(config, metadata);
         try {
             node.start();
         } catch (DamagedRaftLogException damaged) {

@@ -350,11 +350,11 @@ public final class RatisLogs implements ReplicatedLogs {
                         TimedStep.start("stopping the log cache eviction of group " + log.group(), log::beforeClose))
                 .toList();
         prepared.forEach(log -> log.await(PREPARE_MAX));
-        if (!TimedStep.run("closing the Raft server of node " + config.node(), CLOSE_MAX, server::close)) {
-            List<GroupId> open = logs.values().stream()
-                    .filter(log -> !log.isClosed())
-                    .map(RatisLog::group)
-                    .toList();
+        // After the logs, Ratis waits seconds for each connection to a peer, which may be stopping too.
+        TimedStep.start("closing the Raft server of node " + config.node(), server::close)
+                .await(CLOSE_MAX, () -> openGroups().isEmpty());
+        List<GroupId> open = openGroups();
+        if (!open.isEmpty()) {
             LOG.warn("The Raft logs of {} were not closed; all acknowledged entries are on disk", open);
         }
         stateMachines.values().removeIf(machine -> {
@@ -365,6 +365,13 @@ public final class RatisLogs implements ReplicatedLogs {
             }
             return closed;
         });
+    }
+
+    private List<GroupId> openGroups() {
+        return logs.values().stream()
+                .filter(log -> !log.isClosed())
+                .map(RatisLog::group)
+                .toList();
     }
 
     /// Whether the server still runs: liveness of the node.

@@ -23,6 +23,8 @@ final class SilentPeers implements AutoCloseable {
     private final Supplier<Collection<RatisLog>> logs;
     private final Connections connections;
     private final Map<Integer, Long> connectedAnew = new HashMap<>();
+    private final SilenceWarnings warnings;
+    private final long createdNanos = System.nanoTime();
     private final Worker worker;
 
     interface Connections {
@@ -34,6 +36,7 @@ final class SilentPeers implements AutoCloseable {
         this.patience = patience;
         this.logs = logs;
         this.connections = connections;
+        this.warnings = new SilenceWarnings(patience);
         this.worker = Worker.every("raft silent peers", patience.dividedBy(4), patience.dividedBy(4), this::look);
     }
 
@@ -48,6 +51,7 @@ final class SilentPeers implements AutoCloseable {
     private void look() {
         Set<Integer> silent = new HashSet<>();
         logs.get().forEach(log -> silent.addAll(log.silentFollowers(patience)));
+        warnings.update(silent, Duration.ofNanos(System.nanoTime() - createdNanos));
         connectedAnew.keySet().retainAll(silent);
         silent.forEach(this::connectAnew);
     }
@@ -59,10 +63,7 @@ final class SilentPeers implements AutoCloseable {
             return;
         }
         if (before == null) {
-            LOG.warn(
-                    "Node {} has not accepted any replication request for {} s; reconnecting",
-                    node,
-                    patience.toSeconds());
+            LOG.info("Reconnecting to node {} after {} s without a response", node, patience.toSeconds());
         }
         connectedAnew.put(node, now);
         connections.reset(node);
