@@ -16,10 +16,37 @@ lay_out() {
   native_launchers --name "Stationmaster Console" --app-version "$version" --icon installers/windows/icon.ico \
     --add-launcher stationmaster=installers/windows/stationmaster.properties
   cp installers/windows/stop.ps1 "$app"
-  # PostgreSQL needs the libraries of Visual C++, which a new Windows lacks and the JDK brings.
-  cp "$runtime"/bin/vcruntime140*.dll "$runtime"/bin/msvcp140.dll "$work/app/postgres-bin/bin"
+  copy_visual_cpp "$work/app/postgres-bin/bin" "$runtime/bin" \
+    /c/Program\ Files*/Microsoft\ Visual\ Studio/*/*/VC/Redist/MSVC/*/x64/Microsoft.VC*.CRT /c/Windows/System32
   chmod u+w "$image"/*.exe
   sign "$image"/*.exe "$work"/app/postgres-bin/bin/*.exe
+}
+
+# PostgreSQL needs the libraries of Visual C++, which a new Windows lacks. They must be at least as new as the tools that
+# linked it, and the JDK's may be older. Copies them into its folder $1, from the first further folder that qualifies.
+copy_visual_cpp() (
+  target=$1
+  shift
+  # The PE header's offset is at 60, and the linker's minor version 27 bytes into it.
+  needed=$(read_number "$target/postgres.exe" $(($(read_number "$target/postgres.exe" 60 4) + 27)) 1)
+  for source; do
+    if [ -f "$source/vcruntime140.dll" ] && [ "$(minor_file_version "$source/vcruntime140.dll")" -ge "$needed" ]; then
+      cp -f "$source/vcruntime140.dll" "$source/vcruntime140_1.dll" "$source/msvcp140.dll" "$target"
+      return
+    fi
+  done
+  fail "PostgreSQL needs the Visual C++ Redistributable 14.$needed or newer; install it and build again"
+)
+
+# It is 8 bytes after the signature of VS_FIXEDFILEINFO in the file $1.
+minor_file_version() {
+  offset=$(LC_ALL=C grep -obUaF "$(printf '\275\004\357\376')" "$1" | LC_ALL=C sed -n '$s/:.*//p')
+  read_number "$1" $((offset + 8)) 2
+}
+
+# Prints the unsigned number of $3 bytes at the offset $2 of the file $1.
+read_number() {
+  od -An -j "$2" -N "$3" -t "u$3" "$1" | tr -d ' '
 }
 
 sign() {
