@@ -120,9 +120,19 @@ native_launchers() {
       jar_names | sed 's,^,app.classpath=$APPDIR/,'
       printf '\n[JavaOptions]\n'
       java_options | sed 's/^/java-options=/'
-      printf 'java-options=%s\n' -Xms128m -Xmx512m '-XX:AOTCache=$APPDIR/stationmaster.aot'
+      launcher_memory "${launcher##*/}" | sed 's/^/java-options=/'
+      echo 'java-options=-XX:AOTCache=$APPDIR/stationmaster.aot'
     } >"$launcher"
   done
+}
+
+# Unlike launch.sh, a native launcher cannot choose by the command. That of the command line gets the limits of a node,
+# and the small initial heap of a command.
+launcher_memory() {
+  case $1 in
+    stationmaster.cfg) printf '%s\n' -Xms12m -Xmx512m -XX:MaxDirectMemorySize=256m -XX:+ExitOnOutOfMemoryError ;;
+    *) printf '%s\n' -Xms128m -Xmx512m ;;
+  esac
 }
 
 copy_as_next_version() {
