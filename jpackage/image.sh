@@ -54,6 +54,9 @@ unpack_postgres() (
   tar -xJof postgres-*.txz
   rm -rf postgres-*.txz META-INF lib/pkgconfig lib/postgresql/pgxs share/locale
   rm -f bin/wx*.dll lib/*.a lib/*.lib lib/libecpg* lib/libpgtypes* lib/libxslt* lib/libossp-uuid*
+  rm -f bin/libecpg*.dll bin/libpgtypes.dll bin/libxslt.dll bin/libcurl.dll bin/testplug.dll
+  # Windows has the extensions directly in lib, beside the conversions between encodings.
+  find lib -name '*.dll' ! -name 'plpgsql*' ! -name 'dict_snowball*' ! -name '*_and_*' ! -name 'euc2004*' -exec rm {} +
   find . -type f \( -path './lib/postgresql/*' -o -path '*/extension/*' \) \
     ! -name 'plpgsql*' ! -name 'dict_snowball*' -exec rm {} +
 )
@@ -70,9 +73,16 @@ build_image() {
   cp -R "$work/app/." LICENSE NOTICE jpackage/launch.sh app-desktop/console/src/main/resources/monitoring "$app"
   jar_names >"$app/jars.txt"
   java_options >"$app/options.txt"
+  list_third_parties
   # An archive of classes remembers the times of the JARs, and some packages keep only even seconds.
   touch -t "$(date +%Y%m%d%H%M)" "$app"/*.jar
   chmod -R u+w,go+rX,go-w "$image"
+}
+
+# The generator reads JSON with the image's Jackson.
+list_third_parties() {
+  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$(class_path)" installers/licenses/ThirdPartyList.java \
+    installers/licenses "$image" "$app" "$runtime" || fail "the list of third-party software is incomplete"
 }
 
 build_rehearsal() {

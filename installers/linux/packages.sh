@@ -56,7 +56,7 @@ share() {
   done
   mkdir -p "$1/metainfo" "$1/doc/stationmaster"
   fill $id.metainfo.xml >"$1/metainfo/$id.metainfo.xml"
-  cp README.md NOTICE "$1/doc/stationmaster"
+  cp README.md NOTICE "$app/THIRD-PARTY.txt" "$1/doc/stationmaster"
   install -Dm644 -t "$1/doc/stationmaster/examples" installers/systemd/*.service
   gzip -9nc CHANGELOG.md >"$1/doc/stationmaster/NEWS.gz"
   "$runtime/bin/java" -XX:TieredStopAtLevel=1 -cp "$(class_path)" dev.stationmaster.desktop.cli.Manual "$1"
