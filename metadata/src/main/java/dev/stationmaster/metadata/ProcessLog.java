@@ -43,6 +43,7 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
         stderr.setTarget("System.err");
         stderr.setEncoder(encoder);
         stderr.addFilter(new ClosedReplicaFilter());
+        stderr.addFilter(new InterruptedQueryFilter());
         stderr.start();
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.addAppender(stderr);

@@ -69,6 +69,22 @@ class ProcessLogTest {
         assertThat(lines()).filteredOn(line -> line.contains(" ERROR ")).hasSize(2);
     }
 
+    @Test
+    void aConnectionThatAnInterruptClosedIsNoWarning() {
+        Logger pool = context.getLogger("com.zaxxer.hikari.pool.ProxyConnection");
+        Thread.currentThread().interrupt();
+        try {
+            pool.warn("canceled");
+            log.warn("unrelated");
+        } finally {
+            Thread.interrupted();
+        }
+        pool.warn("broken");
+        assertThat(lines())
+                .extracting(line -> line.substring(line.lastIndexOf(' ') + 1))
+                .containsExactly("unrelated", "broken");
+    }
+
     /// This module does not depend on Ratis.
     private static final class ServerNotReadyException extends IOException {}
 

@@ -118,7 +118,9 @@ public final class Recordings implements AutoCloseable {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    LOG.warn("Failed to copy delivery records: {}", e.toString());
+                    if (!Thread.currentThread().isInterrupted()) {
+                        LOG.warn("Failed to copy delivery records: {}", e.toString());
+                    }
                 }
             }
         } catch (InterruptedException _) {

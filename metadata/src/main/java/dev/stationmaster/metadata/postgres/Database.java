@@ -14,6 +14,7 @@ import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jdbi.v3.core.ConnectionException;
@@ -34,6 +35,9 @@ final class Database implements AutoCloseable {
 
     /// The same at a start, when a slow or scanned machine loads everything for the first time.
     private static final Duration START_WAIT = Duration.ofSeconds(40);
+
+    /// How long `close` waits for running calls.
+    private static final Duration CLOSE_WAIT = Duration.ofMillis(250);
 
     private static final int STATEMENT_SECONDS_MAX = 40;
 
@@ -127,6 +131,13 @@ final class Database implements AutoCloseable {
 
     @Override
     public void close() {
+        // The pool aborts a running query, and both sides would log that as an error.
+        long start = System.nanoTime();
+        while (pool.getHikariPoolMXBean().getActiveConnections() > 0
+                && System.nanoTime() - start < CLOSE_WAIT.toNanos()
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(CLOSE_WAIT.toNanos() / 50);
+        }
         pool.close();
     }
 

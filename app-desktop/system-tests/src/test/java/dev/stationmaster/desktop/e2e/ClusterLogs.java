@@ -32,6 +32,9 @@ final class ClusterLogs {
             "cache eviction is still running",
             "Thread starvation"));
 
+    /// PostgreSQL's note of a query that the stopping gateway has interrupted.
+    private static final String INTERRUPTED_QUERY = "FATAL:  connection to client lost";
+
     private ClusterLogs() {}
 
     /// Fails if the cluster has logged a warning so far, other than one that reports an exceeded time limit.
@@ -50,6 +53,7 @@ final class ClusterLogs {
         assertThat(warnings(data))
                 .filteredOn(line ->
                         !earlier.contains(line) && !SLOWNESS.matcher(line).find())
+                .filteredOn(line -> !line.endsWith(INTERRUPTED_QUERY))
                 .as("warnings of a clean start or stop")
                 .isEmpty();
     }
