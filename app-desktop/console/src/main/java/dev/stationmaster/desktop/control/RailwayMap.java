@@ -461,7 +461,13 @@ public final class RailwayMap extends CanvasControl {
         while (size > DETAIL_FONT_SIZE_MIN && Ellipsis.width(text, Fonts.text(size)) > maxWidth) {
             size--;
         }
-        left(graphics, Fonts.text(size), palette.get("muted"), text, x, y, maxWidth);
+        int lastPart = text.lastIndexOf(" · ");
+        if (lastPart > 0 && Figures.isFigure(text) && Ellipsis.width(text, Fonts.text(size)) > maxWidth) {
+            // Half a figure would mislead.
+            detail(graphics, palette, text.substring(0, lastPart), x, y, maxWidth);
+        } else {
+            left(graphics, Fonts.text(size), palette.get("muted"), text, x, y, maxWidth);
+        }
     }
 
     private static void box(

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.shell;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Dialogs inside the window: one at a time, closed by Esc, with the focus where it does no harm.
 public final class DialogService {
+    /// Taken from the padding of the dialog.
+    private static final double SCROLL_BAR_GUTTER = 16;
+
     private final StackPane layer = new StackPane();
     private @Nullable Node focusBefore;
     private String remoteHost = "";
@@ -80,12 +84,25 @@ public final class DialogService {
                 event.consume();
             }
         });
-        VBox dialog = new VBox(14, Labels.text(title, "dialog-title"), body, foot);
+        OverflowPane scroll = scrolling(body);
+        VBox dialog = new VBox(14, Labels.text(title, "dialog-title"), scroll, foot);
+        ErrorReveal.install(dialog, foot, scroll);
         dialog.getStyleClass().add("dialog");
+        StackPane.setMargin(dialog, new Insets(8));
         dialog.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
         layer.getChildren().setAll(dialog);
         layer.setVisible(true);
         focus.requestFocus();
+    }
+
+    /// In a low window the body scrolls, so that the title and the buttons stay in view.
+    private static OverflowPane scrolling(Node body) {
+        VBox content = new VBox(body);
+        content.setMinHeight(Region.USE_PREF_SIZE);
+        content.setPadding(new Insets(0, SCROLL_BAR_GUTTER, 0, 0));
+        OverflowPane pane = new OverflowPane(content);
+        VBox.setMargin(pane, new Insets(0, -SCROLL_BAR_GUTTER, 0, 0));
+        return pane;
     }
 
     public void close() {

@@ -40,12 +40,21 @@ public final class ShellView extends StackPane {
     private static final String INSPECTOR = "inspector";
     /// Rights seldom change, and the gateway refuses at once what they no longer allow.
     private static final int BEATS_FOR_RIGHTS = 5;
+    /// Tables and charts can shrink to nothing; below this height the page scrolls instead.
+    private static final double PAGE_HEIGHT_MIN = 560;
 
     private final Desk desk;
     private final ShellModel model;
     private final RightsModel rights;
     private final ScreenFactory screens;
-    private final StackPane middle = new StackPane();
+    private final StackPane middle = new StackPane() {
+        @Override
+        protected double computeMinHeight(double width) {
+            return Math.max(PAGE_HEIGHT_MIN, super.computeMinHeight(width));
+        }
+    };
+    /// A screen that needs more room must not push the sidebar and the status bar out of the window.
+    private final OverflowPane page = new OverflowPane(middle);
     private final CommandPalette palette;
     private final Function<Lifetime, Deed> everywhere;
     private Lifetime life = new Lifetime();
@@ -70,14 +79,12 @@ public final class ShellView extends StackPane {
         this.palette = new CommandPalette(commands::all, commands::address, commands::load);
         getStyleClass().add("shell");
         middle.getStyleClass().add("page");
-        // A screen that needs more room must not push the sidebar and the status bar out of the window.
-        middle.setMinSize(0, 0);
-        BorderPane center = new BorderPane(middle);
+        BorderPane center = new BorderPane(page);
         center.setTop(pausedBanner());
         // In the order of Tab.
         BorderPane frame = new BorderPane();
         frame.setTop(new VBox(new TitleBar(desk, model, palette::open), new RemoteStripe(desk.session(), model)));
-        frame.setLeft(new SideBar(desk, model));
+        frame.setLeft(new OverflowPane(new SideBar(desk, model)));
         frame.setCenter(center);
         frame.setBottom(new StatusBar(desk, model, this::openTasks));
         desk.notices().node().setMaxSize(420, USE_PREF_SIZE);
@@ -143,6 +150,7 @@ public final class ShellView extends StackPane {
         Screen next = screens.open(place, life);
         screen = next;
         middle.getChildren().setAll(next.node());
+        page.scrollToTop();
         inspected()
                 .ifPresent(split ->
                         split.inspect(Boolean.parseBoolean(desk.preferences().get(INSPECTOR, "true"))));

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javafx.collections.ListChangeListener;
 import javafx.collections.ObservableList;
 import javafx.geometry.Bounds;
+import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -510,6 +511,24 @@ class ConsoleWindowTest extends WindowTest {
 
         robot.interact(() -> robot.lookup("#act-tone").query().requestFocus());
         awaitInWindow(robot, "#act-tone");
+    }
+
+    @Test
+    void inALowWindowTheSidebarAndThePageFollowTheFocus(FxRobot robot) {
+        go(robot, new Place.Users());
+        seen(robot, "#users-station");
+        robot.interact(() -> {
+            Group root = new Group();
+            rooms.shell().getScene().setRoot(root);
+            rooms.shell().setManaged(false);
+            rooms.shell().resize(960, 320);
+            root.getChildren().add(rooms.shell());
+        });
+        for (String id : List.of("#nav-settings", "#users-station")) {
+            assertThat(place(robot, id).getMaxY()).isGreaterThan(320);
+            robot.interact(() -> robot.lookup(id).query().requestFocus());
+            awaitInWindow(robot, id);
+        }
     }
 
     private void awaitInWindow(FxRobot robot, String id) {

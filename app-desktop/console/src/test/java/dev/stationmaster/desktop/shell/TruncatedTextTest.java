@@ -31,13 +31,17 @@ import javafx.scene.control.TableView;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Visits every screen, tab and dialog with long names and large numbers, in a small and a usual window.
+/// Visits every screen, tab and dialog with long names and large numbers, in the smallest and a laptop's window.
 ///
 /// Screens are the kinds of [Place], tabs are found by their style, and dialogs by the ellipsis that ends the label of
 /// a button or by the confirmation that an action requires. New ones are therefore visited without a change here.
 @IntegrationTest
 class TruncatedTextTest {
-    private static final List<Dimension2D> SIZES = List.of(new Dimension2D(1024, 700), new Dimension2D(1280, 800));
+    /// Full HD at 200 % and at 150 %, less a task bar and a title bar.
+    private static final List<Dimension2D> SIZES = List.of(new Dimension2D(960, 470), new Dimension2D(1280, 650));
+
+    /// A heading and two rows.
+    private static final double TABLE_HEIGHT_MIN = 90;
 
     /// Buttons that open a dialog although their label has no ellipsis.
     private static final Set<String> OTHER_DIALOGS = Set.of("act-station-create", "act-message-send");
@@ -216,12 +220,26 @@ class TruncatedTextTest {
             sizes = List.of(SIZES.getFirst());
         }
         for (Dimension2D size : sizes) {
-            if (Camera.onFx(shell::getWidth) != size.getWidth()) {
+            if (Camera.onFx(shell::getHeight) != size.getHeight()) {
                 console.act(() -> shell.resize(size.getWidth(), size.getHeight()));
             }
-            for (String fault : Camera.onFx(() -> TextAudit.faults(shell, dialog.open() ? dialog.node() : shell))) {
+            for (String fault : Camera.onFx(() -> faultsOf(dialog.open() ? dialog.node() : shell))) {
                 faults.putIfAbsent(fault, where + " at " + (int) size.getWidth());
             }
         }
+    }
+
+    private List<String> faultsOf(Node part) {
+        List<String> found = new ArrayList<>(TextAudit.faults(console.shell(), part));
+        TextAudit.visibleNodes(part).forEach(node -> {
+            if (node instanceof TableView<?> table
+                    && table.getHeight() < Math.min(TABLE_HEIGHT_MIN, table.prefHeight(-1))) {
+                found.add("#" + table.getId() + " is too low for two rows");
+            } else if (node.getStyleClass().contains("dialog-foot")
+                    && !console.shell().getLayoutBounds().contains(node.localToScene(node.getLayoutBounds()))) {
+                found.add("the buttons of a dialog are outside the window");
+            }
+        });
+        return found;
     }
 }

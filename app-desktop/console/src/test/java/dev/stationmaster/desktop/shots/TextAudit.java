@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.shots;
 import dev.stationmaster.desktop.control.CanvasText;
 import dev.stationmaster.desktop.control.OverflowTooltip;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.shell.OverflowPane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -176,7 +177,10 @@ public final class TextAudit {
     }
 
     private static boolean isScroller(Node node) {
-        return node instanceof ScrollPane || node instanceof TableView || node instanceof ListView;
+        return node instanceof ScrollPane
+                || node instanceof OverflowPane
+                || node instanceof TableView
+                || node instanceof ListView;
     }
 
     /// The parts of a text flow share their lines, so their bounds overlap.

@@ -218,8 +218,8 @@ public final class ClusterScreen implements Screen {
         HBox.setHgrow(grid.card(), Priority.ALWAYS);
         grid.card().setPrefWidth(554);
         eventCard.setPrefWidth(480);
-        eventCard.setMinWidth(240);
-        grid.card().setMinWidth(450);
+        eventCard.setMinWidth(264);
+        grid.card().setMinWidth(436);
         row.setMinHeight(240);
         return row;
     }

@@ -133,9 +133,9 @@ public final class GroupScreen implements Screen {
         VBox left = new VBox(12, chart, places, readers);
         VBox.setVgrow(chart, Priority.ALWAYS);
         chart.setMinHeight(200);
-        places.setMinHeight(66);
+        places.setMinHeight(98);
         places.setPrefHeight(130);
-        readers.setMinHeight(106);
+        readers.setMinHeight(138);
         readers.setPrefHeight(180);
         // Below a long warning, a small window is too low for the three cards.
         PlainScroll main = new PlainScroll(left);

@@ -91,6 +91,7 @@ final class ResetPane {
                                 "figure"),
                         Tables.text(t("reset.again"), 110, row -> Figures.count(row.again()), "figure")));
         table.getStyleClass().add("tight");
+        table.setMinHeight(96);
         table.setPrefHeight(150);
         table.setMaxHeight(220);
         Button cancel = Labels.button(

@@ -90,7 +90,7 @@ final class OrderScreen implements TabScreen {
         Card list = Card.titled(t("order.findings")).with(findings);
         VBox.setVgrow(deliveries.node(), Priority.ALWAYS);
         deliveries.node().setPrefHeight(250);
-        list.setMinHeight(110);
+        list.setMinHeight(140);
         list.setPrefHeight(196);
         StatePane.Offer noGroup = new StatePane.Offer(
                 Glyph.GROUPS,

@@ -134,6 +134,7 @@ public final class UsersScreen implements Screen {
 
     private Node lists() {
         applications.setPrefHeight(260);
+        people.setMinHeight(96);
         people.setPrefHeight(150);
         station.setId("users-station");
         station.setPromptText(t("users.station"));
