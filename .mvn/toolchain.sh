@@ -145,7 +145,7 @@ rehearse_gateway() {
 # Draws without a display, and far from the settings of whoever builds.
 rehearse_console() {
   api=$(sed -n 's/.*"api":"\([^"]*\)".*/\1/p' "$stage/cluster")
-  env -u XDG_CONFIG_HOME -u XDG_DATA_HOME "$@" -XX:TieredStopAtLevel=1 -XX:AOTCacheOutput="$stage/stationmaster.aot" \
+  env -u XDG_CONFIG_HOME -u XDG_DATA_HOME -u XDG_STATE_HOME "$@" -XX:TieredStopAtLevel=1 -XX:AOTCacheOutput="$stage/stationmaster.aot" \
     -Duser.home="$stage" -Dglass.platform=Headless -Dprism.order=sw dev.stationmaster.desktop.boot.Rehearsal \
     "$api" "$stage/store" >"$stage/console.log" 2>&1
   rm -rf "$stage/store"

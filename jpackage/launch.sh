@@ -7,7 +7,7 @@ case ${1:-} in
   # Its own work must not be what it measures.
   bench) memory="-Xmx1g" ;;
   # Left to itself the heap begins with a share of the machine's memory, and all of its young part becomes resident.
-  '' | --data* | --api*) memory="-Xms128m -Xmx512m" ;;
+  '' | --data* | --api* | --autostart) memory="-Xms128m -Xmx512m" ;;
   *) memory="-Xms12m -Xmx256m" ;;
 esac
 # Without a supervisor, this JVM is the node or the gateway.

@@ -9,9 +9,12 @@ import ch.qos.logback.core.OutputStreamAppender;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ProcessLogTest {
     private static final char ESCAPE = 0x1b;
@@ -87,6 +90,31 @@ class ProcessLogTest {
 
     /// This module does not depend on Ratis.
     private static final class ServerNotReadyException extends IOException {}
+
+    @Test
+    void aLogFileIsBoundedAndHasWhatStderrOmits(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("100%d (new)/console.log");
+        assertThat(ProcessLog.tryAddFile(context, file)).isTrue();
+        for (int i = 0; i < 350; i++) {
+            log.info("x".repeat(10_000));
+        }
+        log.error(ProcessLog.FILE_ONLY, "No window in Zürich");
+        log.warn("Both");
+        assertThat(lines()).singleElement().asString().endsWith("Both");
+        context.stop();
+
+        assertThat(Files.readString(file)).contains("No window in Zürich", "Both");
+        assertThat(file.getParent().toFile().listFiles())
+                .hasSize(2)
+                .allSatisfy(kept -> assertThat(kept.length()).isLessThan(1_100_000));
+    }
+
+    @Test
+    void aFileThatCannotBeWrittenLeavesStderrWorking(@TempDir Path folder) {
+        assertThat(ProcessLog.tryAddFile(context, folder)).isFalse();
+        log.warn("Still here");
+        assertThat(lines()).hasSize(1);
+    }
 
     private List<String> lines() {
         return output.toString(StandardCharsets.UTF_8).lines().toList();

@@ -12,21 +12,31 @@ import picocli.CommandLine.Mixin;
 /// The options of `stationmaster --data DIR` and `stationmaster --api URL`, which open the console.
 @Command(name = "stationmaster")
 public final class ConsoleOptions {
+    /// The only argument of a start at login: starts the local cluster, and leaves the window closed.
+    public static final String AUTOSTART = "--autostart";
+
     @Mixin
     private final Remote remote = new Remote();
 
     private ConsoleOptions() {}
 
     public static boolean opensConsole(String[] arguments) {
-        return arguments.length == 0 || arguments[0].matches("--(data|api)(=.*)?");
+        return arguments.length == 0 || arguments[0].matches("--(data|api)(=.*)?|" + AUTOSTART);
     }
 
-    /// Returns empty if there are no arguments.
+    public static boolean isAutostart(List<String> arguments) {
+        return arguments.equals(List.of(AUTOSTART));
+    }
+
+    /// Returns empty if the arguments name no cluster.
     ///
     /// @throws ClusterException if the arguments are not valid
     public static Optional<ConsoleRequest> parse(List<String> arguments) {
-        if (arguments.isEmpty()) {
+        if (arguments.isEmpty() || isAutostart(arguments)) {
             return Optional.empty();
+        }
+        if (arguments.getFirst().equals(AUTOSTART)) {
+            throw ClusterException.wrongUsage(AUTOSTART + " cannot be combined with other arguments");
         }
         ConsoleOptions options = new ConsoleOptions();
         CommandLine.ParseResult result;

@@ -30,6 +30,14 @@ class ConsoleOptionsTest {
     }
 
     @Test
+    void autostartOpensTheConsoleAndStandsAlone() {
+        assertThat(ConsoleOptions.opensConsole(new String[] {"--autostart"})).isTrue();
+        assertThat(ConsoleOptions.parse(List.of("--autostart"))).isEmpty();
+        assertThatThrownBy(() -> ConsoleOptions.parse(List.of("--autostart", "--data", "a")))
+                .hasMessageContaining("--autostart cannot be combined");
+    }
+
+    @Test
     void invalidArgumentsAreNamed() {
         assertThatThrownBy(() -> ConsoleOptions.parse(List.of("--data", "a", "status")))
                 .hasMessageContaining("'status'");

@@ -1,10 +1,16 @@
 package dev.stationmaster.desktop.boot;
 
 import dev.stationmaster.desktop.cli.ConsoleOptions;
+import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.preferences.Preferences;
+import dev.stationmaster.desktop.remote.ConsoleRequest;
+import dev.stationmaster.desktop.remote.KnownCluster;
 import dev.stationmaster.desktop.remote.SystemPasswordStore;
+import dev.stationmaster.desktop.system.LoginItem;
 import dev.stationmaster.desktop.task.FxTaskRunner;
+import dev.stationmaster.desktop.tray.TrayModel;
+import dev.stationmaster.metadata.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,13 +23,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The console as a JavaFX program: one window, one clock, closed without touching the cluster.
+/// The console as a JavaFX program: one window, a tray icon, one clock, closed without touching the cluster.
 public final class ConsoleApp extends Application {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleApp.class);
     private static final Duration BEAT = Duration.ofSeconds(1);
 
     private @Nullable FxTaskRunner runner;
     private @Nullable ConsoleWindow window;
+    private @Nullable ConsoleTray tray;
     private @Nullable OnlyConsole only;
     private boolean first = true;
 
@@ -49,15 +56,19 @@ public final class ConsoleApp extends Application {
             Platform.exit();
             return;
         }
+        LOG.info("Console {} started on Java {}", Release.current(), Runtime.version());
         FxTaskRunner timer = new FxTaskRunner();
         runner = timer;
+        LocalCluster local = SupervisedCluster.ofThisUser();
+        Preferences preferences = Preferences.read(Preferences.usualFile());
         ConsoleWindow content = new ConsoleWindow(
-                SupervisedCluster.ofThisUser(),
-                Preferences.read(Preferences.usualFile()),
+                local,
+                preferences,
                 new SystemPasswordStore(),
                 Platform.getPreferences().colorSchemeProperty(),
-                1280,
-                800);
+                WindowPlacement.WIDTH_DEFAULT,
+                WindowPlacement.HEIGHT_DEFAULT);
+        LoginItem.ofThisUser(ConsoleOptions.AUTOSTART).ifPresent(content::setLoginItem);
         window = content;
         Thread.UncaughtExceptionHandler errors = (thread, error) -> {
             LOG.error("Uncaught exception in thread {}", thread.getName(), error);
@@ -66,24 +77,45 @@ public final class ConsoleApp extends Application {
         Thread.setDefaultUncaughtExceptionHandler(errors);
         stage.setTitle("Stationmaster");
         stage.getIcons().addAll(icon(48), icon(256));
-        stage.setMinWidth(960);
-        stage.setMinHeight(640);
         stage.setScene(content.scene());
+        ConsoleStage frame = new ConsoleStage(stage, preferences);
+        Runnable exit = () -> {
+            frame.savePlacement();
+            Platform.exit();
+        };
+        ConsoleTray icon =
+                new ConsoleTray(local, content, timer, frame::toFront, () -> content.requestQuit(frame::toFront, exit));
+        tray = icon;
         stage.setOnCloseRequest(event -> {
             event.consume();
-            content.requestClose(stage::close);
+            content.requestClose(icon.hasClusterToWatch() ? Optional.of(frame::hide) : Optional.empty(), exit);
         });
-        stage.show();
+        if (ConsoleOptions.isAutostart(getParameters().getRaw())) {
+            Path data = Path.of(preferences.get(
+                    LoginItem.DATA_PREFERENCE, local.defaultData().toString()));
+            content.start(Optional.of(new ConsoleRequest(new KnownCluster.Local(data), "")));
+            icon.startCluster();
+            icon.install(frame::showMinimized);
+        } else {
+            frame.show();
+            content.start(ConsoleOptions.parse(getParameters().getRaw()));
+            timer.after(BEAT, icon::tick);
+        }
         if (only != null) {
             only.onCall(arguments -> timer.later(() -> {
-                toFront(stage);
-                ConsoleOptions.parse(arguments).ifPresent(content::open);
+                if (ConsoleOptions.isAutostart(arguments)) {
+                    icon.startCluster();
+                } else {
+                    frame.toFront();
+                    ConsoleOptions.parse(arguments).ifPresent(content::open);
+                }
             }));
         }
-        content.start(ConsoleOptions.parse(getParameters().getRaw()));
+        timer.every(TrayModel.PERIOD, icon::tick);
         timer.every(BEAT, () -> {
             try {
-                if (!stage.isIconified()) {
+                if (frame.isVisible()) {
+                    frame.savePlacement();
                     content.tick();
                 }
             } catch (RuntimeException error) {
@@ -96,19 +128,13 @@ public final class ConsoleApp extends Application {
         return new Image("/dev/stationmaster/desktop/boot/icon-" + pixels + ".png");
     }
 
-    /// Window managers let a window come over that of another program only when it asks to stay there.
-    private static void toFront(Stage stage) {
-        stage.setIconified(false);
-        stage.setAlwaysOnTop(true);
-        stage.toFront();
-        stage.requestFocus();
-        stage.setAlwaysOnTop(false);
-    }
-
     @Override
     public void stop() {
         if (only != null) {
             only.close();
+        }
+        if (tray != null) {
+            tray.close();
         }
         if (window != null) {
             window.close();

@@ -76,6 +76,7 @@ import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.shell.Session;
 import dev.stationmaster.desktop.shell.ShellModel;
 import dev.stationmaster.desktop.shell.ShellView;
+import dev.stationmaster.desktop.system.LoginItem;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
@@ -108,6 +109,7 @@ public final class ConsoleRooms {
     private FirstRunModel firstRun;
     private LocalCluster.@Nullable Running running;
     private @Nullable HttpConsoleLink ownLink;
+    private Optional<LoginItem> loginItem = Optional.empty();
     private boolean isLooking;
 
     public ConsoleRooms(
@@ -160,6 +162,11 @@ public final class ConsoleRooms {
 
     public Desk desk() {
         return desk;
+    }
+
+    /// Makes Settings offer to start at login.
+    public void setLoginItem(LoginItem item) {
+        loginItem = Optional.of(item);
     }
 
     /// What the first screen works with.
@@ -332,7 +339,7 @@ public final class ConsoleRooms {
                         life,
                         new ConnectionsModel(
                                 desk.session()::link, desk.session().rights().manages(), desk.runner(), clock));
-            case Place.Settings() -> new SettingsScreen(desk, life, notifying(life));
+            case Place.Settings() -> new SettingsScreen(desk, life, notifying(life), loginItem);
         };
     }
 

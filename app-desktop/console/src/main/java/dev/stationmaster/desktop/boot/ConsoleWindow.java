@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.boot;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.feature.clusters.ClusterListDialog;
 import dev.stationmaster.desktop.feature.clusters.LoginDialog;
 import dev.stationmaster.desktop.feature.clusters.LoginModel;
@@ -19,6 +20,7 @@ import dev.stationmaster.desktop.shell.DialogService;
 import dev.stationmaster.desktop.shell.ErrorDialog;
 import dev.stationmaster.desktop.shell.Magnifier;
 import dev.stationmaster.desktop.shell.Session;
+import dev.stationmaster.desktop.system.LoginItem;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import javafx.application.ColorScheme;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,7 @@ public final class ConsoleWindow implements AutoCloseable {
     private final ErrorDialog errors = new ErrorDialog(alerts, this::reload);
     private final Subscription schemeSubscription;
     private ConsoleRooms rooms;
+    private @Nullable LoginItem loginItem;
     private KnownCluster.@Nullable Remote remote;
 
     /// Shows the first-run screen until [#open] is called.
@@ -111,7 +115,45 @@ public final class ConsoleWindow implements AutoCloseable {
 
     /// Calls `close` once the user's choice for the running cluster and tasks has been carried out.
     public void requestClose(Runnable close) {
-        new CloseDialog(desk(), desk().dialogs().open() ? alerts : desk().dialogs(), local, close).request();
+        requestClose(Optional.empty(), close);
+    }
+
+    /// @param toTray if present, takes the place of `exit` unless the user stops the cluster
+    public void requestClose(Optional<Runnable> toTray, Runnable exit) {
+        new CloseDialog(desk(), freeDialogs(), local, toTray, exit).request();
+    }
+
+    /// Exits and leaves the cluster running. If tasks would stop, shows the window and asks first.
+    void requestQuit(Runnable show, Runnable exit) {
+        String tasks = CloseDialog.runningTasks(desk());
+        if (tasks.isEmpty()) {
+            exit.run();
+        } else {
+            show.run();
+            freeDialogs().ask(t("close.title"), tasks, t("close.verb"), exit);
+        }
+    }
+
+    /// Shows the failure of a command from outside the window, until the user closes it.
+    void showFailure(String text) {
+        Button close = Labels.button("failure-close", t("close"), alerts::close, "main");
+        alerts.show(t("tray.failed"), Labels.paragraph(text, "dialog-text"), close, close);
+    }
+
+    boolean isInFront() {
+        return scene.getWindow() != null
+                && scene.getWindow().isShowing()
+                && scene.getWindow().isFocused();
+    }
+
+    /// Makes Settings offer to start at login.
+    void setLoginItem(LoginItem item) {
+        loginItem = item;
+        rooms.setLoginItem(item);
+    }
+
+    private DialogService freeDialogs() {
+        return desk().dialogs().open() ? alerts : desk().dialogs();
     }
 
     @Override
@@ -194,6 +236,9 @@ public final class ConsoleWindow implements AutoCloseable {
         theme.dress(scene);
         ConsoleRooms next =
                 new ConsoleRooms(local, new Session(), theme, new FxTaskRunner(), preferences, Clock.systemUTC());
+        if (loginItem != null) {
+            next.setLoginItem(loginItem);
+        }
         Magnifier overlay = new Magnifier(theme, new StackPane(alerts.node()));
         overlay.visibleProperty().bind(alerts.node().visibleProperty());
         root.getChildren().setAll(next.shell(), overlay);

@@ -4,6 +4,7 @@ import dev.stationmaster.desktop.cli.CommandLineMain;
 import dev.stationmaster.desktop.cli.ConsoleOptions;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.remote.ConsoleRequest;
+import dev.stationmaster.desktop.system.ConsoleLog;
 import dev.stationmaster.metadata.OperatingSystem;
 import dev.stationmaster.metadata.ProcessLog;
 import java.io.PrintStream;
@@ -50,19 +51,22 @@ public final class Launcher {
         try {
             normalized = ConsoleOptions.parse(arguments)
                     .map(ConsoleRequest::arguments)
-                    .orElse(List.of());
+                    .orElse(arguments);
         } catch (ClusterException usage) {
             System.err.println("stationmaster: " + usage.text());
             return usage.exitCode();
         }
+        boolean hasLog = ProcessLog.tryAddFile(ConsoleLog.file());
         try {
             ConsoleMain.main(normalized.toArray(String[]::new));
             return 0;
         } catch (RuntimeException | LinkageError cause) {
-            LoggerFactory.getLogger(Launcher.class).debug("Failed to open the console", cause);
+            LoggerFactory.getLogger(Launcher.class)
+                    .error(ProcessLog.FILE_ONLY, "The console cannot open a window", cause);
             System.err.println("stationmaster: The console cannot open a window ("
                     + String.valueOf(cause.getMessage()).replaceFirst("\\.$", "")
-                    + "). To start a cluster without the console, run: stationmaster up");
+                    + ")." + (hasLog ? " See " + ConsoleLog.file() + "." : "")
+                    + " To start a cluster without the console, run: stationmaster up");
             return 1;
         }
     }

@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.link.LocalCluster;
 import dev.stationmaster.desktop.preferences.ClusterPreferences;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
@@ -18,19 +19,27 @@ public final class CloseDialog {
     private final Desk desk;
     private final DialogService dialogs;
     private final LocalCluster local;
+    private final Optional<Runnable> toTray;
     private final Runnable close;
 
-    public CloseDialog(Desk desk, DialogService dialogs, LocalCluster local, Runnable close) {
+    /// @param toTray hides the window while the console and its tasks go on; empty without a tray icon
+    public CloseDialog(
+            Desk desk, DialogService dialogs, LocalCluster local, Optional<Runnable> toTray, Runnable close) {
         this.desk = desk;
         this.dialogs = dialogs;
         this.local = local;
+        this.toTray = toTray;
         this.close = close;
     }
 
     /// A sentence that names the console's running tasks; empty if there are none.
     public static String runningTasks(Desk desk) {
-        String names = desk.runner().shown().stream().map(BackgroundTask::name).collect(Collectors.joining(", "));
+        String names = taskNames(desk);
         return names.isEmpty() ? "" : t("close.tasks", names);
+    }
+
+    private static String taskNames(Desk desk) {
+        return desk.runner().shown().stream().map(BackgroundTask::name).collect(Collectors.joining(", "));
     }
 
     public void request() {
@@ -39,6 +48,8 @@ public final class CloseDialog {
         Runnable action = choice == ClusterPreferences.OnClose.STOP ? this::stopAndClose : close;
         if (choice == ClusterPreferences.OnClose.ASK) {
             ask();
+        } else if (choice == ClusterPreferences.OnClose.KEEP_RUNNING && toTray.isPresent()) {
+            toTray.get().run();
         } else if (runningTasks(desk).isEmpty()) {
             action.run();
         } else {
@@ -57,12 +68,16 @@ public final class CloseDialog {
             if (choice == ClusterPreferences.OnClose.STOP) {
                 stopAndClose();
             } else {
-                close.run();
+                toTray.orElse(close).run();
             }
         };
-        VBox body = new VBox(10, Labels.paragraph(t("close.text"), "dialog-text"), remember);
+        VBox body = new VBox(
+                10,
+                Labels.paragraph(toTray.isPresent() ? t("close.text.tray") : t("close.text"), "dialog-text"),
+                remember);
         if (!runningTasks(desk).isEmpty()) {
-            body.getChildren().add(1, Labels.paragraph(runningTasks(desk), "dialog-text", "tone-text-warn"));
+            String tasks = toTray.isPresent() ? t("close.tasks.tray", taskNames(desk)) : runningTasks(desk);
+            body.getChildren().add(1, Labels.paragraph(tasks, "dialog-text", "tone-text-warn"));
         }
         Button keep = Labels.button(
                 "close-keep", t("close.keep"), () -> choose.accept(ClusterPreferences.OnClose.KEEP_RUNNING), "main");

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.shell;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.system.ConsoleLog;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +36,11 @@ public final class ErrorDialog {
         text.setEditable(false);
         text.setAccessibleText(t("error.report"));
         text.getStyleClass().add("mono");
-        VBox body = new VBox(10, Labels.paragraph(t("error.text"), "muted"), text);
+        VBox body = new VBox(
+                10,
+                Labels.paragraph(t("error.text"), "muted"),
+                text,
+                Labels.paragraph(t("error.log", ConsoleLog.file()), "muted"));
         body.setPrefWidth(640);
         Button close = Labels.button("error-close", t("clusters.close"), dialogs::close, "main");
         Button copy = Labels.button(

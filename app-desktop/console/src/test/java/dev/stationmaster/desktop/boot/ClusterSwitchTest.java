@@ -208,6 +208,22 @@ class ClusterSwitchTest {
     }
 
     @Test
+    void withATrayIconClosingHidesTheWindowUnlessTheClusterIsStopped() throws Exception {
+        AtomicInteger hidden = new AtomicInteger();
+        AtomicInteger exited = new AtomicInteger();
+        Runnable close =
+                () -> driver.window.requestClose(Optional.of(hidden::incrementAndGet), exited::incrementAndGet);
+        driver.run(close);
+        assertThat(driver.text()).contains("tray icon");
+        driver.press("close-keep");
+        assertThat(exited).hasValue(0);
+        driver.run(close);
+        driver.press("close-stop");
+        await().atMost(Duration.ofSeconds(60)).until(() -> exited.get() == 1);
+        assertThat(hidden).hasValue(1);
+    }
+
+    @Test
     void closingSaysThatTheClusterKeepsRunningAndStopsOnlyTheOpenOneOnRequest() throws Exception {
         AtomicInteger closed = new AtomicInteger();
         driver.run(() -> driver.window.requestClose(closed::incrementAndGet));

@@ -41,12 +41,16 @@ class LauncherTest {
                 .redirectErrorStream(true);
         builder.environment().keySet().removeAll(java.util.Set.of("DISPLAY", "WAYLAND_DISPLAY"));
         builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        builder.environment().put("XDG_STATE_HOME", home.toString());
         Process console = builder.start();
         String said = new String(console.getInputStream().readAllBytes());
         assertThat(console.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(console.exitValue()).isEqualTo(1);
         assertThat(said.strip().lines()).as(said).hasSizeLessThanOrEqualTo(2);
         assertThat(said).contains("cannot open a window").doesNotContain("Exception");
+        Path log = home.resolve("stationmaster/console.log");
+        assertThat(said).contains(log.toString());
+        assertThat(Files.readString(log)).contains("cannot open a window", "Exception");
     }
 
     @Test

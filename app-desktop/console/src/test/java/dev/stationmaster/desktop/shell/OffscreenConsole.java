@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.preview.PreviewCluster;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shots.Camera;
+import dev.stationmaster.desktop.system.AutostartEntry;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
@@ -53,6 +54,7 @@ public final class OffscreenConsole implements AutoCloseable {
                     runner,
                     Preferences.read(folder.resolve("preferences")),
                     clock);
+            console.setLoginItem(new AutostartEntry(folder, Path.of("stationmaster"), "--autostart"));
             console.shell().setManaged(false);
             console.shell().resize(1280, 800);
             theme.dress(new Scene(new Group(console.shell())));

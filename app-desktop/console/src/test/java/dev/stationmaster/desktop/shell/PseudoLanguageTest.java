@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.shots.TextAudit;
+import dev.stationmaster.desktop.system.ConsoleLog;
 import dev.stationmaster.testing.LongRunOnly;
 import dev.stationmaster.testing.StartsProcesses;
 import java.io.File;
@@ -121,6 +122,7 @@ class PseudoLanguageTest {
             ConsoleLink preview = LongNames.of(new PreviewLink());
             learn(PROPER_NAMES + " " + folder.resolve("preferences") + " " + new PreviewCluster().defaultData()
                     + new PreviewCluster().check(null));
+            learn(ConsoleLog.file().toString());
             Set<String> faults = new LinkedHashSet<>();
             OffscreenConsole console = new OffscreenConsole(recording(ConsoleLink.class, preview), folder);
             console.desk().session().setDataDirectory(PreviewDrills.dataDirectory(folder));

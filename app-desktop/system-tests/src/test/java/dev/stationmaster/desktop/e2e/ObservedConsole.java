@@ -49,7 +49,7 @@ final class ObservedConsole implements AutoCloseable {
         command.addAll(List.of(arguments));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment().keySet().removeAll(Set.of("XDG_CONFIG_HOME", "XDG_DATA_HOME"));
+        builder.environment().keySet().removeAll(Set.of("XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME"));
         process = builder.start();
     }
 

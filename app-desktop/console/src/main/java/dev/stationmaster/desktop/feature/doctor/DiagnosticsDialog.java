@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.doctor.DiagnosticsBundle;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.system.ConsoleLog;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
 import java.io.IOException;
@@ -47,6 +48,7 @@ final class DiagnosticsDialog {
                 10,
                 Labels.paragraph(t("diagnostics.privacy"), "muted"),
                 new Card(files),
+                Labels.paragraph(t("diagnostics.console", ConsoleLog.file()), "muted"),
                 Labels.text(t("diagnostics.file"), "muted"),
                 path,
                 problem);

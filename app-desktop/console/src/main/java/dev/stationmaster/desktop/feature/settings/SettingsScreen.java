@@ -9,10 +9,13 @@ import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
+import dev.stationmaster.desktop.system.ConsoleLog;
+import dev.stationmaster.desktop.system.LoginItem;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.theme.Tone;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javafx.application.ColorScheme;
 import javafx.application.Platform;
 import javafx.scene.layout.Priority;
@@ -25,7 +28,7 @@ public final class SettingsScreen implements Screen {
     private final VBox root;
 
     /// @param notifying lets the user be told elsewhere of what needs him
-    public SettingsScreen(Desk desk, Lifetime life, Deed notifying) {
+    public SettingsScreen(Desk desk, Lifetime life, Deed notifying, Optional<LoginItem> loginItem) {
         this.desk = desk;
         PageHead head = new PageHead(t("nav.settings"), List.of(new PageHead.Crumb(t("nav.settings"), () -> {})));
         Card look = Card.titled(t("settings.look"));
@@ -40,6 +43,7 @@ public final class SettingsScreen implements Screen {
                         new SettingRow(
                                 t("settings.preferences"),
                                 desk.preferences().file().toString()),
+                        new SettingRow(t("settings.log"), ConsoleLog.file().toString()),
                         new SettingRow(t("settings.quiet"), t("settings.quiet.detail")));
         Card told = Card.titled(t("settings.notify"));
         told.getChildren()
@@ -47,7 +51,12 @@ public final class SettingsScreen implements Screen {
                         t("notify.title"),
                         t("settings.notify.detail"),
                         desk.actions().button(notifying)));
-        PlainScroll page = new PlainScroll(new VBox(12, new ClusterSettingsCard(desk, life).node(), look, told, kept));
+        VBox cards = new VBox(12, new ClusterSettingsCard(desk, life).node(), look, told, kept);
+        loginItem
+                .flatMap(item -> desk.session().dataDirectory().map(data -> new StartupCard(desk, item, data)))
+                .ifPresent(
+                        startup -> cards.getChildren().add(cards.getChildren().indexOf(look), startup.node()));
+        PlainScroll page = new PlainScroll(cards);
         VBox.setVgrow(page, Priority.ALWAYS);
         root = new VBox(12, head, page);
         root.setId("screen-settings");

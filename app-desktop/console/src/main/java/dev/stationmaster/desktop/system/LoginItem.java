@@ -1,0 +1,28 @@
+package dev.stationmaster.desktop.system;
+
+import dev.stationmaster.metadata.OperatingSystem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// The entry by which the operating system runs the console when the user logs in.
+public interface LoginItem {
+    /// The preference that holds the data directory to start. It is no argument, which Windows could damage.
+    String DATA_PREFERENCE = "autostart.data";
+
+    boolean isEnabled() throws IOException;
+
+    void setEnabled(boolean isEnabled) throws IOException;
+
+    /// Empty if this process belongs to neither a package nor a checkout.
+    static Optional<LoginItem> ofThisUser(String argument) {
+        Path home = Path.of(System.getProperty("user.home", "."));
+        String config = System.getenv().getOrDefault("XDG_CONFIG_HOME", "");
+        return LauncherPath.ofThisProcess().map(launcher -> switch (OperatingSystem.current()) {
+            case WINDOWS -> new RunKey(launcher, argument);
+            case MACOS -> new LaunchAgent(home, launcher, argument);
+            case LINUX ->
+                new AutostartEntry(config.isBlank() ? home.resolve(".config") : Path.of(config), launcher, argument);
+        });
+    }
+}
