@@ -41,7 +41,7 @@ public final class SupervisedCluster implements LocalCluster {
 
     @Override
     public int storedNodes(Path data) {
-        return PortSurvey.storedNodes(new DataDirectory(data));
+        return asked(() -> PortSurvey.storedNodes(new DataDirectory(data)));
     }
 
     @Override

@@ -146,7 +146,8 @@ public final class NetworkChange {
         ClusterOptions options =
                 ClusterOptions.builder(data).host(after.network().host()).build();
         Secrets secrets = JsonFile.read(data.secretsFile(), Secrets.class)
-                .orElseThrow(() -> ClusterException.failed("SM-DATA", "no cluster found in " + data));
+                .orElseThrow(() ->
+                        ClusterException.failed("SM-DATA", "There is no cluster in " + data + " yet. Start it first."));
         Secrets.requirePassword(options, rootPassword.isEmpty() ? secrets.rootPassword() : rootPassword);
         secrets.requireToken(options);
     }

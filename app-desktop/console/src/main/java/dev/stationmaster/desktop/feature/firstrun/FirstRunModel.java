@@ -77,8 +77,8 @@ public final class FirstRunModel {
         this.clock = clock;
         this.onReady = onReady;
         this.data = new SimpleObjectProperty<>(this, "data", local.defaultData());
-        data.subscribe(folder -> {
-            int stored = local.storedNodes(folder);
+        data.subscribe(_ -> {
+            int stored = storedNodes();
             if (stored > 0) {
                 nodes.set(stored);
             }
@@ -129,7 +129,12 @@ public final class FirstRunModel {
 
     /// The count that the folder was made for, 0 for a new folder; another count would be refused.
     public int storedNodes() {
-        return local.storedNodes(data.get());
+        try {
+            return local.storedNodes(data.get());
+        } catch (LinkException unreadable) {
+            // The port check reads the same file, and reports the failure.
+            return 0;
+        }
     }
 
     /// Looks at the machine and binds every port the plan needs; an answer to an older question is dropped.

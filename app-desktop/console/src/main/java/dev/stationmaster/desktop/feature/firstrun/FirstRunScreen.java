@@ -7,7 +7,6 @@ import dev.stationmaster.desktop.control.BrandMark;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
-import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.StopLine;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.LocalCluster.PortCheck;
@@ -21,7 +20,6 @@ import dev.stationmaster.desktop.shell.Screen;
 import java.io.File;
 import java.util.List;
 import javafx.application.Platform;
-import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -65,12 +63,7 @@ public final class FirstRunScreen implements Screen {
         card.getStyleClass().addAll("card", "first-run");
         card.setMaxSize(660, Region.USE_PREF_SIZE);
         root.setId("screen-first-run");
-        StackPane centered = new StackPane(card);
-        PlainScroll scroll = new PlainScroll(centered);
-        centered.minHeightProperty()
-                .bind(Bindings.createDoubleBinding(
-                        () -> scroll.getViewportBounds().getHeight(), scroll.viewportBoundsProperty()));
-        root.getChildren().add(scroll);
+        root.getChildren().add(card);
         life.onChange(model.checks(), this::showPorts);
         life.onChange(model.steps(), this::showSteps);
         life.follow(model.phaseProperty(), this::show);

@@ -6,15 +6,20 @@ import dev.stationmaster.desktop.feature.firstrun.FirstRunModel.Phase;
 import dev.stationmaster.desktop.feature.firstrun.FirstRunModel.Ports;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.LocalCluster;
+import dev.stationmaster.desktop.link.SupervisedCluster;
 import dev.stationmaster.desktop.preview.PreviewCluster;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.task.DirectTaskRunner;
 import dev.stationmaster.gateway.contract.StationRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -71,6 +76,17 @@ class FirstRunModelTest {
         assertThat(unlucky.problemProperty().get())
                 .hasValueSatisfying(problem -> assertThat(problem.code()).isEqualTo("SM-PORT-TAKEN"));
         assertThat(ready).isEmpty();
+    }
+
+    @Test
+    void aDamagedDataDirectoryIsReportedByTheCheck(@TempDir Path data) throws IOException {
+        Files.writeString(data.resolve("cluster.json"), "{");
+        FirstRunModel damaged = new FirstRunModel(new SupervisedCluster(data), runner, Clock.systemUTC(), ready::add);
+
+        damaged.check();
+
+        assertThat(damaged.problemProperty().get())
+                .hasValueSatisfying(problem -> assertThat(problem.message()).contains("cluster.json is damaged"));
     }
 
     @Test
