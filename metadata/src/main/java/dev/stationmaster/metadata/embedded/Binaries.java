@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +31,9 @@ final class Binaries {
 
     /// Holds the CRC-32C of the listed files. They are too many to fsync, so a power cut can leave zeros in them.
     private static final String CHECKSUM = "unpacked.crc32c";
+
+    /// PostgreSQL for Windows needs these libraries of Visual C++, which a new Windows lacks and the JDK has.
+    private static final List<String> VISUAL_CPP = List.of("vcruntime140.dll", "vcruntime140_1.dll", "msvcp140.dll");
 
     private final Path directory;
     private final Path prepared;
@@ -61,7 +65,7 @@ final class Binaries {
                         "PostgreSQL is not bundled for this platform (" + archive.substring(1)
                                 + " is missing); use an external database with --postgres jdbc:postgresql://host/database");
             }
-            String content = archive + " " + in.available();
+            String content = archive + " " + in.available() + (isWindows() ? " with Visual C++" : "");
             if (isUnpacked(content) && isIntact()) {
                 return;
             }
@@ -74,6 +78,7 @@ final class Binaries {
             } else {
                 List<String> list = new ArrayList<>(List.of(content));
                 list.addAll(unpack(in, aside));
+                list.addAll(copyVisualCpp(Path.of(System.getProperty("java.home")), aside));
                 Files.write(aside.resolve(LIST), list, StandardCharsets.ISO_8859_1);
             }
             Files.writeString(aside.resolve(CHECKSUM), checksum(aside));
@@ -165,6 +170,22 @@ final class Binaries {
                 if (!entry.isDirectory() && !entry.isSymbolicLink()) {
                     files.add(entry.getSize() + " " + entry.getName());
                 }
+            }
+        }
+        return files;
+    }
+
+    /// Copies those of the libraries that the JDK has, which on other systems is none.
+    ///
+    /// @return size and path of each file
+    static List<String> copyVisualCpp(Path javaHome, Path target) throws IOException {
+        List<String> files = new ArrayList<>();
+        for (String library : VISUAL_CPP) {
+            String name = "bin/" + library;
+            Path source = javaHome.resolve(name);
+            if (Files.exists(source)) {
+                Files.copy(source, target.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+                files.add(Files.size(source) + " " + name);
             }
         }
         return files;

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
     private static final int POLL_MILLIS = 20;
 
     /// Only its parent learns the exit code of a process.
-    private static final int UNKNOWN_EXIT = -1;
+    static final int UNKNOWN_EXIT = -1;
 
     private final OperatingSystem system;
     private final Config config;
@@ -76,7 +77,8 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
             if (!stillHeldByDeadServer(output) || System.nanoTime() > giveUp) {
                 throw new EmbeddedDatabaseException(
                         "SM-DATABASE-START",
-                        "PostgreSQL failed to start: " + Program.reason(output) + " (log: " + config.logFile() + ")");
+                        "PostgreSQL failed to start: "
+                                + Program.reason(output, server.exit().join()) + " (log: " + config.logFile() + ")");
             }
             pause(200);
         }
@@ -199,8 +201,8 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
         MetadataConfig maintenance = new MetadataConfig(url("postgres"), USER, config.password());
         try (Connection connection = new PostgresDataSource(maintenance, Map.of()).getConnection();
                 Statement statement = connection.createStatement()) {
-            String directory = text(statement, "select current_setting('data_directory')");
-            if (!Files.isSameFile(Path.of(directory), config.dataDirectory())) {
+            if (!isOurServer(statement)) {
+                String directory = text(statement, "select current_setting('data_directory')");
                 throw new EmbeddedDatabaseException(
                         "SM-DATABASE-FOREIGN",
                         "Port " + config.port() + " is in use by another PostgreSQL server (data directory " + directory
@@ -208,7 +210,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
             }
             String present = "select count(*)::text from pg_database where datname = '" + DATABASE + "'";
             if (text(statement, present).equals("0")) {
-                statement.execute("create database " + DATABASE);
+                statement.execute("create database " + DATABASE + " template template0 encoding 'UTF8'");
             }
         } catch (SQLException | IOException cause) {
             stop(Duration.ofSeconds(5));
@@ -217,6 +219,15 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
                     "Failed to log in to the embedded PostgreSQL in " + config.dataDirectory() + ": "
                             + cause.getMessage(),
                     cause);
+        }
+    }
+
+    /// Compares the bytes of the pid file. A server on Windows cannot report a path that is not ASCII as text.
+    private boolean isOurServer(Statement statement) throws SQLException, IOException {
+        try (ResultSet row = statement.executeQuery("select pg_read_binary_file('" + PostmasterFile.NAME + "')")) {
+            row.next();
+            return Arrays.equals(
+                    row.getBytes(1), Files.readAllBytes(config.dataDirectory().resolve(PostmasterFile.NAME)));
         }
     }
 
@@ -280,7 +291,7 @@ public final class EmbeddedPostgres implements EmbeddedDatabase {
     private String logSince(long position) {
         try (var in = Files.newInputStream(config.logFile())) {
             in.skipNBytes(Math.min(position, logSize()));
-            return new String(in.readNBytes(64 << 10), java.nio.charset.StandardCharsets.UTF_8);
+            return new String(in.readNBytes(64 << 10), Program.ENCODING);
         } catch (IOException cause) {
             return "";
         }

@@ -66,7 +66,7 @@ final class MajorUpgrade {
                     requireUpgradable(found);
                     Path upgraded = loadDump();
                     Path kept = sibling("-" + found);
-                    Files.move(data, kept);
+                    DurableFiles.replace(data, kept);
                     DurableFiles.replace(upgraded, data);
                     LOG.info(
                             "Upgraded the database from PostgreSQL {} to {}; {} can be deleted",

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// What a running server writes about itself into `postmaster.pid`: line 1 its pid, line 2 its data directory,
 /// line 3 when it started in seconds, line 8 its state.
 record PostmasterFile(long pid, String directory, Instant startedAt, String state) {
-    private static final String NAME = "postmaster.pid";
+    static final String NAME = "postmaster.pid";
     /// No system gives so high a number to a process.
     private static final int NOBODY = Integer.MAX_VALUE;
     /// A process that began this much apart from what the file says is another one with a reused pid.
@@ -25,7 +25,7 @@ record PostmasterFile(long pid, String directory, Instant startedAt, String stat
             List<String> lines = Files.readAllLines(dataDirectory.resolve(NAME), StandardCharsets.ISO_8859_1);
             return Optional.of(new PostmasterFile(
                     Long.parseLong(lines.get(0).strip()),
-                    new String(lines.get(1).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8),
+                    new String(lines.get(1).getBytes(StandardCharsets.ISO_8859_1), Program.ENCODING),
                     Instant.ofEpochSecond(Long.parseLong(lines.get(2).strip())),
                     lines.size() < 8 ? "starting" : lines.get(7).strip()));
         } catch (IOException | IndexOutOfBoundsException | NumberFormatException cause) {

@@ -2,6 +2,7 @@ package dev.stationmaster.metadata.embedded;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +13,13 @@ import java.util.stream.Collectors;
 
 /// Runs one of PostgreSQL's programs that end by themselves.
 final class Program {
+    /// Of the paths that PostgreSQL's programs print and store: on Windows, the system's code page.
+    static final Charset ENCODING =
+            Binaries.isWindows() ? Charset.forName(System.getProperty("sun.jnu.encoding")) : StandardCharsets.UTF_8;
+
+    /// `STATUS_DLL_NOT_FOUND` of Windows.
+    private static final int DLL_NOT_FOUND = 0xC0000135;
+
     private Program() {}
 
     /// Blocks until it has ended; an interrupt ends it.
@@ -34,12 +42,12 @@ final class Program {
             throw new IOException("interrupted", cause);
         }
         if (process.exitValue() != 0) {
-            throw new IOException(reason(output.join()));
+            throw new IOException(reason(output.join(), process.exitValue()));
         }
     }
 
-    /// The line that says why, or the last one.
-    static String reason(String output) {
+    /// The line that says why, or else the last one, or else the exit code.
+    static String reason(String output, int exitCode) {
         List<String> lines = output.lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
@@ -48,11 +56,22 @@ final class Program {
                 .filter(line -> line.contains("FATAL") || line.contains("PANIC") || line.contains("error:"))
                 .findFirst()
                 .or(() -> lines.isEmpty() ? Optional.empty() : Optional.of(lines.getLast()))
-                .orElse("no output");
+                .orElseGet(() -> "no output, " + describe(exitCode));
+    }
+
+    private static String describe(int exitCode) {
+        if (exitCode == DLL_NOT_FOUND) {
+            return "exit code 0xC0000135 (a DLL is missing; install the Microsoft Visual C++ Redistributable)";
+        }
+        if (exitCode == EmbeddedPostgres.UNKNOWN_EXIT) {
+            return "exit code unknown";
+        }
+        // The status codes of Windows are documented in hexadecimal.
+        return exitCode < 0 ? "exit code 0x%08X".formatted(exitCode) : "exit code " + exitCode;
     }
 
     private static String read(Process process) {
-        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+        try (BufferedReader lines = process.inputReader(ENCODING)) {
             return lines.lines().collect(Collectors.joining("\n"));
         } catch (IOException | java.io.UncheckedIOException ended) {
             return "";

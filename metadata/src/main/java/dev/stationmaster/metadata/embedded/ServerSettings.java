@@ -1,6 +1,7 @@
 package dev.stationmaster.metadata.embedded;
 
 import dev.stationmaster.metadata.OperatingSystem;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,11 +56,21 @@ final class ServerSettings {
                 "--username=" + user,
                 "--pwfile=" + passwordFile,
                 "--auth=scram-sha-256",
-                "--encoding=UTF8",
+                "--encoding="
+                        + templateEncoding(
+                                OperatingSystem.current(),
+                                program.toAbsolutePath().toString()),
                 "--locale=C",
                 // Two segments of the usual 16 MB would be half of a new data directory.
                 "--wal-segsize=4",
                 "--no-instructions");
+    }
+
+    /// `initdb` puts the path of its own files into SQL, on Windows in the system's code page, which a UTF-8 database
+    /// rejects. `SQL_ASCII` accepts any bytes. Our own database is created in UTF-8 either way.
+    static String templateEncoding(OperatingSystem system, String program) {
+        boolean ascii = StandardCharsets.US_ASCII.newEncoder().canEncode(program);
+        return system == OperatingSystem.WINDOWS && !ascii ? "SQL_ASCII" : "UTF8";
     }
 
     static List<String> server(Path program, Path directory, int port) {

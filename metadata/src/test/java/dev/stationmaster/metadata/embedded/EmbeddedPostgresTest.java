@@ -121,6 +121,7 @@ class EmbeddedPostgresTest {
         try (Connection sql =
                         DriverManager.getConnection(connection.jdbcUrl(), connection.user(), connection.password());
                 Statement statement = sql.createStatement()) {
+            assertThat(setting(statement, "server_encoding")).isEqualTo("UTF8");
             assertThat(setting(statement, "fsync")).isEqualTo("on");
             assertThat(setting(statement, "synchronous_commit")).isEqualTo("on");
             assertThat(setting(statement, "full_page_writes")).isEqualTo("on");

@@ -53,6 +53,7 @@ public record DataDirectory(Path root) {
 
     /// Makes the directories that every cluster has; readable by the owner alone.
     void create() {
+        CodePage.requireUsable(root);
         try {
             DurableFiles.createDirectories(root);
             for (Path directory : new Path[] {run(), logs()}) {
