@@ -17,7 +17,10 @@ import org.slf4j.LoggerFactory;
 public final class Launcher {
     private Launcher() {}
 
-    public static void main(String[] words) {
+    public static void main(String[] arguments) {
+        String[] words = OperatingSystem.current() == OperatingSystem.WINDOWS
+                ? WindowsArguments.ofThisProcess(arguments)
+                : arguments;
         boolean isService = words.length > 1 && List.of("node", "gateway").contains(words[0]) && words[1].equals("run");
         if (isService || (words.length > 0 && List.of("up", "broker").contains(words[0]))) {
             ProcessLog.tellMore();
