@@ -1,6 +1,6 @@
 @echo off
 rem installers\build on Windows: the same script, in the shell that comes with Git for Windows.
-setlocal
+setlocal DisableDelayedExpansion
 call "%~dp0..\.mvn\find-jdk.cmd" || exit /b 1
 set "GIT_BASH="
 for /f "delims=" %%G in ('git --exec-path') do set "GIT_BASH=%%~fG\..\..\..\bin\bash.exe"
