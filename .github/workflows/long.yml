@@ -41,6 +41,9 @@ jobs:
         with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-node@v5
         with: { node-version: '22' }
+      # For the launchers of a Windows JDK.
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.part == 'wine'
       - name: Prepare the container
         run: |
           git config --global --add safe.directory "$PWD"
