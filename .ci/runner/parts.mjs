@@ -86,7 +86,7 @@ export const PARTS = [
   },
   debianTrial("bookworm"),
   debianTrial("trixie"),
-  { name: "wine", commands: { trial: "installers/windows/try-wine" }, tools: ["wine-host"], needsRoot: true },
+  { name: "wine", commands: { build: "./stationmaster --version", trial: "installers/windows/try-wine" }, tools: ["wine-host"], needsRoot: true },
   {
     name: "benchmarks",
     commands: { compare: "./bench broker compare --long --rounds 1 --no-speed-floors", idle: "./bench broker idle" },

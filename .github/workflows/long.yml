@@ -42,7 +42,7 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: '22' }
       # For the launchers of a Windows JDK.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         if: matrix.part == 'wine'
       - name: Prepare the container
         run: |

@@ -33,7 +33,8 @@ class WorkflowsTest {
                         "actions/download-artifact@v8",
                         "actions/setup-java@v5",
                         "actions/setup-node@v5",
-                        "actions/upload-artifact@v7");
+                        "actions/upload-artifact@v7",
+                        "mamba-org/setup-micromamba@v3");
     }
 
     /// The literal values of a key in all workflows; expressions are skipped.
