@@ -126,8 +126,8 @@ class OneClickTest {
     private void otherDevicesAreAllowed(FxRobot robot, List<PortCheck> offered) throws Exception {
         ConsoleLink before = rooms.desk().session().link();
         robot.interact(() -> rooms.desk().navigator().go(new Place.Settings()));
-        seen(robot, "#act-network", 60);
-        robot.interact(() -> robot.lookup("#act-network").queryButton().fire());
+        seen(robot, "#setting-network", 60);
+        robot.interact(() -> robot.lookup("#setting-network").queryButton().fire());
         seen(robot, "#network-dialog", 60);
         robot.interact(() -> {
             robot.lookup("#network-devices").<CheckBox>query().setSelected(true);

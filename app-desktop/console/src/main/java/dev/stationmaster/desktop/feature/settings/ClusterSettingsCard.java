@@ -60,7 +60,9 @@ final class ClusterSettingsCard {
 
     private void addLocalRows(DataDirectory data) {
         Button network = Labels.button(
-                "act-network", t("network.open"), () -> card.fireEvent(new ClusterEvent(ClusterEvent.EDIT_NETWORK)));
+                "setting-network",
+                t("network.open"),
+                () -> card.fireEvent(new ClusterEvent(ClusterEvent.EDIT_NETWORK)));
         card.getChildren().add(1, new SettingRow(t("settings.network"), t("settings.network.detail"), network));
         addRow("memory", memory, () -> saveLimits(data));
         addRow("disk", disk, () -> saveLimits(data));
