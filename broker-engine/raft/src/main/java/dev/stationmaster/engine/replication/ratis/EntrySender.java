@@ -13,6 +13,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.jspecify.annotations.Nullable;
 
 /// Sends a leader's log to one follower, and repeats an entry until the follower has confirmed it.
 ///
@@ -137,7 +138,7 @@ final class EntrySender extends GrpcLogAppender {
 
     /// Called under the lock that guards what is sent next.
     @Override
-    public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean isHeartbeat)
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean isHeartbeat)
             throws RaftLogIOException {
         if (regressed) {
             forgetMatchIndex();
@@ -151,7 +152,21 @@ final class EntrySender extends GrpcLogAppender {
             heartbeat = true;
         }
         lease.onSending(callId, heartbeat);
-        return super.newAppendEntriesRequest(callId, heartbeat);
+        return buildRequest(callId, heartbeat);
+    }
+
+    /// Ratis reads the next index twice and asserts that both agree, but a reply raises it without the lock. The
+    /// failure would make the leader resign. Null makes the sender build the request again.
+    private @Nullable AppendEntriesRequestProto buildRequest(long callId, boolean heartbeat) throws RaftLogIOException {
+        long nextIndex = getFollower().getNextIndex();
+        try {
+            return super.newAppendEntriesRequest(callId, heartbeat);
+        } catch (IllegalStateException e) {
+            if (getFollower().getNextIndex() == nextIndex) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     /// All has been sent and no answer is awaited. A follower refuses what it has committed, so that is not sent.

@@ -110,7 +110,7 @@ class RatisLogsCloseTest {
                 .get();
     }
 
-    private static <T> T field(Object owner, String name, Class<T> type) throws Exception {
+    static <T> T field(Object owner, String name, Class<T> type) throws Exception {
         Field field = owner.getClass().getDeclaredField(name);
         field.setAccessible(true);
         return type.cast(field.get(owner));

@@ -1,0 +1,80 @@
+package dev.stationmaster.engine.replication.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.engine.replication.GroupId;
+import dev.stationmaster.testing.IntegrationTest;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.Timestamp;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@IntegrationTest
+class EntrySenderTest {
+    /// No heartbeat becomes due during the test.
+    private static final Duration INTERVAL = Duration.ofMinutes(5);
+
+    @Test
+    void aReplyThatArrivesWhileARequestIsBuiltDoesNotFailTheSender(@TempDir Path directory) throws Exception {
+        try (ThreeLogs group = ThreeLogs.startWithLeader(GroupId.META, directory, INTERVAL)) {
+            int leader = group.awaitLeader();
+            for (int entries = 1; entries <= 3; entries++) {
+                group.propose(leader, entries);
+            }
+            RaftServer.Division division =
+                    RatisLogsCloseTest.field(group.log(leader), "division", RaftServer.Division.class);
+            long last = division.getRaftLog().getNextIndex() - 1;
+            EntrySender sender =
+                    new EntrySender(division, leaderState(), followerThatConfirms(last - 1), INTERVAL::toMillis);
+
+            assertThat(sender.newAppendEntriesRequest(1, false)).isNull();
+            AppendEntriesRequestProto request = sender.newAppendEntriesRequest(2, false);
+
+            assertThat(request.getPreviousLog().getIndex()).isEqualTo(last - 1);
+            assertThat(request.getEntries(0).getIndex()).isEqualTo(last);
+        }
+    }
+
+    /// Ratis asks for the snapshot index between its two reads of the next index. The reply arrives at that moment.
+    private static FollowerInfo followerThatConfirms(long index) {
+        AtomicLong nextIndex = new AtomicLong(index);
+        return stub(FollowerInfo.class, (_, method, _) -> switch (method.getName()) {
+            case "getId" -> RaftPeerId.valueOf("follower");
+            case "getName" -> "follower";
+            case "getNextIndex" -> nextIndex.get();
+            case "getSnapshotIndex" -> {
+                nextIndex.set(index + 1);
+                yield RaftLog.INVALID_LOG_INDEX;
+            }
+            case "getLastRpcResponseTime", "getLastHeartbeatSendTime" -> Timestamp.currentTime();
+            default -> throw new UnsupportedOperationException(method.getName());
+        });
+    }
+
+    private static LeaderState leaderState() {
+        return stub(
+                LeaderState.class,
+                (_, _, arguments) -> AppendEntriesRequestProto.newBuilder()
+                        .addAllEntries(((List<?>) arguments[1])
+                                .stream().map(LogEntryProto.class::cast).toList())
+                        .setPreviousLog(((TermIndex) arguments[2]).toProto())
+                        .build());
+    }
+
+    private static <T> T stub(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+}
