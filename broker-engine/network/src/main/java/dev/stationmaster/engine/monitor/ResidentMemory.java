@@ -30,6 +30,14 @@ public final class ResidentMemory {
         return bytes(OperatingSystem.current());
     }
 
+    /// The heap in use, a lower bound, if the system does not report it: for a field that is always a number.
+    static long bytesOrHeap(OperatingSystem system) {
+        Long resident = bytes(system);
+        return resident != null
+                ? resident
+                : Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
     static @Nullable Long bytes(OperatingSystem system) {
         try {
             long bytes = switch (system) {

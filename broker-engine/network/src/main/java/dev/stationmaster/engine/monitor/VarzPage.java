@@ -10,6 +10,7 @@ import dev.stationmaster.engine.net.TlsSettings;
 import dev.stationmaster.engine.net.WebSocketOptions;
 import dev.stationmaster.engine.protocol.ServerInfo;
 import dev.stationmaster.engine.session.SessionLimits;
+import dev.stationmaster.metadata.OperatingSystem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -144,7 +145,7 @@ final class VarzPage implements Page {
         json.put("start", sources.start().toString()).put("now", now.toString());
         json.put("uptime", Spans.uptime(Duration.between(sources.start(), now)));
         json.put("config_load_time", sources.start().toString());
-        json.put("mem", ResidentMemory.bytes())
+        json.put("mem", ResidentMemory.bytesOrHeap(OperatingSystem.current()))
                 .put("gomemlimit", Runtime.getRuntime().maxMemory());
         json.put("cores", process.cores()).put("gomaxprocs", process.cores()).put("cpu", process.cpuPercent());
     }

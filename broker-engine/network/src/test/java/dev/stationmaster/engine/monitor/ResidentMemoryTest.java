@@ -16,6 +16,7 @@ class ResidentMemoryTest {
         for (OperatingSystem system : OperatingSystem.values()) {
             if (system != OperatingSystem.current()) {
                 assertThat(ResidentMemory.bytes(system)).isNull();
+                assertThat(ResidentMemory.bytesOrHeap(system)).isPositive();
             }
         }
     }
