@@ -224,7 +224,7 @@ public final class HardCases {
         visitor.shoot("cases/node-starting");
         visitor.read("2 of 3");
         stop();
-        visitor.read("stopped outside this console");
+        visitor.read("stopped outside this window");
         visitor.shoot("cases/stopped-elsewhere");
     }
 
