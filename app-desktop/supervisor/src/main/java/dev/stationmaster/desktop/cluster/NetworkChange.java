@@ -108,7 +108,7 @@ public final class NetworkChange {
             before.write(data);
             throw cancelled;
         } catch (ClusterException failure) {
-            throw rollBack(before, origins, failure);
+            throw rollBack(before, origins, failure, rootPassword.isEmpty() ? "" : "Root keeps the new password. ");
         }
     }
 
@@ -182,7 +182,7 @@ public final class NetworkChange {
         cluster.start(ClusterOptions.builder(data).allowedOrigins(origins).build());
     }
 
-    private ClusterException rollBack(Saved before, List<String> origins, ClusterException failure)
+    private ClusterException rollBack(Saved before, List<String> origins, ClusterException failure, String kept)
             throws InterruptedException {
         String result;
         try {
@@ -194,7 +194,7 @@ public final class NetworkChange {
         return new ClusterException(
                 failure.code(),
                 failure.exitCode(),
-                "The cluster did not start with the new settings: " + failure.text() + ". " + result,
+                "The cluster did not start with the new settings: " + failure.text() + ". " + kept + result,
                 failure);
     }
 }

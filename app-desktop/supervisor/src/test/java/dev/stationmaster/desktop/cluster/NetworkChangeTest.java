@@ -84,7 +84,8 @@ class NetworkChangeTest {
         failingStarts = 1;
 
         assertThatThrownBy(() -> change().apply(OPEN, PASSWORD))
-                .hasMessageContainingAll("no such luck", "running with the previous settings");
+                .hasMessageContainingAll(
+                        "no such luck", "keeps the new password", "running with the previous settings");
 
         assertThat(calls).last().asString().startsWith("start 127.0.0.1");
         assertThat(change().current()).isEqualTo(before);
