@@ -40,7 +40,7 @@ public final class LeaderBalancer {
         this.notBefore = ticker.nanos();
     }
 
-    /// @param able whether a node is there, has room on its disk and has no damaged replica
+    /// @param able whether a node is there, has room on its disk and has no damaged or lagging replica
     /// @param handOver asks the group's leader to hand leadership to the node
     public static LeaderDuty duty(
             GroupHost groups, IntPredicate able, BiConsumer<GroupId, Integer> handOver, Ticker ticker) {

@@ -37,6 +37,8 @@ public final class FollowerReports {
     /// The last call to each node, unless that carried an empty list. Guarded by `this`.
     private final Map<Integer, CompletableFuture<byte[]>> calls = new HashMap<>();
 
+    private volatile List<Replica> ownUnhealthy = List.of();
+
     public FollowerReports(int node, Ticker ticker) {
         this.node = node;
         this.ticker = ticker;
@@ -57,6 +59,7 @@ public final class FollowerReports {
                 .filter(replica -> !replica.state().equals(Replica.IN_SYNC))
                 .filter(replica -> !replica.state().equals(Replica.NO_LEADER))
                 .toList();
+        ownUnhealthy = unhealthy;
         for (int peer : groups.members(GroupId.META)) {
             CompletableFuture<byte[]> last = calls.get(peer);
             if (peer == node || (last == null ? unhealthy.isEmpty() : !last.isDone())) {
@@ -71,12 +74,20 @@ public final class FollowerReports {
 
     /// The follower's replica, if it recently reported it as unhealthy.
     public Optional<Replica> unhealthy(int follower, GroupId group) {
-        Report report = received.get(follower);
-        if (report == null || ticker.nanos() - report.receivedNanos() > EXPIRY.toNanos()) {
-            return Optional.empty();
-        }
-        return report.replicas().stream()
+        return reportOf(follower).stream()
                 .filter(replica -> replica.group().equals(group.name()))
                 .findFirst();
+    }
+
+    /// Whether a node, this one included, recently had an unhealthy replica.
+    public boolean hasUnhealthyReplica(int member) {
+        return !(member == node ? ownUnhealthy : reportOf(member)).isEmpty();
+    }
+
+    private List<Replica> reportOf(int follower) {
+        Report report = received.get(follower);
+        return report == null || ticker.nanos() - report.receivedNanos() > EXPIRY.toNanos()
+                ? List.of()
+                : report.replicas();
     }
 }

@@ -238,8 +238,10 @@ final class StreamPart {
         return otherNodes().stream().filter(node -> !links.isUp(node)).toList();
     }
 
+    /// Raft elects a replica whose log is complete, but it serves only once it has applied that log.
     private boolean mayLead(int node) {
         return (node == config.node() || links.isUp(node))
+                && !first.followerReports().hasUnhealthyReplica(node)
                 && !groups().isDiskFull(node)
                 && !groups().isDamaged(node)
                 && !groups().hasWrongClock(node);
