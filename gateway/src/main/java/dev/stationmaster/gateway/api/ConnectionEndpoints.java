@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.api;
 
 import static dev.stationmaster.gateway.endpoint.Permission.Global.MANAGE;
 
+import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
 import dev.stationmaster.gateway.contract.DoneView;
@@ -20,6 +21,12 @@ public final class ConnectionEndpoints {
                             .map(ConnectionsView.Order::id)
                             .toArray(String[]::new))
             .or(ConnectionsView.Order.USER.id());
+    public static final Parameter.Text OUTCOME = Parameter.oneOf(
+                    "outcome",
+                    Stream.of(ClosedConnectionsView.Outcome.values())
+                            .map(ClosedConnectionsView.Outcome::id)
+                            .toArray(String[]::new))
+            .or(ClosedConnectionsView.Outcome.ALL.id());
     public static final Parameter.Whole LIMIT =
             Parameter.whole("limit", 1, 100_000).or(1_000);
     public static final Parameter.Whole NODE = Parameter.count("node");
@@ -29,6 +36,13 @@ public final class ConnectionEndpoints {
             .summary("List the client connections of all nodes, with their rates since the previous request")
             .parameters(FILTER, SORT, LIMIT)
             .returns(ConnectionsView.class)
+            .errors(400);
+
+    public static final ApiEndpoint<Void, ClosedConnectionsView> CLOSED = ApiEndpoint.get(
+                    "/api/console/connections/closed", MANAGE)
+            .summary("List the recently refused and closed client connections of all nodes, with the reasons")
+            .parameters(OUTCOME, FILTER, LIMIT)
+            .returns(ClosedConnectionsView.class)
             .errors(400);
 
     public static final ApiEndpoint<Void, ConnectionsView.Row> GET = ApiEndpoint.get(

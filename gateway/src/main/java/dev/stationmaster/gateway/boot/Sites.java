@@ -28,6 +28,7 @@ import dev.stationmaster.gateway.compat.SchemaForms;
 import dev.stationmaster.gateway.compat.SessionView;
 import dev.stationmaster.gateway.compat.StationForms;
 import dev.stationmaster.gateway.compat.StationOverview;
+import dev.stationmaster.gateway.connection.ClosedConnectionsQuery;
 import dev.stationmaster.gateway.connection.ConnectionAdmin;
 import dev.stationmaster.gateway.connection.ConnectionSampler;
 import dev.stationmaster.gateway.connection.ConnectionsQuery;
@@ -266,6 +267,7 @@ final class Sites {
     private ConnectionRoutes connectionRoutes(ConnzReader connz) {
         return new ConnectionRoutes(
                 new ConnectionsQuery(new ConnectionSampler(connz::readAll, config.internalUser(), System::nanoTime)),
+                new ClosedConnectionsQuery(connz::readClosed),
                 new ConnectionAdmin(connz, brokers.internal(), config.internalUser()));
     }
 

@@ -9,13 +9,10 @@ import dev.stationmaster.gateway.contract.ConnectionsView.Row;
 import dev.stationmaster.gateway.contract.ConnectionsView.Traffic;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /// Filters, sorts and limits the connections, so that a response stays small however many there are. Thread-safe.
 public final class ConnectionsQuery {
-    private static final String NODE_PREFIX = "node:";
-
     private final ConnectionSampler sampler;
 
     public ConnectionsQuery(ConnectionSampler sampler) {
@@ -23,22 +20,18 @@ public final class ConnectionsQuery {
     }
 
     public ConnectionsView list(String filter, ConnectionsView.Order order, int limit) {
-        List<String> words = List.of(filter.strip().toLowerCase(Locale.ROOT).split("\\s+"));
+        ConnectionFilter words = ConnectionFilter.parse(filter);
         ConnectionSampler.Snapshot snapshot = sampler.sample();
         List<Row> matching = snapshot.connections().stream()
-                .filter(row -> matches(row, words))
+                .filter(row -> words.matches(row.node(), fields(row)))
                 .sorted(comparator(order).thenComparingInt(Row::node).thenComparingLong(Row::id))
                 .toList();
         return new ConnectionsView(
                 matching.subList(0, Math.min(limit, matching.size())), matching.size(), snapshot.nodes());
     }
 
-    private static boolean matches(Row row, List<String> words) {
-        String text = String.join(" ", row.user(), row.name(), row.protocol(), row.sdk(), row.address())
-                .toLowerCase(Locale.ROOT);
-        return words.stream()
-                .allMatch(word ->
-                        word.startsWith(NODE_PREFIX) ? word.equals(NODE_PREFIX + row.node()) : text.contains(word));
+    private static List<String> fields(Row row) {
+        return List.of(row.user(), row.name(), row.protocol(), row.sdk(), row.address());
     }
 
     private static Comparator<Row> comparator(ConnectionsView.Order order) {

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// Reads the open connections from the nodes' monitoring ports. A node that does not respond, or whose port is not
+/// Reads the connections from the nodes' monitoring ports. A node that does not respond, or whose port is not
 /// configured, has an empty result. Thread-safe; calls block.
 public final class ConnzReader {
     private static final Logger log = LoggerFactory.getLogger(ConnzReader.class);
@@ -32,19 +32,29 @@ public final class ConnzReader {
 
     /// One result for each node, from node 1 on.
     public List<Optional<Connz>> readAll() {
-        List<CompletableFuture<Optional<Connz>>> pages = IntStream.rangeClosed(1, nodeCount())
-                .mapToObj(node -> CompletableFuture.supplyAsync(
-                        () -> read(node, "limit=" + Integer.MAX_VALUE), Thread::startVirtualThread))
+        return readAll("limit=" + Integer.MAX_VALUE, Connz.class);
+    }
+
+    /// The recently refused and closed connections; one result for each node, from node 1 on.
+    public List<Optional<ClosedConnz>> readClosed() {
+        // The limit is for a node of an earlier release, which ignores `group` and lists each connection.
+        return readAll("state=closed&group=true&limit=1", ClosedConnz.class);
+    }
+
+    private <T> List<Optional<T>> readAll(String query, Class<T> type) {
+        List<CompletableFuture<Optional<T>>> pages = IntStream.rangeClosed(1, nodeCount())
+                .mapToObj(node ->
+                        CompletableFuture.supplyAsync(() -> read(node, query, type), Thread::startVirtualThread))
                 .toList();
         return pages.stream().map(CompletableFuture::join).toList();
     }
 
     /// A page with that connection alone, or with none.
     Optional<Connz> readOne(int node, long id) {
-        return read(node, "cid=" + id);
+        return read(node, "cid=" + id, Connz.class);
     }
 
-    private Optional<Connz> read(int node, String query) {
+    private <T> Optional<T> read(int node, String query, Class<T> type) {
         List<String> monitors = addresses.monitors();
         if (node > monitors.size()) {
             return Optional.empty();
@@ -56,7 +66,7 @@ public final class ConnzReader {
             page.setConnectTimeout(TIMEOUT_MILLIS);
             page.setReadTimeout(TIMEOUT_MILLIS);
             try (InputStream in = page.getInputStream()) {
-                return Optional.of(Json.mapper().readValue(in, Connz.class));
+                return Optional.of(Json.mapper().readValue(in, type));
             }
         } catch (IOException | JacksonException e) {
             log.debug("Failed to read the connections of node {}: {}", node, e.toString());

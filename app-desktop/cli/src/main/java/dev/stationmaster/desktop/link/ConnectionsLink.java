@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.link;
 
+import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
 
@@ -7,6 +8,9 @@ import dev.stationmaster.gateway.contract.DisconnectRequest;
 public interface ConnectionsLink {
     /// The first connections that match; the gateway limits their number.
     ConnectionsView list(String filter, ConnectionsView.Order order);
+
+    /// The latest refused or closed connections that match.
+    ClosedConnectionsView closed(ClosedConnectionsView.Outcome outcome, String filter);
 
     void disconnect(DisconnectRequest request);
 }

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.link;
 
 import dev.stationmaster.gateway.api.ConnectionEndpoints;
+import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
 
@@ -12,6 +13,14 @@ record HttpConnectionsLink(ApiClient api) implements ConnectionsLink {
                 .call()
                 .queryIfSet(ConnectionEndpoints.FILTER, filter)
                 .query(ConnectionEndpoints.SORT, order.id()));
+    }
+
+    @Override
+    public ClosedConnectionsView closed(ClosedConnectionsView.Outcome outcome, String filter) {
+        return api.send(ConnectionEndpoints.CLOSED
+                .call()
+                .query(ConnectionEndpoints.OUTCOME, outcome.id())
+                .queryIfSet(ConnectionEndpoints.FILTER, filter));
     }
 
     @Override

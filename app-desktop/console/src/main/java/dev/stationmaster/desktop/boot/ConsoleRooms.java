@@ -333,7 +333,7 @@ public final class ConsoleRooms {
                         clock.millis());
             case Place.Users() ->
                 new UsersScreen(desk, life, new UsersModel(desk.session()::link, desk.runner(), clock));
-            case Place.Connections() ->
+            case Place.Connections _, Place.RefusedConnections _, Place.ClosedConnections _ ->
                 new ConnectionsScreen(
                         desk,
                         life,

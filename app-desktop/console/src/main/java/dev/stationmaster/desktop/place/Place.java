@@ -81,7 +81,19 @@ public sealed interface Place {
     record Users() implements Place {}
 
     /// The client connections of all nodes.
-    record Connections() implements Place {}
+    ///
+    /// @param filter `""` for all
+    record Connections(String filter) implements Place {
+        public Connections() {
+            this("");
+        }
+    }
+
+    /// The clients that the nodes recently refused.
+    record RefusedConnections() implements Place {}
+
+    /// The connections that recently ended.
+    record ClosedConnections() implements Place {}
 
     record Settings() implements Place {}
 
@@ -146,7 +158,8 @@ public sealed interface Place {
             case Logs(var _, var _) -> Entry.LOGS;
             case Connect() -> Entry.CONNECT;
             case Users() -> Entry.USERS;
-            case Connections() -> Entry.CONNECTIONS;
+            case Connections(var _) -> Entry.CONNECTIONS;
+            case RefusedConnections(), ClosedConnections() -> Entry.CONNECTIONS;
             case Settings() -> Entry.SETTINGS;
         };
     }
@@ -165,6 +178,7 @@ public sealed interface Place {
             case DeadLetters(var station) when !station.isEmpty() -> new Station(station);
             case Schemas(var _) -> new Schemas("");
             case KeyValue(var _), ObjectStore(var _) -> new Buckets();
+            case RefusedConnections(), ClosedConnections() -> new Connections();
             default -> this;
         };
     }
@@ -210,7 +224,12 @@ public sealed interface Place {
             }
             case Connect() -> Address.of("connect");
             case Users() -> Address.of("users");
-            case Connections() -> Address.of("connections");
+            case Connections(var filter) ->
+                filter.isEmpty()
+                        ? Address.of("connections")
+                        : Address.of("connections").with("filter", filter);
+            case RefusedConnections() -> Address.of("connections", "refused");
+            case ClosedConnections() -> Address.of("connections", "closed");
             case Settings() -> Address.of("settings");
         };
         return address.toString();
@@ -238,7 +257,8 @@ public sealed interface Place {
                     case "logs" -> logs(address);
                     case "connect" -> Optional.of(new Connect());
                     case "users" -> Optional.of(new Users());
-                    case "connections" -> Optional.of(new Connections());
+                    case "connections" ->
+                        Optional.of(new Connections(address.parameters().getOrDefault("filter", "")));
                     case "settings" -> Optional.of(new Settings());
                     default -> Optional.empty();
                 };
@@ -248,6 +268,12 @@ public sealed interface Place {
                     case "schemas" -> Optional.of(new Schemas(path.get(1)));
                     case "kv" -> Optional.of(new KeyValue(path.get(1)));
                     case "object-stores" -> Optional.of(new ObjectStore(path.get(1)));
+                    case "connections" ->
+                        switch (path.get(1)) {
+                            case "refused" -> Optional.of(new RefusedConnections());
+                            case "closed" -> Optional.of(new ClosedConnections());
+                            default -> Optional.empty();
+                        };
                     default -> Optional.empty();
                 };
             case 3 -> {

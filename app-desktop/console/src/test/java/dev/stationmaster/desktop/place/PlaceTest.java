@@ -38,6 +38,9 @@ class PlaceTest {
                 new Place.Logs("node-2", 1_700_000_000_000L),
                 new Place.Connect(),
                 new Place.Connections(),
+                new Place.Connections("member:pay/fraud/fraud-1 node:2"),
+                new Place.RefusedConnections(),
+                new Place.ClosedConnections(),
                 new Place.Settings())) {
             assertThat(Place.of(place.address())).as(place.address()).contains(place);
         }

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.preview;
 
 import dev.stationmaster.desktop.link.ConnectionsLink;
+import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView.NodeCount;
 import dev.stationmaster.gateway.contract.ConnectionsView.Row;
@@ -42,6 +43,36 @@ public final class PreviewConnections implements ConnectionsLink {
                     null,
                     "nats")));
 
+    public final List<ClosedConnectionsView.Row> ended = new CopyOnWriteArrayList<>(List.of(
+            new ClosedConnectionsView.Row(
+                    1,
+                    true,
+                    "wrong-password",
+                    "Wrong password",
+                    "mqtt",
+                    LongNames.GROUP,
+                    "Thermostat-Kitchen",
+                    "mqtt 5",
+                    "2001:db8:85a3::8a2e:370:7334",
+                    12_408,
+                    SINCE,
+                    PreviewLink.NOW),
+            new ClosedConnectionsView.Row(
+                    2, true, "unknown-user", "Unknown user", "nats", "", "", "go 1.37.0", "10.0.4.17", 1, SINCE, SINCE),
+            new ClosedConnectionsView.Row(
+                    2,
+                    false,
+                    "slow-consumer",
+                    "Slow consumer",
+                    "nats",
+                    "shop",
+                    "checkout",
+                    "go 1.37.0",
+                    "10.0.4.17",
+                    3,
+                    SINCE,
+                    SINCE + 60_000)));
+
     public volatile boolean isThirdNodeSilent;
     public volatile ConnectionsView.Order order = ConnectionsView.Order.USER;
 
@@ -54,6 +85,14 @@ public final class PreviewConnections implements ConnectionsLink {
                 matching,
                 matching.size(),
                 List.of(count(1), count(2), isThirdNodeSilent ? new NodeCount(3, null) : count(3)));
+    }
+
+    @Override
+    public ClosedConnectionsView closed(ClosedConnectionsView.Outcome outcome, String filter) {
+        List<ClosedConnectionsView.Row> matching = ended.stream()
+                .filter(row -> outcome.includes(row) && row.user().contains(filter))
+                .toList();
+        return new ClosedConnectionsView(matching, matching.size(), isThirdNodeSilent ? List.of(3) : List.of());
     }
 
     private NodeCount count(int node) {
