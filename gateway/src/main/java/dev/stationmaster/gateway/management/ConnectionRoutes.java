@@ -1,10 +1,8 @@
 package dev.stationmaster.gateway.management;
 
 import dev.stationmaster.gateway.api.ConnectionEndpoints;
-import dev.stationmaster.gateway.connection.ClosedConnectionsQuery;
 import dev.stationmaster.gateway.connection.ConnectionAdmin;
 import dev.stationmaster.gateway.connection.ConnectionsQuery;
-import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.DoneView;
 import java.util.Locale;
@@ -12,18 +10,15 @@ import java.util.Locale;
 /// Serves [ConnectionEndpoints].
 public final class ConnectionRoutes {
     private final ConnectionsQuery query;
-    private final ClosedConnectionsQuery closed;
     private final ConnectionAdmin admin;
 
-    public ConnectionRoutes(ConnectionsQuery query, ClosedConnectionsQuery closed, ConnectionAdmin admin) {
+    public ConnectionRoutes(ConnectionsQuery query, ConnectionAdmin admin) {
         this.query = query;
-        this.closed = closed;
         this.admin = admin;
     }
 
     public void addTo(ApiRouter router) {
         router.add(ConnectionEndpoints.LIST, this::list);
-        router.add(ConnectionEndpoints.CLOSED, this::listClosed);
         router.add(
                 ConnectionEndpoints.GET,
                 request -> admin.get(ConnectionEndpoints.NODE.countOf(request), ConnectionEndpoints.ID.of(request)));
@@ -31,14 +26,6 @@ public final class ConnectionRoutes {
             admin.disconnect(request.body());
             return DoneView.OK;
         });
-    }
-
-    private ClosedConnectionsView listClosed(ApiRequest<Void> request) {
-        return closed.list(
-                ClosedConnectionsView.Outcome.valueOf(
-                        ConnectionEndpoints.OUTCOME.of(request).toUpperCase(Locale.ROOT)),
-                ConnectionEndpoints.FILTER.of(request),
-                ConnectionEndpoints.LIMIT.countOf(request));
     }
 
     private ConnectionsView list(ApiRequest<Void> request) {

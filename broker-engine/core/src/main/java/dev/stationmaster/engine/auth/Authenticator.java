@@ -23,7 +23,7 @@ public interface Authenticator {
 
     /// Admits a user that the node's own configuration names, without credentials.
     default Verdict impersonate(String user) {
-        return new Verdict.Denied("user '" + user + "' needs a password");
+        return new Verdict.Denied("user '" + user + "' needs a password", LoginFailure.NO_CREDENTIALS, "");
     }
 
     /// Whether a connection that was let in so may go on: its user may have been removed or restricted since.

@@ -93,16 +93,17 @@ public final class BareAccess implements Authenticator {
                     right -> done.accept(
                             right
                                     ? new Verdict.Granted("", tokenPermissions, false, spaces.of(""))
-                                    : new Verdict.Denied("wrong token")));
+                                    : new Verdict.Denied("wrong token", LoginFailure.WRONG_TOKEN, "")));
         } else {
-            done.accept(guest().map(Verdict.class::cast).orElse(new Verdict.Denied("no credentials")));
+            done.accept(guest().map(Verdict.class::cast)
+                    .orElse(new Verdict.Denied("no credentials", LoginFailure.NO_CREDENTIALS, "")));
         }
     }
 
     private void checkUser(Credentials shown, @Nullable Account account, Consumer<Verdict> done) {
         String user = shown.user();
         if (account == null) {
-            done.accept(new Verdict.Denied("unknown user '" + user + "'"));
+            done.accept(new Verdict.Denied("unknown user '" + user + "'", LoginFailure.UNKNOWN_USER, ""));
             return;
         }
         passwords.check(
@@ -112,7 +113,8 @@ public final class BareAccess implements Authenticator {
                 right -> done.accept(
                         right
                                 ? new Verdict.Granted(user, account.permissions(), false, spaces.of(user))
-                                : new Verdict.Denied("wrong password for user '" + user + "'")));
+                                : new Verdict.Denied(
+                                        "wrong password for user '" + user + "'", LoginFailure.WRONG_PASSWORD, user)));
     }
 
     private Verdict checkKey(Proof proof) {

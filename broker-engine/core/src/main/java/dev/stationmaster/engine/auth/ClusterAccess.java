@@ -52,7 +52,8 @@ public final class ClusterAccess implements Authenticator {
             done.accept(
                     PasswordCheck.same(access.internalPassword(), shown.password())
                             ? new Verdict.Granted(shown.user(), Permissions.ALL, true)
-                            : new Verdict.Denied("wrong password for the internal user"));
+                            : new Verdict.Denied(
+                                    "wrong password for the internal user", LoginFailure.WRONG_PASSWORD, shown.user()));
         } else if (!access.internalUser().isEmpty() && shown.user().equals(FeedTicket.LOGIN)) {
             done.accept(byFeedTicket(shown));
         } else if (tokenHash.isEmpty() || shown.token().isEmpty()) {
@@ -65,9 +66,7 @@ public final class ClusterAccess implements Authenticator {
     @Override
     public Verdict impersonate(String name) {
         UserRef user = find(name);
-        return user != null && mayConnect(user)
-                ? granted(user)
-                : new Verdict.Denied("user '" + name + "' does not exist or is not allowed to connect to the broker");
+        return user != null && mayConnect(user) ? granted(user) : deniedUser(name, user);
     }
 
     @Override
@@ -103,13 +102,14 @@ public final class ClusterAccess implements Authenticator {
     private void byPassword(Credentials shown, Consumer<Verdict> done) {
         UserRef user = find(shown.user());
         if (user == null || !mayConnect(user) || user.passwordHash().isEmpty()) {
-            done.accept(new Verdict.Denied(
-                    "user '" + shown.user() + "' does not exist or is not allowed to connect to the broker"));
+            done.accept(deniedUser(shown.user(), user));
             return;
         }
         if (!isNamedUserAllowed(shown.name())) {
             done.accept(new Verdict.Denied(
-                    "connection name '" + shown.name() + "' does not identify a user that is allowed to connect"));
+                    "connection name '" + shown.name() + "' does not identify a user that is allowed to connect",
+                    LoginFailure.UNKNOWN_USER,
+                    ""));
             return;
         }
         passwords.check(
@@ -117,7 +117,12 @@ public final class ClusterAccess implements Authenticator {
                 user.passwordHash(),
                 shown.password(),
                 right -> done.accept(
-                        right ? granted(user) : new Verdict.Denied("wrong password for user '" + user.name() + "'")));
+                        right
+                                ? granted(user)
+                                : new Verdict.Denied(
+                                        "wrong password for user '" + user.name() + "'",
+                                        LoginFailure.WRONG_PASSWORD,
+                                        user.name())));
     }
 
     private void byToken(Credentials shown, Consumer<Verdict> done) {
@@ -133,15 +138,25 @@ public final class ClusterAccess implements Authenticator {
         }
         UserRef user = find(named);
         if (user == null || !mayConnect(user)) {
-            done.accept(new Verdict.Denied(
-                    "user '" + named + "' does not exist or is not allowed to connect to the broker"));
+            done.accept(deniedUser(named, user));
             return;
         }
         passwords.check(
                 new PasswordCheck.Caller(shown.address(), user.name()),
                 tokenHash,
                 token,
-                right -> done.accept(right ? granted(user) : new Verdict.Denied("wrong token")));
+                right -> done.accept(
+                        right
+                                ? granted(user)
+                                : new Verdict.Denied("wrong token", LoginFailure.WRONG_TOKEN, user.name())));
+    }
+
+    private static Verdict deniedUser(String name, @Nullable UserRef user) {
+        String reason = "user '" + name + "' does not exist or is not allowed to connect to the broker";
+        if (user != null) {
+            return new Verdict.Denied(reason, LoginFailure.USER_NOT_ALLOWED, user.name());
+        }
+        return new Verdict.Denied(reason, name.isEmpty() ? LoginFailure.NO_CREDENTIALS : LoginFailure.UNKNOWN_USER, "");
     }
 
     private Verdict granted(UserRef user) {

@@ -29,5 +29,11 @@ public sealed interface Verdict {
     }
 
     /// @param reason for our log only, never for the client
-    record Denied(String reason) implements Verdict {}
+    /// @param user `""` unless the name is that of an existing user
+    record Denied(String reason, LoginFailure failure, String user) implements Verdict {
+        /// For invalid credentials of no known user.
+        public Denied(String reason) {
+            this(reason, LoginFailure.INVALID_CREDENTIALS, "");
+        }
+    }
 }

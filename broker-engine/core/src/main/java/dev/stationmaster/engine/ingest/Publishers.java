@@ -91,6 +91,17 @@ public final class Publishers implements RejectionCounter {
         return named == null ? from.name() : named;
     }
 
+    /// A client that has published to a stream under a producer's name.
+    public record Source(long clientId, long streamId, String producer) {}
+
+    /// The sources among the clients of one node.
+    public List<Source> sources(int node) {
+        return paces.keySet().stream()
+                .filter(key -> key.client.node() == node)
+                .map(key -> new Source(key.client.clientId(), key.streamId, key.producer))
+                .toList();
+    }
+
     /// Who publishes to a station.
     ///
     /// @param partitions their numbers, by the id of their stream

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.partition.PartitionView.Stats;
 import dev.stationmaster.engine.stream.StreamConfig.Storage;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,6 +26,7 @@ final class GroupStats {
     private static final long PULL_SILENCE_NANOS = 35_000_000_000L;
 
     private static final int READER_ACKS_MAX = 16;
+    private static final int NATS_READERS_MAX = 100;
 
     private GroupStats() {}
 
@@ -93,6 +95,13 @@ final class GroupStats {
             addFilters(figures, consumer.config().filters(), partition.config().name());
             LedgerStats.add(figures, consumer);
             consumers.add(figures);
+            natsReaders(consumer)
+                    .limit(NATS_READERS_MAX)
+                    .forEach(reader -> json.withArrayProperty("natsReaders")
+                            .addObject()
+                            .put("consumer", consumer.name())
+                            .put("node", reader.client().node())
+                            .put("client", reader.client().clientId()));
         }
         return json;
     }
@@ -130,7 +139,7 @@ final class GroupStats {
                 .put("pausedMs", desk.pauseLeftNanos() / MILLI)
                 .put("skipped", desk.damaged().skippedCount())
                 .put("awaitingRepair", desk.damaged().awaitedSequence())
-                .put("readers", readers(desk))
+                .put("readers", natsReaders(desk).count())
                 .put("lastPullTs", lastPull(desk) / MILLI)
                 .put("slowestAckMs", slowestAck(desk) / MILLI)
                 .put("redeliveries", desk.redeliveryCount());
@@ -138,12 +147,11 @@ final class GroupStats {
 
     /// Connections that asked for messages, or acknowledged one, a moment ago. Members of the SDKs are not among them:
     /// of those the database knows when they go.
-    private static long readers(ConsumerDelivery desk) {
+    private static Stream<Reader> natsReaders(ConsumerDelivery desk) {
         long since = desk.context.ticker() - PULL_SILENCE_NANOS;
         return desk.readers().stream()
                 .filter(reader -> reader.client().connectionId().isEmpty())
-                .filter(reader -> Math.max(reader.lastPull(), reader.lastAck()) > since)
-                .count();
+                .filter(reader -> Math.max(reader.lastPull(), reader.lastAck()) > since);
     }
 
     private static long lastPull(ConsumerDelivery desk) {

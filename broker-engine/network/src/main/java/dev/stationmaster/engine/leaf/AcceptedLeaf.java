@@ -67,7 +67,7 @@ final class AcceptedLeaf extends LeafSession {
 
     private void onVerdict(JsonNode said, Verdict verdict) {
         switch (verdict) {
-            case Verdict.Denied(String reason) -> {
+            case Verdict.Denied(String reason, var _, var _) -> {
                 put(LeafFrames.error("Authorization Violation"));
                 end(reason);
             }

@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.monitor;
 
+import dev.stationmaster.engine.monitor.NodeReport.ProducerReport;
+import dev.stationmaster.engine.session.ClosedConnections;
 import dev.stationmaster.engine.session.Connection;
 import dev.stationmaster.engine.session.SessionReport;
 import dev.stationmaster.engine.session.SessionReport.Subscribed;
@@ -14,11 +16,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// `/connz`: connections, open and lately closed.
+///
+/// Two parameters are not nats-server's. `state=closed&group=true` returns [ClosedConnections] instead, and
+/// `stations=true` adds each client's connection ID and producers.
 final class ConnzPage implements Page {
     private final MonitorSources sources;
 
@@ -28,11 +35,16 @@ final class ConnzPage implements Page {
 
     @Override
     public Answer answer(Query query) {
+        if (query.flag("group")) {
+            return closedGroups(query);
+        }
         List<SessionReport> matching = new ArrayList<>(reports(query.text("state")));
         matching.removeIf(filter(query).negate());
         matching.sort(order(query.text("sort"), query.text("state")));
         boolean auth = query.flag("auth") || !query.text("user").isEmpty();
         boolean subjects = query.subscriptionList();
+        boolean stations = query.flag("stations");
+        Map<Long, Set<ProducerReport>> producers = stations ? sources.report().producers() : Map.of();
         List<SessionReport> shown = query.page(matching);
         Instant now = Instant.now();
         ObjectNode json = sources.newPage().put("num_connections", shown.size()).put("total", matching.size());
@@ -45,6 +57,9 @@ final class ConnzPage implements Page {
                 OptionalFields.put(connection, "authorized_user", report.user());
                 connection.put("account", report.account());
             }
+            if (stations) {
+                describeStations(connection, report.clientId(), producers.getOrDefault(report.clientId(), Set.of()));
+            }
             if (subjects) {
                 OptionalFields.put(
                         connection,
@@ -56,6 +71,41 @@ final class ConnzPage implements Page {
             }
         }
         return Answer.ok(json);
+    }
+
+    private Answer closedGroups(Query query) {
+        if (!query.text("state").equals("closed")) {
+            throw new Query.BadParameter("group", query.text("group"), "allowed without state=closed");
+        }
+        ObjectNode json = sources.newPage();
+        ArrayNode groups = json.putArray("groups");
+        Instant now = sources.clients().services().clock().now();
+        for (ClosedConnections.Group group :
+                sources.sessions().closedConnections().groups(now)) {
+            ClosedConnections.Client client = group.client();
+            groups.addObject()
+                    .put("refused", group.refused())
+                    .put("cause", group.cause().id())
+                    .put("message", group.message())
+                    .put("type", client.protocol())
+                    .put("ip", client.ip())
+                    .put("user", client.user())
+                    .put("name", client.name())
+                    .put("lang", client.lang())
+                    .put("version", client.version())
+                    .put("count", group.count())
+                    .put("first", group.first().toString())
+                    .put("last", group.last().toString());
+        }
+        return Answer.ok(json);
+    }
+
+    private void describeStations(ObjectNode json, long clientId, Set<ProducerReport> producers) {
+        Connection open = sources.sessions().connection(clientId);
+        json.put("connection_id", open == null ? "" : open.connectionId());
+        ArrayNode list = json.putArray("producers");
+        producers.forEach(
+                producer -> list.addObject().put("station", producer.station()).put("name", producer.name()));
     }
 
     private Predicate<SessionReport> filter(Query query) {

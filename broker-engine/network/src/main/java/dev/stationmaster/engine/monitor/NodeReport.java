@@ -3,7 +3,9 @@ package dev.stationmaster.engine.monitor;
 import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.link.RouteStats;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,6 +26,16 @@ public interface NodeReport {
     ///
     /// @param type as in `/healthz?details=true`
     record HealthError(int status, String type, String text) {}
+
+    /// A producer of a client.
+    ///
+    /// @param station its external name, or `stream:` and the name of a stream
+    record ProducerReport(String station, String name) {}
+
+    /// Where the clients of this node have published, by client ID. May include clients that have disconnected.
+    default Map<Long, Set<ProducerReport>> producers() {
+        return Map.of();
+    }
 
     /// Why this node is not healthy; empty when it is.
     default Optional<String> problem() {

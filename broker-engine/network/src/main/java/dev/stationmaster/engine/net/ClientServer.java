@@ -6,6 +6,7 @@ import dev.stationmaster.engine.session.ClosedReason;
 import dev.stationmaster.engine.session.Connection;
 import dev.stationmaster.engine.session.Session;
 import dev.stationmaster.engine.session.SessionServices;
+import dev.stationmaster.engine.session.TransportRefusals;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.ssl.SslContext;
@@ -261,7 +262,11 @@ public final class ClientServer implements AutoCloseable {
             channel.pipeline()
                     .addLast(
                             "door",
-                            new TlsDoor(secured.current(), settings.tls().orElseThrow(), () -> tcpSession(channel)));
+                            new TlsDoor(
+                                    secured.current(),
+                                    settings.tls().orElseThrow(),
+                                    () -> tcpSession(channel),
+                                    new TransportRefusals(services, "nats")));
         }
     }
 
@@ -277,6 +282,7 @@ public final class ClientServer implements AutoCloseable {
                             TlsDoor.TLS,
                             TlsDoor.handler(
                                     secured.current(), settings.webSocketTls().orElseThrow(), channel));
+            new TransportRefusals(services, "websocket").watchTls(channel);
         }
         WebSocketUpgrade.install(
                 channel,

@@ -3,6 +3,8 @@ package dev.stationmaster.engine.net;
 import dev.stationmaster.engine.contract.PemFiles;
 import dev.stationmaster.engine.contract.Reloaded;
 import dev.stationmaster.engine.protocol.ServerOpEncoder;
+import dev.stationmaster.engine.session.Preamble;
+import dev.stationmaster.engine.session.TransportRefusals;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -33,18 +35,18 @@ import org.jspecify.annotations.Nullable;
 final class TlsDoor extends ChannelInboundHandlerAdapter {
     static final String TLS = "tls";
 
-    private static final int HANDSHAKE_RECORD = 22;
-
     private final SslContext context;
     private final TlsSettings settings;
     private final Supplier<ChannelHandler> session;
+    private final TransportRefusals refusals;
     private boolean greeted;
     private @Nullable Future<?> timer;
 
-    TlsDoor(SslContext context, TlsSettings settings, Supplier<ChannelHandler> session) {
+    TlsDoor(SslContext context, TlsSettings settings, Supplier<ChannelHandler> session, TransportRefusals refusals) {
         this.context = context;
         this.settings = settings;
         this.session = session;
+        this.refusals = refusals;
     }
 
     /// @throws IllegalArgumentException when the files cannot be used
@@ -106,9 +108,11 @@ final class TlsDoor extends ChannelInboundHandlerAdapter {
             return;
         }
         stopTimer();
-        if (bytes.getUnsignedByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
+        Preamble preamble = Preamble.of(bytes);
+        if (preamble == Preamble.TLS_HELLO) {
             SslHandler tls = handler(this.context, settings, context.channel());
             context.pipeline().addAfter(context.name(), TLS, tls);
+            refusals.onTlsHello(context.channel(), tls);
             if (!greeted) {
                 greeted = true;
                 tls.handshakeFuture().addListener(done -> {
@@ -121,6 +125,7 @@ final class TlsDoor extends ChannelInboundHandlerAdapter {
             greet(context);
         } else {
             bytes.release();
+            refusals.onPlainText(context.channel(), preamble);
             context.channel()
                     .writeAndFlush(Unpooled.wrappedBuffer(ServerOpEncoder.error("Secure Connection - TLS Required")))
                     .addListener(ChannelFutureListener.CLOSE);

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.net;
 import dev.stationmaster.engine.protocol.ServerInfo;
 import dev.stationmaster.engine.session.Session;
 import dev.stationmaster.engine.session.SessionServices;
+import dev.stationmaster.engine.session.TransportRefusals;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -110,6 +111,10 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
         }
         HttpResponseStatus refusal = refusal(request);
         if (refusal.code() != HttpResponseStatus.OK.code()) {
+            if (refusal.equals(HttpResponseStatus.FORBIDDEN)) {
+                new TransportRefusals(services, "websocket")
+                        .onOriginRefused(context.channel(), headerOf(request, "Origin"));
+            }
             refuse(context, new HttpRequestLimits.Rejection(refusal.code(), refusal.reasonPhrase()));
             return;
         }

@@ -3,15 +3,24 @@ package dev.stationmaster.engine.nodeapi;
 import dev.stationmaster.engine.DiskReserve;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.contract.NodeHealth;
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.ingest.Publishers;
 import dev.stationmaster.engine.jsapi.Quota;
 import dev.stationmaster.engine.link.Links;
+import dev.stationmaster.engine.meta.Directory;
+import dev.stationmaster.engine.meta.PartitionNames;
+import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.monitor.NodeReport;
 import dev.stationmaster.engine.monitor.StreamsQuery;
 import dev.stationmaster.engine.partition.ReplicaUsage;
 import dev.stationmaster.engine.replication.GroupId;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -29,13 +38,13 @@ public final class GroupReport implements NodeReport {
     private final RaftPage raft;
     private final Supplier<List<AccountStreams>> accounts;
     private final HealthMonitor health;
+    private final Supplier<List<Publishers.Source>> sources;
 
     /// @param domain `""` for none
     /// @param limits of the whole broker
     public record JetStreamSettings(String domain, Quota.Room limits) {}
 
-    /// @param flushes how often the logs of this node were flushed
-    /// @param accounts that keep streams; the first one's meta group spans the cluster
+    /// A report without producers.
     public GroupReport(
             NodeConfig config,
             JetStreamSettings settings,
@@ -44,6 +53,21 @@ public final class GroupReport implements NodeReport {
             RaftPage raft,
             Supplier<List<AccountStreams>> accounts,
             HealthMonitor health) {
+        this(config, settings, links, flushes, raft, accounts, health, List::of);
+    }
+
+    /// @param flushes how often the logs of this node were flushed
+    /// @param accounts that keep streams; the first one's meta group spans the cluster
+    /// @param sources the clients that publish to the first account
+    public GroupReport(
+            NodeConfig config,
+            JetStreamSettings settings,
+            Links links,
+            LongSupplier flushes,
+            RaftPage raft,
+            Supplier<List<AccountStreams>> accounts,
+            HealthMonitor health,
+            Supplier<List<Publishers.Source>> sources) {
         this.config = config;
         this.settings = settings;
         this.links = links;
@@ -51,11 +75,29 @@ public final class GroupReport implements NodeReport {
         this.raft = raft;
         this.accounts = accounts;
         this.health = health;
+        this.sources = sources;
     }
 
     /// Name of a supervised node.
     public static String numbered(int node) {
         return "memphis-" + (node - 1);
+    }
+
+    @Override
+    public Map<Long, Set<ProducerReport>> producers() {
+        Directory directory = accounts.get().getFirst().directory();
+        Map<Long, Set<ProducerReport>> byClient = new HashMap<>();
+        for (Publishers.Source source : sources.get()) {
+            StreamRef stream = directory.stream(source.streamId());
+            if (stream != null) {
+                String station = stream.station().isEmpty()
+                        ? StationsReply.STREAM + stream.name()
+                        : PartitionNames.external(stream.station());
+                byClient.computeIfAbsent(source.clientId(), _ -> new HashSet<>())
+                        .add(new ProducerReport(station, source.producer()));
+            }
+        }
+        return byClient;
     }
 
     @Override

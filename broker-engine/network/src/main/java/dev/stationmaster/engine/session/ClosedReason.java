@@ -20,6 +20,9 @@ public enum ClosedReason {
     NO_RESPONDERS_NEEDS_HEADERS("No Responders Requires Headers", 1002),
     MISSING_ACCOUNT("Missing Account", 1008),
     SERVER_SHUTDOWN("Server Shutdown", 1001),
+    DUPLICATE_CLIENT_ID("Duplicate Client ID", 1008),
+    /// For a limit or a failure of MQTT or AMQP that has no reason of its own.
+    SERVER_CLOSED("Server Closed", 1011),
     KICKED("Kicked", 1011);
 
     private final String text;

@@ -6,6 +6,11 @@ public interface Connection {
 
     SessionReport report();
 
+    /// The ID under which the database lists its producers and members; `""` if it has none.
+    default String connectionId() {
+        return "";
+    }
+
     /// Closes the connection with the protocol's own notice.
     ///
     /// @param error for the client; `""` for none

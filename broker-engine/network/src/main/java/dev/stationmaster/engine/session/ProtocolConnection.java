@@ -1,9 +1,11 @@
 package dev.stationmaster.engine.session;
 
 import dev.stationmaster.engine.auth.Credentials;
+import dev.stationmaster.engine.auth.LoginFailure;
 import dev.stationmaster.engine.auth.SubjectSpace;
 import dev.stationmaster.engine.auth.Verdict;
 import dev.stationmaster.engine.message.ClientIdentity;
+import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Instant;
@@ -23,6 +25,7 @@ import org.slf4j.LoggerFactory;
 /// row in `/connz`. Thread-safe.
 public final class ProtocolConnection implements Connection {
     private static final Logger LOG = LoggerFactory.getLogger(ProtocolConnection.class);
+    private static final Credentials NO_CREDENTIALS = new Credentials("", "", "", "");
 
     private final SessionServices services;
     private final String protocol;
@@ -30,6 +33,7 @@ public final class ProtocolConnection implements Connection {
     private final Executor executor;
     private final Handler handler;
     private final ProtocolMeters meters;
+    private final CloseRecorder recorder;
     private final long clientId;
     private final Instant start;
     private final long startNanos;
@@ -41,6 +45,7 @@ public final class ProtocolConnection implements Connection {
 
     // Written by the connection's executor, read by reports.
     private volatile Verdict.@Nullable Granted granted;
+    private volatile String connectionId = "";
     private volatile String name = "";
     private volatile String version = "";
     private volatile long lastInboundNanos;
@@ -72,10 +77,18 @@ public final class ProtocolConnection implements Connection {
         this.peer = peer;
         this.executor = executor;
         this.handler = handler;
+        this.recorder = new CloseRecorder(services);
         this.clientId = services.registry().nextId();
         this.start = services.clock().now();
         this.startNanos = services.ticker().nanos();
         this.lastInboundNanos = startNanos;
+    }
+
+    /// Observes the TLS handshake and the first bytes, to tell refused clients from probes. Call before adding the
+    /// protocol's handlers.
+    public void watch(Channel channel) {
+        new TransportRefusals(services, protocol).watchTls(channel);
+        channel.pipeline().addLast(Preamble.reader(recorder::onPreamble));
     }
 
     /// Registers the connection; [#onClosed] must follow in any case.
@@ -88,12 +101,26 @@ public final class ProtocolConnection implements Connection {
         return services.counters().connected() <= services.limits().connectionsMax();
     }
 
-    /// Only the first call counts.
+    /// The protocol's handshake is complete; a connection that the node closes before this was refused. Call on the
+    /// connection's executor.
+    public void onAccepted() {
+        recorder.onAccepted();
+    }
+
     public void onClosed(ClosedReason reason) {
+        onClosed(reason, "");
+    }
+
+    /// Only the first call counts. Call on the connection's executor.
+    ///
+    /// @param error what the client was told; may be `""`
+    public void onClosed(ClosedReason reason, String error) {
         if (open.compareAndSet(true, false)) {
             services.counters().disconnected();
             meters.onClosed();
-            services.registry().remove(this, report(services.clock().now(), reason.text()));
+            SessionReport last = report(services.clock().now(), reason.text());
+            services.registry().remove(this, last);
+            recorder.onClosed(last, reason, error);
         }
     }
 
@@ -117,16 +144,22 @@ public final class ProtocolConnection implements Connection {
     /// Checks a user's password. Completes on the connection's executor, with nothing if the login is refused.
     public CompletableFuture<Optional<ClientIdentity>> login(String user, String password) {
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
-        services.authenticator().authenticate(new Credentials(user, password, "", "").from(peer), verdict::complete);
-        return verdict.thenApplyAsync(this::onVerdict, executor);
+        Credentials shown = new Credentials(user, password, "", "").from(peer);
+        services.authenticator().authenticate(shown, verdict::complete);
+        return verdict.thenApplyAsync(result -> onVerdict(shown, result), executor);
     }
 
     /// Logs in as a user that the node's configuration names for clients without credentials.
     public Optional<ClientIdentity> loginWithoutPassword(String user) {
-        return onVerdict(services.authenticator().impersonate(user));
+        return onVerdict(NO_CREDENTIALS, services.authenticator().impersonate(user));
     }
 
-    private Optional<ClientIdentity> onVerdict(Verdict verdict) {
+    /// Counts a request that needs credentials and has none. Call on the connection's executor.
+    public void onCredentialsMissing() {
+        deny(NO_CREDENTIALS, new Verdict.Denied("no credentials", LoginFailure.NO_CREDENTIALS, ""));
+    }
+
+    private Optional<ClientIdentity> onVerdict(Credentials shown, Verdict verdict) {
         // The gateway's login and feed tickets are for NATS only.
         if (verdict instanceof Verdict.Granted user
                 && !user.internal()
@@ -134,15 +167,26 @@ public final class ProtocolConnection implements Connection {
             granted = user;
             // The users may have changed while the password was checked.
             if (services.authenticator().stillGrants(user)) {
-                String connectionName = UUID.randomUUID() + "::" + user.user();
+                connectionId = UUID.randomUUID().toString();
+                String connectionName = connectionId + "::" + user.user();
                 return Optional.of(new ClientIdentity(
                         clientId, services.node(), user.user(), connectionName, protocol, true, false, address()));
             }
         }
-        String reason = verdict instanceof Verdict.Denied(String why) ? why : "the user may not use " + protocol;
-        LOG.info("[client {}] {} authentication failed from {}: {}", clientId, protocol, address(), reason);
-        countRefusal(ProtocolMeters.Refusal.LOGIN);
+        Verdict.Denied denied = switch (verdict) {
+            case Verdict.Denied refusal -> refusal;
+            case Verdict.Granted user ->
+                new Verdict.Denied("the user may not use " + protocol, LoginFailure.USER_NOT_ALLOWED, user.user());
+        };
+        LOG.info("[client {}] {} authentication failed from {}: {}", clientId, protocol, address(), denied.reason());
+        deny(shown, denied);
         return Optional.empty();
+    }
+
+    private void deny(Credentials shown, Verdict.Denied denied) {
+        countRefusal(ProtocolMeters.Refusal.LOGIN);
+        recorder.onDenied(
+                new ClosedConnections.Client(protocol, address(), "", name, protocol, version), shown, denied);
     }
 
     /// Counts a published message; bytes are headers plus payload.
@@ -172,6 +216,11 @@ public final class ProtocolConnection implements Connection {
     @Override
     public long clientId() {
         return clientId;
+    }
+
+    @Override
+    public String connectionId() {
+        return connectionId;
     }
 
     @Override

@@ -58,6 +58,7 @@ public final class Session implements Connection {
     private final KeepAlive keepAlive;
     private final OperationTimeout operationTimeout;
     private final ClientOpDecoder decoder;
+    private final CloseRecorder recorder;
     /// What a client with a key must sign; `""` when there are none.
     private final String nonce;
 
@@ -70,6 +71,7 @@ public final class Session implements Connection {
     private boolean infoOutdated;
     private boolean pongSent;
     private ClosedReason closedReason = ClosedReason.CLIENT_CLOSED;
+    private String closedError = "";
     private long chunkMessages;
     private long chunkBytes;
 
@@ -90,6 +92,7 @@ public final class Session implements Connection {
         this.services = services;
         this.transport = transport;
         this.access = new SessionAccess(services.ticker());
+        this.recorder = new CloseRecorder(services);
         this.nonce = services.authenticator().challenges() ? Nonce.next() : "";
         this.start = services.clock().now();
         this.startNanos = services.ticker().nanos();
@@ -131,6 +134,9 @@ public final class Session implements Connection {
 
     /// Takes bytes of the client and owns the buffer.
     public void receive(ByteBuf in) {
+        if (!recorder.hasPreamble()) {
+            recorder.onPreamble(Preamble.of(in));
+        }
         if (!isReading()) {
             in.release();
             return;
@@ -157,6 +163,9 @@ public final class Session implements Connection {
         outbox.close();
         services.counters().disconnected();
         services.registry().remove(this, last);
+        if (!identity.internal()) {
+            recorder.onClosed(last, closedReason, closedError);
+        }
         if (announced) {
             services.listener().onDisconnected(identity);
         }
@@ -199,6 +208,11 @@ public final class Session implements Connection {
     @Override
     public long clientId() {
         return clientId;
+    }
+
+    @Override
+    public String connectionId() {
+        return identity.connectionId();
     }
 
     /// Who this is; without user and name until it has connected.
@@ -440,10 +454,10 @@ public final class Session implements Connection {
                 new Proof(said.nkey(), said.jwt(), said.signature(), nonce));
         services.authenticator().authenticate(shown.from(transport.channel().remoteAddress()), verdict -> {
             if (transport.channel().eventLoop().inEventLoop()) {
-                onVerdict(said, verdict);
+                onVerdict(said, shown, verdict);
             } else {
                 transport.channel().eventLoop().execute(() -> {
-                    onVerdict(said, verdict);
+                    onVerdict(said, shown, verdict);
                     open(ReadGate.AUTH);
                 });
             }
@@ -453,13 +467,19 @@ public final class Session implements Connection {
         }
     }
 
-    private void onVerdict(ConnectOptions said, Verdict verdict) {
+    private void onVerdict(ConnectOptions said, Credentials shown, Verdict verdict) {
         if (isEnding()) {
             return;
         }
         switch (verdict) {
-            case Verdict.Denied(String reason) -> {
-                LOG.info("[client {}] Authentication failed from {}: {}", clientId, transport.clientAddress(), reason);
+            case Verdict.Denied denied -> {
+                String address = transport.clientAddress();
+                LOG.info("[client {}] Authentication failed from {}: {}", clientId, address, denied.reason());
+                recorder.onDenied(
+                        new ClosedConnections.Client(
+                                transport.kind(), address, "", said.name(), said.lang(), said.version()),
+                        shown,
+                        denied);
                 close(ClosedReason.AUTHENTICATION_FAILURE, ProtocolError.AUTHORIZATION.text());
             }
             case Verdict.Granted(String user, Permissions rights, boolean internal, SubjectSpace seen, var _) -> {
@@ -480,6 +500,7 @@ public final class Session implements Connection {
                 decoder.connectFirst(false);
                 okIfVerbose();
                 announced = true;
+                recorder.onAccepted();
                 services.listener().onConnected(identity);
                 keepAlive.onConnected(this);
                 granted = (Verdict.Granted) verdict;
@@ -534,6 +555,7 @@ public final class Session implements Connection {
             stopReading();
         }
         closedReason = reason;
+        closedError = error;
         LOG.debug("[client {}] Closing connection: {}", clientId, reason.text());
         stopTimers();
         subscriptions.removeAll();

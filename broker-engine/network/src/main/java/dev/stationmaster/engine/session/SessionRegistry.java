@@ -21,6 +21,8 @@ public final class SessionRegistry {
     /// Of all closed connections, by account. Guarded by `closed`.
     private final Map<String, AccountTraffic> closedTraffic = new HashMap<>();
 
+    private final ClosedConnections closedConnections = new ClosedConnections();
+
     /// A number that no other connection of this process has had, from 1.
     public long nextId() {
         return lastId.incrementAndGet();
@@ -69,6 +71,11 @@ public final class SessionRegistry {
         synchronized (closed) {
             return List.copyOf(closed);
         }
+    }
+
+    /// The clients that were refused or whose connections ended, without probes.
+    public ClosedConnections closedConnections() {
+        return closedConnections;
     }
 
     /// By account name; an account that never had a connection is absent.

@@ -89,6 +89,37 @@ class LoginTest {
     }
 
     @Test
+    void refusedClientsAreListedWithoutSecretsAndProbesAreNot() {
+        List<String> greetings = List.of(
+                "PING\r\n",
+                "GET /healthz HTTP/1.1\r\n\r\n",
+                QUIET + "\"ann\",\"pass\":\"no\",\"name\":\"shop\"}\r\n",
+                QUIET + "\"ann\",\"pass\":\"again\",\"name\":\"shop\"}\r\n",
+                QUIET + "\"s3cret$1\",\"pass\":\"ann\",\"name\":\"4f2a::s3cret\"}\r\n",
+                "CONNECT {\"name\":\"anonymous\"}\r\n",
+                "\u0016\u0003\u0001 hello\r\n",
+                QUIET + "\"bob\",\"pass\":\"pw\",\"name\":\"broken\"}\r\nNONSENSE\r\n");
+        for (String greeting : greetings) {
+            try (RawClient client = broker.raw()) {
+                client.line();
+                assertThat(client.send(greeting).line()).startsWith("-ERR");
+            }
+        }
+        try (RawClient probe = broker.raw()) {
+            probe.line();
+        }
+        await().until(() -> broker.registry.connections().isEmpty());
+
+        await().untilAsserted(() -> assertThat(broker.closedGroups())
+                .containsExactlyInAnyOrder(
+                        "nats refused wrong-password ann/shop x2",
+                        "nats refused unknown-user / x1",
+                        "nats refused no-credentials /anonymous x1",
+                        "nats refused tls-not-enabled / x1",
+                        "nats closed protocol-error bob/broken x1"));
+    }
+
+    @Test
     void nothingButConnectIsHeardBeforeLogin() {
         try (RawClient client = broker.raw()) {
             client.line();

@@ -16,6 +16,7 @@ import dev.stationmaster.engine.time.Ticker;
 import dev.stationmaster.engine.time.WallClock;
 import io.nats.client.Options;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -90,6 +91,20 @@ public final class TestServer implements AutoCloseable {
                 .server("nats://127.0.0.1:" + server.port())
                 .connectionTimeout(Duration.ofSeconds(60))
                 .maxReconnects(0);
+    }
+
+    /// The refused and closed connections, each as `protocol refused|closed cause user/name xCOUNT`.
+    List<String> closedGroups() {
+        return registry.closedConnections().groups(Instant.now()).stream()
+                .map(group -> "%s %s %s %s/%s x%d"
+                        .formatted(
+                                group.client().protocol(),
+                                group.refused() ? "refused" : "closed",
+                                group.cause().id(),
+                                group.client().user(),
+                                group.client().name(),
+                                group.count()))
+                .toList();
     }
 
     RawClient raw() {

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.auth.Authenticator;
 import dev.stationmaster.engine.contract.PemFiles;
@@ -50,6 +51,7 @@ class TlsTest {
             raw.send("CONNECT {}\r\nPING\r\n");
             assertThat(raw.line()).isEqualTo("-ERR 'Secure Connection - TLS Required'");
             assertThat(raw.line()).isNull();
+            assertThat(server.closedGroups()).containsExactly("nats refused tls-required / x1");
         }
     }
 
@@ -82,6 +84,8 @@ class TlsTest {
                     .connectionTimeout(Duration.ofSeconds(2))
                     .build();
             assertThatThrownBy(() -> Nats.connect(stranger)).isInstanceOf(IOException.class);
+            await().untilAsserted(() -> assertThat(server.closedGroups())
+                    .anyMatch(group -> group.startsWith("nats refused tls-handshake ")));
         }
     }
 

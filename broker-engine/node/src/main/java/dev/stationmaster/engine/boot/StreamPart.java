@@ -179,7 +179,8 @@ final class StreamPart {
                         first.facts(),
                         node -> node == config.node() ? config.serverName() : names.apply(node)),
                 this::accounts,
-                health);
+                health,
+                () -> first.publishers().sources(config.node()));
     }
 
     NodeGroups groups() {

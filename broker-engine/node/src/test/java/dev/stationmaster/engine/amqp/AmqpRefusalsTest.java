@@ -21,6 +21,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Method;
+import dev.stationmaster.engine.ClosedGroups;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.boot.StationTestClient;
 import dev.stationmaster.engine.stationclient.Publication;
@@ -369,6 +370,11 @@ class AmqpRefusalsTest {
         ConnectionFactory otherHost = Clients.factory(port(), ROOT, PASSWORD);
         otherHost.setVirtualHost("other");
         assertThat(outcomeOf(otherHost::newConnection)).startsWith("530 NOT_ALLOWED - virtual host 'other'");
+
+        new ClosedGroups(cluster.config(1))
+                .awaitAll(
+                        "amqp refused root/: Wrong password",
+                        "amqp refused root/: Protocol error: NOT_ALLOWED - virtual host 'other' does not exist; the only one is '/'");
     }
 
     @Test

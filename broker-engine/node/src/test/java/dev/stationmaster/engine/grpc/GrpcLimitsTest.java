@@ -19,6 +19,7 @@ import static io.grpc.Status.Code.UNIMPLEMENTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.stationmaster.engine.ClosedGroups;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.net.ReassemblyBudget;
 import dev.stationmaster.grpc.v1.ConsumeRequest;
@@ -293,6 +294,7 @@ class GrpcLimitsTest {
         try (TestChannel wrong = new TestChannel(node.port(), ROOT, "wrong")) {
             assertThat(wrong.startPublish(batch("s", zeros(1_000_000))).status().getCode())
                     .isEqualTo(UNAUTHENTICATED);
+            new ClosedGroups(node.cluster().config(1)).awaitAll("grpc refused root/: Wrong password");
         }
     }
 

@@ -9,6 +9,7 @@ import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.engine.ClosedGroups;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.boot.StationTestClient;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
@@ -434,6 +435,24 @@ class MqttMessagingTest extends MqttClusterSupport {
                         .containsPattern("memphis_protocol_refusals.*\"mqtt\".*\"permission\".*} [1-9]");
             }
         });
+    }
+
+    @Test
+    void refusedAndClosedClientsAreListedWithTheirCausesButWithoutSecrets() throws Exception {
+        open(1).connect(v5("mistyped").username("reader").password(MqttTestClient.bytes("guess")));
+        open(1).connect(v5("device-s3cret").username("s3cret"));
+        connect(v5("twin"));
+        connect(v5("twin")).disconnect();
+        connect(v5("crashed")).close();
+
+        ClosedGroups groups = new ClosedGroups(cluster.config(1));
+        groups.awaitAll(
+                "mqtt refused reader/mistyped: Wrong password",
+                "mqtt refused /: Unknown user",
+                "mqtt closed root/twin: Taken over by the same client ID",
+                "mqtt closed root/twin: Closed by the client",
+                "mqtt closed root/crashed: Closed by the client: no DISCONNECT was sent");
+        assertThat(groups.read()).noneMatch(group -> group.contains("s3cret") || group.contains("guess"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.stationmaster.engine.mqtt.MqttTestClient.code;
 import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.engine.ClosedGroups;
 import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.boot.ProtocolCluster;
 import dev.stationmaster.engine.contract.TlsFiles;
@@ -41,6 +42,10 @@ class MqttTlsTest {
                 client.subscribe("secure", 1);
                 client.publish("secure", "x".repeat(100_000));
                 assertThat(client.receive().payload()).hasSize(100_000);
+            }
+            try (MqttTestClient plain = new MqttTestClient(port)) {
+                plain.send(v5("plain").build());
+                new ClosedGroups(cluster.config(1)).awaitAll("mqtt refused /: TLS is required on this port");
             }
             try (MqttTestClient anonymous = secure(port)) {
                 assertThat(code(anonymous.connect(v5("").username(null).password((byte[]) null))))

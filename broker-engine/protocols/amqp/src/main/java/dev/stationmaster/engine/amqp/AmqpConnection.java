@@ -50,6 +50,7 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter implements Proto
     private @Nullable OpenConnection open;
     private @Nullable Future<?> ticker;
     private ClosedReason closedReason = ClosedReason.CLIENT_CLOSED;
+    private String closedError = "";
     private boolean isAdmitted;
     private boolean isAwaitingRequest;
     private boolean isProcessing;
@@ -82,6 +83,11 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter implements Proto
         this.out = new FrameWriter(socket, executor);
         this.handshake = new Handshake(services.context().stations(), registration, out, topologyLoaded, executor);
         this.watch = new ConnectionWatch(out);
+    }
+
+    void install() {
+        registration.watch(socket);
+        socket.pipeline().addLast(this);
     }
 
     @Override
@@ -169,6 +175,7 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter implements Proto
         if (!Arrays.equals(header, PROTOCOL_HEADER)) {
             registration.countRefusal(Refusal.UNSUPPORTED);
             closedReason = ClosedReason.BAD_PROTOCOL_VERSION;
+            closedError = "the client does not use AMQP 0-9-1";
             state = State.DISCARDING;
             socket.writeAndFlush(Unpooled.copiedBuffer(PROTOCOL_HEADER)).addListener(ChannelFutureListener.CLOSE);
             return;
@@ -263,6 +270,7 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter implements Proto
         ConnectionScope scope = ConnectionScope.of(services, client, registration, out, gate, result);
         open = new OpenConnection(this, scope, result.tuning().channelsMax());
         state = State.OPEN;
+        registration.onAccepted();
         out.method(0, new AMQP.Connection.OpenOk.Builder().build());
     }
 
@@ -305,7 +313,7 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter implements Proto
         }
         boolean isByBroker =
                 failure.code() == ReplyCode.CONNECTION_FORCED || failure.code() == ReplyCode.RESOURCE_ERROR;
-        ClosedReason reason = isByBroker ? ClosedReason.KICKED : ClosedReason.PROTOCOL_VIOLATION;
+        ClosedReason reason = isByBroker ? ClosedReason.SERVER_CLOSED : ClosedReason.PROTOCOL_VIOLATION;
         sendClose(isLogin ? ClosedReason.AUTHENTICATION_FAILURE : reason, failure, methodId);
     }
 
@@ -324,6 +332,7 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter implements Proto
             return;
         }
         closedReason = reason;
+        closedError = failure.replyText();
         finish(
                 new AMQP.Connection.Close.Builder()
                         .replyCode(failure.code().number())
@@ -377,7 +386,7 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter implements Proto
         if (ticker != null) {
             ticker.cancel(false);
         }
-        registration.onClosed(closedReason);
+        registration.onClosed(closedReason, closedError);
         release();
     }
 

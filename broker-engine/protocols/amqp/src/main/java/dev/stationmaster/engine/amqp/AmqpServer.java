@@ -47,7 +47,7 @@ public final class AmqpServer implements ChannelServer {
 
     @Override
     public void accept(Channel channel) {
-        channel.pipeline().addLast(new AmqpConnection(services, loaded, channel));
+        new AmqpConnection(services, loaded, channel).install();
     }
 
     @Override

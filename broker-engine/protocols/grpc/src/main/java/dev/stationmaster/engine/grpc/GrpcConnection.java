@@ -64,6 +64,7 @@ final class GrpcConnection {
     }
 
     void open() {
+        firstRow.watch(channel);
         channel.pipeline().addLast(guard);
         isAdmitted = firstRow.onOpened();
         channel.closeFuture().addListener(_ -> onClosed());
@@ -94,7 +95,7 @@ final class GrpcConnection {
             return CallIdentity.of(metadata);
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNAUTHENTICATED) {
-                firstRow.countRefusal(Refusal.LOGIN);
+                firstRow.onCredentialsMissing();
             }
             throw e;
         }
@@ -132,6 +133,7 @@ final class GrpcConnection {
     private void checkNextPassword() {
         Attempt attempt = attempts.getFirst();
         ProtocolConnection row = isLoggedIn ? new Row(false).connection : firstRow;
+        row.describe(attempt.caller().clientName(), "v1");
         row.login(attempt.caller().user(), attempt.caller().password())
                 .thenAcceptAsync(identity -> onChecked(attempt, row, identity), eventLoop())
                 .exceptionally(failure -> {
@@ -169,7 +171,7 @@ final class GrpcConnection {
 
     private void admit(Attempt attempt, ProtocolConnection row, ClientIdentity identity) {
         String name = attempt.caller().clientName();
-        row.describe(name, "v1");
+        row.onAccepted();
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls != null) {
             row.onTls(tls.engine().getSession());

@@ -74,6 +74,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
 
     void install() {
         isAdmitted = counters.onOpened();
+        counters.watch(channel);
         channel.pipeline().addLast(framer, new MqttDecoder(Integer.MAX_VALUE), this);
         channel.closeFuture().addListener(_ -> channel.eventLoop().execute(this::onSocketClosed));
     }
@@ -135,7 +136,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
     private void onSocketClosed() {
         framer.stop();
         onWritable();
-        submit(new Queued(() -> end(ClosedReason.CLIENT_CLOSED), null, 0));
+        submit(new Queued(() -> end(ClosedReason.CLIENT_CLOSED, "no DISCONNECT was sent"), null, 0));
     }
 
     private void submit(Queued item) {
@@ -228,6 +229,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
     /// The session has written a successful CONNACK.
     void onAccepted() {
         isAccepted = true;
+        counters.onAccepted();
     }
 
     /// Handles no further packet until the future completes, which it must do on the event loop. Its failure closes
@@ -323,11 +325,15 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         } else if (hasConnectPacket || code == ReasonCode.UNSUPPORTED_PROTOCOL_VERSION) {
             writer.refuseConnect(code, error);
         }
-        end(reason);
+        end(reason, error);
     }
 
     /// Closes the connection without a notice.
     void end(ClosedReason reason) {
+        end(reason, "");
+    }
+
+    private void end(ClosedReason reason, String error) {
         if (isClosed) {
             return;
         }
@@ -335,7 +341,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         framer.stop();
         timers.stop();
         drain();
-        counters.onClosed(reason);
+        counters.onClosed(reason, error);
         closeSocket();
         if (session != null) {
             session.close();

@@ -107,7 +107,8 @@ enum ReasonCode {
             case PACKET_TOO_LARGE -> ClosedReason.PAYLOAD_EXCEEDED;
             case PROTOCOL_ERROR, TOPIC_NAME_INVALID, TOPIC_ALIAS_INVALID, RECEIVE_MAXIMUM_EXCEEDED ->
                 ClosedReason.PROTOCOL_VIOLATION;
-            default -> ClosedReason.KICKED;
+            case SESSION_TAKEN_OVER -> ClosedReason.DUPLICATE_CLIENT_ID;
+            default -> ClosedReason.SERVER_CLOSED;
         };
     }
 }
