@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 /// The client connections of the nodes.
 public final class ConnectionEndpoints {
     public static final Parameter.Text FILTER = Parameter.text("filter")
-            .means("Words that must all occur in the user, name, SDK or address; node:2 selects a node");
+            .means(
+                    "Words that must all occur in a connection, its producers or members; node:, station:, group:, member:"
+                            + " and producer: match a whole value");
     public static final Parameter.Text SORT = Parameter.oneOf(
                     "sort",
                     Stream.of(ConnectionsView.Order.values())
@@ -47,7 +49,7 @@ public final class ConnectionEndpoints {
 
     public static final ApiEndpoint<Void, ConnectionsView.Row> GET = ApiEndpoint.get(
                     "/api/console/connections/{node}/{id}", MANAGE)
-            .summary("Get a client connection, without its rates")
+            .summary("Get a client connection with its subscriptions, without its rates")
             .parameters(NODE, ID)
             .returns(ConnectionsView.Row.class)
             .errors(400, 404);

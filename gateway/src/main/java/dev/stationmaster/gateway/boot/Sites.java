@@ -33,6 +33,8 @@ import dev.stationmaster.gateway.connection.ConnectionAdmin;
 import dev.stationmaster.gateway.connection.ConnectionSampler;
 import dev.stationmaster.gateway.connection.ConnectionsQuery;
 import dev.stationmaster.gateway.connection.ConnzReader;
+import dev.stationmaster.gateway.connection.RoleIndex;
+import dev.stationmaster.gateway.connection.SdkClientNames;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.deadletter.MendQuery;
@@ -48,6 +50,7 @@ import dev.stationmaster.gateway.logs.SystemLogs;
 import dev.stationmaster.gateway.management.BackupRoutes;
 import dev.stationmaster.gateway.management.BucketRoutes;
 import dev.stationmaster.gateway.management.Caller;
+import dev.stationmaster.gateway.management.ClosedConnectionRoutes;
 import dev.stationmaster.gateway.management.ClusterRoutes;
 import dev.stationmaster.gateway.management.CompatMessageRoutes;
 import dev.stationmaster.gateway.management.CompatSchemaRoutes;
@@ -116,6 +119,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Puts the management API together.
 final class Sites {
@@ -207,6 +211,7 @@ final class Sites {
                 .with(users::addTo)
                 .with(new UserRoutes(new UsersQuery(userAdmin, connz), userAdmin)::addTo)
                 .with(connectionRoutes(connz)::addTo)
+                .with(closedConnectionRoutes(connz)::addTo)
                 .with(new CompatUserRoutes(userAdmin, config.connectionToken())::addTo)
                 .with(compatStations::addTo)
                 .with(new TagRoutes(stations, metadata)::addTo)
@@ -265,10 +270,18 @@ final class Sites {
     }
 
     private ConnectionRoutes connectionRoutes(ConnzReader connz) {
+        Supplier<RoleIndex> roles = () ->
+                new RoleIndex(watching.rows().activeClients(), watch.look().all());
         return new ConnectionRoutes(
-                new ConnectionsQuery(new ConnectionSampler(connz::readAll, config.internalUser(), System::nanoTime)),
-                new ClosedConnectionsQuery(connz::readClosed),
-                new ConnectionAdmin(connz, brokers.internal(), config.internalUser()));
+                new ConnectionsQuery(
+                        new ConnectionSampler(connz::readAll, roles, config.internalUser(), System::nanoTime)),
+                new ConnectionAdmin(connz, roles, brokers.internal(), config.internalUser()));
+    }
+
+    private ClosedConnectionRoutes closedConnectionRoutes(ConnzReader connz) {
+        SdkClientNames names =
+                new SdkClientNames(metadata, () -> watching.rows().deadLetters().isPresent());
+        return new ClosedConnectionRoutes(new ClosedConnectionsQuery(connz::readClosed, names::read));
     }
 
     private HistoryRoutes history() {

@@ -1,8 +1,11 @@
 package dev.stationmaster.gateway.connection;
 
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
+import dev.stationmaster.gateway.contract.ConnectionsView;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// A node's `/connz?state=closed&group=true` page.
@@ -24,7 +27,10 @@ public record ClosedConnz(@Nullable List<Group> groups) {
             Instant first,
             Instant last) {
 
-        ClosedConnectionsView.Row toRow(int node) {
+        /// @param sdkNames as [SdkClientNames#read]
+        ClosedConnectionsView.Row toRow(int node, Map<String, List<String>> sdkNames) {
+            String id = ConnectionsView.sdkConnectionId(type, name);
+            String label = id.isEmpty() ? name : String.join(", ", new TreeSet<>(sdkNames.getOrDefault(id, List.of())));
             return new ClosedConnectionsView.Row(
                     node,
                     refused,
@@ -32,7 +38,7 @@ public record ClosedConnz(@Nullable List<Group> groups) {
                     message,
                     type,
                     user,
-                    name,
+                    label,
                     (lang + " " + version).strip(),
                     ip,
                     count,

@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.ConnectionsView.Row;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /// Looks up and closes single connections. Thread-safe; calls block.
@@ -16,10 +17,17 @@ public final class ConnectionAdmin {
     private record Found(String serverId, Row row) {}
 
     private final ConnzReader reader;
+    private final Supplier<RoleIndex> roles;
     private final BrokerLink link;
     private final String internalUser;
 
+    /// Without the roles that only the database and the leaders know.
     public ConnectionAdmin(ConnzReader reader, BrokerLink link, String internalUser) {
+        this(reader, () -> RoleIndex.UNKNOWN, link, internalUser);
+    }
+
+    public ConnectionAdmin(ConnzReader reader, Supplier<RoleIndex> roles, BrokerLink link, String internalUser) {
+        this.roles = roles;
         this.reader = reader;
         this.link = link;
         this.internalUser = internalUser;
@@ -63,10 +71,15 @@ public final class ConnectionAdmin {
             throw notFound(node, Long.toString(id));
         }
         Connz page = reader.readOne(node, id).orElseThrow(() -> unavailable("Node " + node + " is not responding"));
+        RoleIndex index = roles.get();
         return page.connections().stream()
                 .filter(client -> client.cid() == id)
                 .findFirst()
-                .map(client -> new Found(page.serverId(), client.toRow(node, internalUser, null)))
+                .map(client -> new Found(
+                        page.serverId(),
+                        client.toRow(node, internalUser, index)
+                                .subscriptionList(index.subscriptions(client))
+                                .build()))
                 .orElseThrow(() -> notFound(node, Long.toString(id)));
     }
 

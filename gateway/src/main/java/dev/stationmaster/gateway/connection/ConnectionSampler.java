@@ -24,14 +24,25 @@ public final class ConnectionSampler {
     record Snapshot(List<Row> connections, List<NodeCount> nodes) {}
 
     private final Supplier<List<Optional<Connz>>> reader;
+    private final Supplier<RoleIndex> roles;
     private final String internalUser;
     private final LongSupplier nanoClock;
     private List<Optional<Connz>> previous = List.of();
     private @Nullable Snapshot latest;
     private long latestNanos;
 
-    /// @param reader as [ConnzReader#readAll]
+    /// Without the roles that only the database and the leaders know.
     public ConnectionSampler(Supplier<List<Optional<Connz>>> reader, String internalUser, LongSupplier nanoClock) {
+        this(reader, () -> RoleIndex.UNKNOWN, internalUser, nanoClock);
+    }
+
+    /// @param reader as [ConnzReader#readAll]
+    public ConnectionSampler(
+            Supplier<List<Optional<Connz>>> reader,
+            Supplier<RoleIndex> roles,
+            String internalUser,
+            LongSupplier nanoClock) {
+        this.roles = roles;
         this.reader = reader;
         this.internalUser = internalUser;
         this.nanoClock = nanoClock;
@@ -42,6 +53,7 @@ public final class ConnectionSampler {
             return latest;
         }
         List<Optional<Connz>> pages = reader.get();
+        RoleIndex index = roles.get();
         List<Row> connections = new ArrayList<>();
         List<NodeCount> nodes = new ArrayList<>();
         for (int i = 0; i < pages.size(); i++) {
@@ -50,7 +62,7 @@ public final class ConnectionSampler {
                     i + 1, page == null ? null : (Integer) page.connections().size()));
             if (page != null) {
                 connections.addAll(
-                        rows(i + 1, i < previous.size() ? previous.get(i).orElse(null) : null, page));
+                        rows(i + 1, i < previous.size() ? previous.get(i).orElse(null) : null, page, index));
             }
         }
         previous = pages;
@@ -59,14 +71,16 @@ public final class ConnectionSampler {
         return latest;
     }
 
-    private List<Row> rows(int node, @Nullable Connz before, Connz page) {
+    private List<Row> rows(int node, @Nullable Connz before, Connz page, RoleIndex index) {
         Duration interval = before == null ? Duration.ZERO : Duration.between(before.now(), page.now());
         Map<Long, Connz.Client> earlier = new HashMap<>();
         if (before != null && interval.isPositive() && interval.compareTo(INTERVAL_MAX) <= 0) {
             before.connections().forEach(client -> earlier.put(client.cid(), client));
         }
         return page.connections().stream()
-                .map(client -> client.toRow(node, internalUser, rates(earlier.get(client.cid()), client, interval)))
+                .map(client -> client.toRow(node, internalUser, index)
+                        .rates(rates(earlier.get(client.cid()), client, interval))
+                        .build())
                 .toList();
     }
 

@@ -20,10 +20,10 @@ public final class ConnectionsQuery {
     }
 
     public ConnectionsView list(String filter, ConnectionsView.Order order, int limit) {
-        ConnectionFilter words = ConnectionFilter.parse(filter);
+        ConnectionFilter words = new ConnectionFilter(filter);
         ConnectionSampler.Snapshot snapshot = sampler.sample();
         List<Row> matching = snapshot.connections().stream()
-                .filter(row -> words.matches(row.node(), fields(row)))
+                .filter(row -> words.matches(row.node(), fields(row), row.roles()))
                 .sorted(comparator(order).thenComparingInt(Row::node).thenComparingLong(Row::id))
                 .toList();
         return new ConnectionsView(

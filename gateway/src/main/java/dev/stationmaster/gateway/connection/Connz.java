@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.connection;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.stationmaster.gateway.contract.ConnectionRoles;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +13,12 @@ import org.jspecify.annotations.Nullable;
 /// @param now by the node's clock
 public record Connz(@JsonProperty("server_id") String serverId, Instant now, List<Client> connections) {
 
+    public record Subscribed(String subject, @Nullable String qgroup) {}
+
     /// The counters start at zero when the client connects.
+    ///
+    /// @param connectionId null from a node of an earlier release, as are `producers`
+    /// @param subscriptionDetails null unless they were requested
     public record Client(
             long cid,
             @Nullable String type,
@@ -28,7 +34,50 @@ public record Connz(@JsonProperty("server_id") String serverId, Instant now, Lis
             @JsonProperty("in_msgs") long inMessages,
             @JsonProperty("in_bytes") long inBytes,
             @JsonProperty("out_msgs") long outMessages,
-            @JsonProperty("out_bytes") long outBytes) {
+            @JsonProperty("out_bytes") long outBytes,
+            @JsonProperty("connection_id") @Nullable String connectionId,
+            @Nullable List<ConnectionRoles.Producer> producers,
+
+            @JsonProperty("subscriptions_list_detail") @Nullable
+            List<Subscribed> subscriptionDetails) {
+
+        /// As a node of an earlier release reports it.
+        public Client(
+                long cid,
+                @Nullable String type,
+                @Nullable String authorizedUser,
+                @Nullable String name,
+                @Nullable String lang,
+                @Nullable String version,
+                String ip,
+                int port,
+                Instant start,
+                int subscriptions,
+                long pendingBytes,
+                long inMessages,
+                long inBytes,
+                long outMessages,
+                long outBytes) {
+            this(
+                    cid,
+                    type,
+                    authorizedUser,
+                    name,
+                    lang,
+                    version,
+                    ip,
+                    port,
+                    start,
+                    subscriptions,
+                    pendingBytes,
+                    inMessages,
+                    inBytes,
+                    outMessages,
+                    outBytes,
+                    null,
+                    null,
+                    null);
+        }
 
         public String user() {
             return orEmpty(authorizedUser);
@@ -42,20 +91,18 @@ public record Connz(@JsonProperty("server_id") String serverId, Instant now, Lis
             return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port;
         }
 
-        ConnectionsView.Row toRow(int node, String internalUser, ConnectionsView.@Nullable Traffic rates) {
-            return new ConnectionsView.Row(
-                    node,
-                    cid,
-                    user(),
-                    orEmpty(name),
-                    sdk(),
-                    address(),
-                    internalUser.equals(authorizedUser),
-                    start.toEpochMilli(),
-                    subscriptions,
-                    pendingBytes,
-                    rates,
-                    orEmpty(type));
+        ConnectionsView.Row.Builder toRow(int node, String internalUser, RoleIndex index) {
+            return ConnectionsView.Row.builder(node, cid)
+                    .user(user())
+                    .name(orEmpty(name))
+                    .sdk(sdk())
+                    .address(address())
+                    .internal(internalUser.equals(authorizedUser))
+                    .sinceMillis(start.toEpochMilli())
+                    .subscriptions(subscriptions)
+                    .pendingBytes(pendingBytes)
+                    .protocol(orEmpty(type))
+                    .roles(index.roles(node, this));
         }
 
         private static String orEmpty(@Nullable String text) {

@@ -32,7 +32,7 @@ public final class ConnzReader {
 
     /// One result for each node, from node 1 on.
     public List<Optional<Connz>> readAll() {
-        return readAll("limit=" + Integer.MAX_VALUE, Connz.class);
+        return readAll("stations=true&limit=" + Integer.MAX_VALUE, Connz.class);
     }
 
     /// The recently refused and closed connections; one result for each node, from node 1 on.
@@ -49,9 +49,9 @@ public final class ConnzReader {
         return pages.stream().map(CompletableFuture::join).toList();
     }
 
-    /// A page with that connection alone, or with none.
+    /// A page with that connection and its subscriptions, or with none.
     Optional<Connz> readOne(int node, long id) {
-        return read(node, "cid=" + id, Connz.class);
+        return read(node, "stations=true&subs=detail&cid=" + id, Connz.class);
     }
 
     private <T> Optional<T> read(int node, String query, Class<T> type) {

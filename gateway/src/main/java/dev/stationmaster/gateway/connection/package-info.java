@@ -1,4 +1,4 @@
-/// The client connections of all nodes: listing them with their rates, and closing one.
+/// The client connections of all nodes: listing open, refused and closed ones, and closing one.
 @NullMarked
 package dev.stationmaster.gateway.connection;
 

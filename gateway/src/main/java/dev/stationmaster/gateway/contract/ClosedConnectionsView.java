@@ -28,14 +28,15 @@ public record ClosedConnectionsView(List<Row> connections, int matching, List<In
         }
     }
 
-    /// The connections of one client to one node that ended for the same reason.
+    /// The connections of one client to one node that ended for the same reason. A generated part of their
+    /// names that varied is replaced by an asterisk.
     ///
     /// @param refused whether the node ended them before the client had logged in
     /// @param reason an identifier such as `wrong-password` or `slow-consumer`; later releases may add others
     /// @param message the reason in English, with the details of the latest connection
     /// @param protocol as in [ConnectionsView.Row]
     /// @param user `""` unless such a user exists, because an unknown name can be a misplaced password
-    /// @param name as the client called itself the last time
+    /// @param name the client's own, or for an SDK those of its producers and members; `""` if it is unknown
     /// @param host the client's IP address
     /// @param count how many connections ended like this
     /// @param firstMillis when the first of them ended

@@ -25,7 +25,23 @@ public record GroupStats(
             @Nullable Long lastEntry,
             @Nullable List<Consumer> consumers,
             long firstTs,
-            long lastTs) {
+            long lastTs,
+            @Nullable List<NatsReader> natsReaders) {
+
+        /// Without its NATS readers.
+        public Stream(
+                String stream,
+                long messages,
+                long bytes,
+                long firstSeq,
+                long lastSeq,
+                long stored,
+                @Nullable Long lastEntry,
+                @Nullable List<Consumer> consumers,
+                long firstTs,
+                long lastTs) {
+            this(stream, messages, bytes, firstSeq, lastSeq, stored, lastEntry, consumers, firstTs, lastTs, null);
+        }
 
         /// Without the times of its messages.
         public Stream(
@@ -48,7 +64,16 @@ public record GroupStats(
         public List<Consumer> consumerList() {
             return consumers == null ? List.of() : consumers;
         }
+
+        public List<NatsReader> natsReaderList() {
+            return natsReaders == null ? List.of() : natsReaders;
+        }
     }
+
+    /// A NATS client that recently pulled from a consumer or acknowledged one of its messages.
+    ///
+    /// @param client the connection's ID on its node
+    public record NatsReader(String consumer, int node, long client) {}
 
     /// @param delivered counter since the leader took over, so is `acked`
     /// @param lastActiveTs when it last delivered or heard an acknowledgement, since 1970; 0 when this

@@ -59,6 +59,7 @@ public final class RowWatch implements AutoCloseable {
     private final Thread thread;
     private Optional<SeenRows> seen;
     private volatile OptionalLong deadLetters = OptionalLong.empty();
+    private volatile ActiveClients active = ActiveClients.UNKNOWN;
 
     /// Dead letters that are not told yet, and when some were told last, by station.
     private final Map<String, Long> newLetters = new TreeMap<>();
@@ -86,6 +87,7 @@ public final class RowWatch implements AutoCloseable {
                     look(System.currentTimeMillis());
                 } catch (MetadataException e) {
                     deadLetters = OptionalLong.empty();
+                    active = ActiveClients.UNKNOWN;
                     log.debug("The database is unreachable: {}", e.toString());
                 } catch (RuntimeException e) {
                     log.warn("Failed to poll clients and dead letters: {}", e.toString());
@@ -100,6 +102,11 @@ public final class RowWatch implements AutoCloseable {
     /// Dead letters at the last look; empty while the database is away. Any thread; never waits.
     public OptionalLong deadLetters() {
         return deadLetters;
+    }
+
+    /// As of the last poll. Any thread; never waits.
+    public ActiveClients activeClients() {
+        return active;
     }
 
     void look(long nowMillis) {
@@ -147,10 +154,13 @@ public final class RowWatch implements AutoCloseable {
 
     private Map<String, List<String>> clients() {
         Map<String, List<String>> clients = new HashMap<>();
-        for (Producer producer : metadata.producers().active(CLIENTS_MAX)) {
+        List<Producer> producers = metadata.producers().active(CLIENTS_MAX);
+        List<ConsumerMember> members = metadata.consumers().active(CLIENTS_MAX);
+        active = new ActiveClients(producers, members, Math.max(producers.size(), members.size()) < CLIENTS_MAX);
+        for (Producer producer : producers) {
             add(clients, producer.client(), "");
         }
-        for (ConsumerMember member : metadata.consumers().active(CLIENTS_MAX)) {
+        for (ConsumerMember member : members) {
             add(clients, member.client(), member.group());
         }
         clients.values().forEach(names -> names.sort(null));

@@ -3,12 +3,11 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.ConnectionEndpoints;
+import dev.stationmaster.gateway.contract.ClosedConnectionsView;
+import dev.stationmaster.gateway.contract.ClosedConnectionsView.Outcome;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,7 +16,6 @@ import picocli.CommandLine.Parameters;
 /// Lists and closes client connections.
 @Command(name = "connection", mixinStandardHelpOptions = true, description = "Manage client connections.")
 final class ConnectionCommand extends CommandGroup {
-    private static final String ROW = "%-4s %-8s %-20s %-20s %-22s %8s %8s  %s";
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
     @Command(
@@ -30,7 +28,9 @@ final class ConnectionCommand extends CommandGroup {
                             names = "--filter",
                             paramLabel = "TEXT",
                             defaultValue = "",
-                            description = "Words in the user, name, protocol, SDK or address; node:2 selects a node.")
+                            description =
+                                    "Words in the user, name, protocol, SDK, address, producers or members. node:, station:,"
+                                            + " group:, member: and producer: match a whole value.")
                     String filter,
             @Option(
                             names = "--sort",
@@ -43,8 +43,23 @@ final class ConnectionCommand extends CommandGroup {
                             paramLabel = "N",
                             defaultValue = "1000",
                             description = "Maximum number of connections (default: 1000).")
-                    int limit)
+                    int limit,
+            @Option(
+                            names = "--refused",
+                            description = "List recently refused clients instead, latest first, with the reason.")
+                    boolean refused,
+            @Option(
+                            names = "--closed",
+                            description = "List recently closed connections instead, latest first, with the reason.")
+                    boolean closed)
             throws InterruptedException {
+        if (refused || closed) {
+            return listClosed(
+                    remote,
+                    refused && closed ? Outcome.ALL : refused ? Outcome.REFUSED : Outcome.CLOSED,
+                    filter,
+                    limit);
+        }
         var call = ConnectionEndpoints.LIST
                 .call()
                 .queryIfSet(ConnectionEndpoints.FILTER, filter)
@@ -56,7 +71,34 @@ final class ConnectionCommand extends CommandGroup {
                 Thread.sleep(SAMPLE_INTERVAL);
                 view = api.send(call);
             }
-            remote.report(view, lines(view));
+            remote.report(view, ConnectionLines.open(view));
+        }
+        return 0;
+    }
+
+    private static int listClosed(Remote remote, Outcome outcome, String filter, int limit) {
+        try (ApiClient api = remote.connect()) {
+            ClosedConnectionsView view = api.send(ConnectionEndpoints.CLOSED
+                    .call()
+                    .query(ConnectionEndpoints.OUTCOME, outcome.id())
+                    .queryIfSet(ConnectionEndpoints.FILTER, filter)
+                    .query(ConnectionEndpoints.LIMIT, limit));
+            remote.report(view, ConnectionLines.closed(view));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "info",
+            mixinStandardHelpOptions = true,
+            description = "Show a connection with its producers, members and subscriptions.")
+    int info(
+            @Mixin Remote remote,
+            @Parameters(paramLabel = "NODE", description = "Node number.") int node,
+            @Parameters(paramLabel = "ID", description = "Connection ID on that node.") long id) {
+        try (ApiClient api = remote.connect()) {
+            ConnectionsView.Row row = api.send(ConnectionEndpoints.GET.call(node, id));
+            remote.report(row, ConnectionLines.details(row));
         }
         return 0;
     }
@@ -82,41 +124,5 @@ final class ConnectionCommand extends CommandGroup {
                     "Disconnected " + client + ".");
         }
         return 0;
-    }
-
-    private static List<String> lines(ConnectionsView view) {
-        List<String> lines = new ArrayList<>();
-        if (view.matching() > 0) {
-            lines.add(ROW.formatted("NODE", "ID", "USER", "SDK", "ADDRESS", "IN/S", "OUT/S", "NAME"));
-        } else if (view.silentNodes().isEmpty()) {
-            lines.add("No connections found.");
-        }
-        for (ConnectionsView.Row row : view.connections()) {
-            ConnectionsView.Traffic rates = row.rates();
-            lines.add(ROW.formatted(
-                            row.node(),
-                            row.id(),
-                            row.internal() ? "(internal)" : row.user(),
-                            row.sdk(),
-                            row.address(),
-                            rates == null ? "-" : rate(rates.inMessages()),
-                            rates == null ? "-" : rate(rates.outMessages()),
-                            row.name())
-                    .stripTrailing());
-        }
-        if (view.connections().size() < view.matching()) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "Showing %,d of %,d connections. Use --filter or --limit to see others.",
-                    view.connections().size(),
-                    view.matching()));
-        }
-        view.silentNodes()
-                .forEach(node -> lines.add("Node " + node + " did not respond; its connections are unknown."));
-        return lines;
-    }
-
-    private static String rate(double perSecond) {
-        return String.format(Locale.ROOT, "%.1f", perSecond);
     }
 }

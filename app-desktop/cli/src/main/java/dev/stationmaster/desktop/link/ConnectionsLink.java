@@ -9,6 +9,9 @@ public interface ConnectionsLink {
     /// The first connections that match; the gateway limits their number.
     ConnectionsView list(String filter, ConnectionsView.Order order);
 
+    /// One connection with its subscriptions.
+    ConnectionsView.Row get(int node, long id);
+
     /// The latest refused or closed connections that match.
     ClosedConnectionsView closed(ClosedConnectionsView.Outcome outcome, String filter);
 

@@ -16,6 +16,11 @@ record HttpConnectionsLink(ApiClient api) implements ConnectionsLink {
     }
 
     @Override
+    public ConnectionsView.Row get(int node, long id) {
+        return api.send(ConnectionEndpoints.GET.call(node, id));
+    }
+
+    @Override
     public ClosedConnectionsView closed(ClosedConnectionsView.Outcome outcome, String filter) {
         return api.send(ConnectionEndpoints.CLOSED
                 .call()

@@ -17,6 +17,8 @@ import dev.stationmaster.desktop.feature.cluster.SampleModel;
 import dev.stationmaster.desktop.feature.cluster.UpgradeModel;
 import dev.stationmaster.desktop.feature.connect.ConnectModel;
 import dev.stationmaster.desktop.feature.connect.ConnectScreen;
+import dev.stationmaster.desktop.feature.connections.ClosedConnectionsModel;
+import dev.stationmaster.desktop.feature.connections.ClosedConnectionsScreen;
 import dev.stationmaster.desktop.feature.connections.ConnectionsModel;
 import dev.stationmaster.desktop.feature.connections.ConnectionsScreen;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel;
@@ -81,6 +83,7 @@ import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.FxTaskRunner;
 import dev.stationmaster.desktop.theme.Theme;
 import dev.stationmaster.desktop.traffic.SampleTraffic;
+import dev.stationmaster.gateway.contract.ClosedConnectionsView.Outcome;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.Rights;
 import java.nio.file.Path;
@@ -333,14 +336,25 @@ public final class ConsoleRooms {
                         clock.millis());
             case Place.Users() ->
                 new UsersScreen(desk, life, new UsersModel(desk.session()::link, desk.runner(), clock));
-            case Place.Connections _, Place.RefusedConnections _, Place.ClosedConnections _ ->
+            case Place.RefusedConnections() -> closedConnections(Outcome.REFUSED, life);
+            case Place.ClosedConnections() -> closedConnections(Outcome.CLOSED, life);
+            case Place.Connections(var filter) ->
                 new ConnectionsScreen(
                         desk,
                         life,
                         new ConnectionsModel(
-                                desk.session()::link, desk.session().rights().manages(), desk.runner(), clock));
+                                desk.session()::link, desk.session().rights().manages(), desk.runner(), clock),
+                        filter);
             case Place.Settings() -> new SettingsScreen(desk, life, notifying(life), loginItem);
         };
+    }
+
+    private Screen closedConnections(Outcome outcome, Lifetime life) {
+        boolean isPermitted = desk.session().rights().manages();
+        return new ClosedConnectionsScreen(
+                desk,
+                life,
+                new ClosedConnectionsModel(desk.session()::link, outcome, isPermitted, desk.runner(), clock));
     }
 
     private Screen deadLetters(String station, Lifetime life) {

@@ -28,6 +28,7 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.paint.Color;
 import javafx.scene.shape.StrokeLineCap;
 import javafx.scene.text.TextAlignment;
+import org.jspecify.annotations.Nullable;
 
 /// A station as a railway map: producers at the left, platforms in the middle, consumer groups at the right.
 ///
@@ -56,16 +57,24 @@ public final class RailwayMap extends CanvasControl {
     private final Signs figures = new Signs();
     private Columns columns = Columns.of(0);
     private IntConsumer onGroup = group -> {};
+    private @Nullable IntConsumer onProducer;
 
     public RailwayMap(Lifetime life, Theme theme) {
         super(life, theme);
         setId("railway-map");
         overlay(figures);
-        setOnMouseMoved(event -> setCursor(groupAt(event.getX(), event.getY()) >= 0 ? Cursor.HAND : Cursor.DEFAULT));
+        setOnMouseMoved(event -> setCursor(
+                groupAt(event.getX(), event.getY()) >= 0 || producerAt(event.getX(), event.getY()) >= 0
+                        ? Cursor.HAND
+                        : Cursor.DEFAULT));
         setOnMouseClicked(event -> {
             int group = groupAt(event.getX(), event.getY());
             if (group >= 0) {
                 onGroup.accept(group);
+            }
+            int producer = producerAt(event.getX(), event.getY());
+            if (producer >= 0 && onProducer != null) {
+                onProducer.accept(producer);
             }
         });
     }
@@ -164,6 +173,11 @@ public final class RailwayMap extends CanvasControl {
         onGroup = action;
     }
 
+    /// Makes the producers clickable; the action gets the index in the plan.
+    public void onProducer(IntConsumer action) {
+        onProducer = action;
+    }
+
     private double platformLeft(double width) {
         return Math.floor((width + columns.producer() - columns.group() - columns.platform()) / 2);
     }
@@ -184,13 +198,23 @@ public final class RailwayMap extends CanvasControl {
         return RailwayLayout.of(plan.groups().size(), GROUP_HEIGHT, height);
     }
 
+    private int producerAt(double x, double y) {
+        if (onProducer == null || tabularProperty().get() || x < SIDE || x > SIDE + columns.producer() + STOP) {
+            return -1;
+        }
+        return rowAt(producers(getHeight()), PRODUCER_HEIGHT, y);
+    }
+
     private int groupAt(double x, double y) {
         if (tabularProperty().get() || x < groupLeft(getWidth()) - GROUP_STOP_GAP - STOP) {
             return -1;
         }
-        RailwayLayout rows = groups(getHeight());
+        return rowAt(groups(getHeight()), GROUP_HEIGHT, y);
+    }
+
+    private static int rowAt(RailwayLayout rows, double rowHeight, double y) {
         for (int i = 0; i < rows.shown(); i++) {
-            if (y >= rows.y(i) && y <= rows.y(i) + GROUP_HEIGHT) {
+            if (y >= rows.y(i) && y <= rows.y(i) + rowHeight) {
                 return i;
             }
         }

@@ -87,6 +87,25 @@ public sealed interface Place {
         public Connections() {
             this("");
         }
+
+        public static Connections ofStation(String station) {
+            return new Connections(term("station", station).strip());
+        }
+
+        public static Connections ofProducer(String station, String name) {
+            return new Connections((term("producer", name) + term("station", station)).strip());
+        }
+
+        /// @param names of one member, or of those that share a connection
+        public static Connections ofMember(String station, String group, String names) {
+            return new Connections((term("member", names) + term("group", group) + term("station", station)).strip());
+        }
+
+        /// A value with a quote cannot be written, so the other terms select a few more connections.
+        private static String term(String field, String value) {
+            String quote = value.matches("\\S+") ? "" : "\"";
+            return value.contains("\"") ? "" : field + ":" + quote + value + quote + " ";
+        }
     }
 
     /// The clients that the nodes recently refused.

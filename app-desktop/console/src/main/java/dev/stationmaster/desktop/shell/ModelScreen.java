@@ -22,7 +22,7 @@ public abstract class ModelScreen<M extends LiveModel<?>> implements Screen {
     }
 
     @Override
-    public final List<LiveModel<?>> live() {
+    public List<LiveModel<?>> live() {
         return List.of(model);
     }
 }

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.preview;
 
 import dev.stationmaster.desktop.link.ConnectionsLink;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
+import dev.stationmaster.gateway.contract.ConnectionRoles;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView.NodeCount;
 import dev.stationmaster.gateway.contract.ConnectionsView.Row;
@@ -27,7 +28,12 @@ public final class PreviewConnections implements ConnectionsLink {
                     1_204,
                     48_200_000,
                     new Traffic(124_000, 118_000_000, 248_000, 236_000_000),
-                    "websocket"),
+                    "websocket",
+                    new ConnectionRoles(
+                            List.of(new ConnectionRoles.Producer("orders", "checkout")),
+                            List.of(new ConnectionRoles.Member("orders", "billing", LongNames.GROUP)),
+                            true),
+                    null),
             new Row(2, 17, "shop", "", "go 1.37.0", "10.0.4.17:40112", false, SINCE, 2, 0, null, "nats"),
             new Row(
                     1,
@@ -79,12 +85,27 @@ public final class PreviewConnections implements ConnectionsLink {
     @Override
     public ConnectionsView list(String filter, ConnectionsView.Order asked) {
         order = asked;
-        List<Row> matching =
-                open.stream().filter(row -> row.user().contains(filter)).toList();
+        List<Row> matching = open.stream()
+                .filter(row -> filter.contains("station:")
+                        ? !row.roles().names().isEmpty()
+                        : row.user().contains(filter))
+                .toList();
         return new ConnectionsView(
                 matching,
                 matching.size(),
                 List.of(count(1), count(2), isThirdNodeSilent ? new NodeCount(3, null) : count(3)));
+    }
+
+    @Override
+    public Row get(int node, long id) {
+        Row row = open.stream()
+                .filter(each -> each.node() == node && each.id() == id)
+                .findFirst()
+                .orElseThrow();
+        return Row.builder(node, id)
+                .sinceMillis(row.sinceMillis())
+                .subscriptionList(List.of(new ConnectionsView.Subscription("prices.>", "workers", "")))
+                .build();
     }
 
     @Override

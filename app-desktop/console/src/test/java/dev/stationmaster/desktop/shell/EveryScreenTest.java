@@ -73,6 +73,8 @@ class EveryScreenTest extends WindowTest {
             new Place.Connect(),
             new Place.Users(),
             new Place.Connections(),
+            new Place.Connections("station:orders"),
+            new Place.RefusedConnections(),
             new Place.Settings());
 
     private final List<String> faults = new ArrayList<>();

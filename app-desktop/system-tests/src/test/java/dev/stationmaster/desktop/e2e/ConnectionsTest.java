@@ -8,13 +8,17 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.link.ConnectionsLink;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
+import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView.Row;
 import dev.stationmaster.gateway.contract.DisconnectRequest;
 import io.nats.client.Connection;
+import io.nats.client.ConsumerContext;
 import io.nats.client.ErrorListener;
 import io.nats.client.Nats;
 import io.nats.client.Options;
+import io.nats.client.api.ConsumerConfiguration;
+import io.nats.client.api.StreamConfiguration;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -75,6 +79,11 @@ class ConnectionsTest {
             awaitClosed(third);
 
             assertThat(run(copied).err()).contains("not found on node 3");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(run("connection ls --closed --filter listed-client")
+                                    .out())
+                            .containsPattern("2 +closed .* root +listed-client +Disconnected by an administrator"));
+
             DisconnectRequest reusedId =
                     new DisconnectRequest(1, rows.getFirst().id(), "root", "127.0.0.1:1");
             assertThatThrownBy(() -> connections.disconnect(reusedId)).hasMessageContaining("not found on node 1");
@@ -82,6 +91,39 @@ class ConnectionsTest {
             assertThat(run("audit").out())
                     .contains("Disconnected " + rows.get(1).address() + " of user 'root' from node 2")
                     .doesNotContain("127.0.0.1:1 ");
+        }
+    }
+
+    @Test
+    void aNatsClientIsListedWithItsStreamsGroupsAndSubscriptions() throws Exception {
+        try (Connection client = connect(2)) {
+            client.jetStreamManagement()
+                    .addStream(StreamConfiguration.builder()
+                            .name("ROLES")
+                            .subjects("roles.>")
+                            .build());
+            try {
+                client.subscribe("prices.>", "workers");
+                client.jetStream().publish("roles.a", new byte[1]);
+                ConsumerContext consumer = client.getStreamContext("ROLES")
+                        .createOrUpdateConsumer(
+                                ConsumerConfiguration.builder().durable("Audit").build());
+                consumer.next(TIMEOUT).ackSync(TIMEOUT);
+
+                String filter = Place.Connections.ofMember("stream:ROLES", "Audit", "listed-client")
+                        .filter();
+                Row row = await().atMost(TIMEOUT)
+                        .until(() -> list(filter), found -> found.size() == 1)
+                        .getFirst();
+
+                assertThat(run("connection info 2 " + row.id()).out())
+                        .contains(
+                                "listed-client on stream:ROLES",
+                                "listed-client of group Audit on stream:ROLES",
+                                "prices.> in group workers");
+            } finally {
+                client.jetStreamManagement().deleteStream("ROLES");
+            }
         }
     }
 

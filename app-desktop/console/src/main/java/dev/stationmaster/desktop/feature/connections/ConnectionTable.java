@@ -21,7 +21,9 @@ final class ConnectionTable {
 
     static TableView<Row> create() {
         TableView<Row> table = Tables.table("client-connections");
-        var name = Tables.text(t("connections.column.name"), 150, Row::name, "muted");
+        var name = Tables.column(t("connections.column.name"), 190, ConnectionTable::drawName, "strong");
+        var protocol = Tables.text(t("connections.column.protocol"), 90, ConnectionTable::protocol);
+        var node = figure("node", 50, row -> Integer.toString(row.node()));
         var sdk = Tables.text(t("connections.column.sdk"), 110, ConnectionTable::sdk);
         var since = figure("since", 80, row -> Figures.time(row.sinceMillis()));
         var inBytes = rate("in-bytes", 80, rates -> Figures.bytes(Math.round(rates.inBytes())));
@@ -29,12 +31,12 @@ final class ConnectionTable {
         var subscriptions = figure("subscriptions", 50, row -> Figures.count(row.subscriptions()));
         table.getColumns()
                 .setAll(List.of(
-                        Tables.column(t("connections.column.user"), 130, ConnectionTable::drawUser, "strong"),
                         name,
-                        Tables.text(t("connections.column.protocol"), 90, ConnectionTable::protocol),
+                        Tables.column(t("connections.column.user"), 110, ConnectionTable::drawUser),
+                        protocol,
                         sdk,
                         Tables.text(t("connections.column.address"), 150, Row::address, "mono"),
-                        figure("node", 50, row -> Integer.toString(row.node())),
+                        node,
                         since,
                         rate("in", 66, rates -> Figures.rate(rates.inMessages())),
                         rate("out", 66, rates -> Figures.rate(rates.outMessages())),
@@ -42,7 +44,7 @@ final class ConnectionTable {
                         outBytes,
                         subscriptions,
                         figure("pending", 70, row -> Figures.bytes(row.pendingBytes()))));
-        Tables.makeRoom(table, List.of(subscriptions, since, inBytes, outBytes, sdk, name));
+        Tables.makeRoom(table, List.of(subscriptions, since, inBytes, outBytes, sdk, node, protocol));
         table.getStyleClass().add("tight");
         return table;
     }
@@ -59,6 +61,15 @@ final class ConnectionTable {
 
     private static boolean isNats(Row row) {
         return ClientProtocol.of(row.protocol()).isEmpty();
+    }
+
+    private static void drawName(TableCell<Row, Row> cell, Row row) {
+        if (row.label().isEmpty()) {
+            cell.setGraphic(
+                    Labels.text(t(row.name().isEmpty() ? "connections.unnamed" : "connections.unnamed.sdk"), "faint"));
+        } else {
+            cell.setText(row.label());
+        }
     }
 
     private static void drawUser(TableCell<Row, Row> cell, Row row) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionsModel extends LiveModel<ConnectionsView> {
     private final Supplier<ConsoleLink> link;
     private final boolean isPermitted;
+    private final SelectedConnectionModel selected;
     private String filter = "";
     private ConnectionsView.Order order = ConnectionsView.Order.USER;
 
@@ -27,6 +28,11 @@ public final class ConnectionsModel extends LiveModel<ConnectionsView> {
         super(runner, clock);
         this.link = link;
         this.isPermitted = isPermitted;
+        this.selected = new SelectedConnectionModel(link, runner, clock);
+    }
+
+    SelectedConnectionModel selected() {
+        return selected;
     }
 
     boolean isPermitted() {

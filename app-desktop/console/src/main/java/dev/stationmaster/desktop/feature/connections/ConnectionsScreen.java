@@ -12,6 +12,7 @@ import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
@@ -33,22 +34,34 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/// The client connections of all nodes, with their rates.
+/// The client connections of all nodes, with their rates, and the roles of the selected one.
 public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
     private final Desk desk;
     private final PageHead head =
             new PageHead(t("nav.connections"), List.of(new PageHead.Crumb(t("nav.connections"), () -> {})));
     private final TableView<Row> table = ConnectionTable.create();
-    private final TextField filter = Labels.filterField("connections-filter", t("connections.filter"), 250);
+    private final TextField filter = Labels.filterField("connections-filter", t("connections.filter"), 290);
     private final ComboBox<Order> order = new ComboBox<>();
     private final Label summary = Labels.text("", "key-value");
     private final Label placeholder = Labels.text("", "faint");
     private final HBox nodeCounts = Labels.row(6);
     private final ObservableValue<@Nullable Deed> disconnect;
+    private final ConnectionDetails details;
+    private boolean selectsFirstMatch;
+    private boolean isUpdating;
 
+    /// Without a filter.
     public ConnectionsScreen(Desk desk, Lifetime life, ConnectionsModel model) {
+        this(desk, life, model, "");
+    }
+
+    /// @param firstFilter from a link or an address; if only one connection matches, it is selected
+    public ConnectionsScreen(Desk desk, Lifetime life, ConnectionsModel model, String firstFilter) {
         super("connections", model);
         this.desk = desk;
+        details = new ConnectionDetails(desk.navigator());
+        selectsFirstMatch = !firstFilter.isEmpty();
+        filter.setText(firstFilter);
         disconnect = table.getSelectionModel().selectedItemProperty().map(this::disconnectAction);
         order.setId("connections-order");
         order.setAccessibleText(t("connections.order"));
@@ -59,13 +72,26 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
             head.actions(filter, order, desk.actions().button(life, Action.CONNECTION_CLOSE, disconnect, "danger"));
         }
         desk.actions().menu(table, this::deeds);
-        StatePane<ConnectionsView> states = new StatePane<>(life, card(), model, offers());
+        StatePane<ConnectionsView> states = new StatePane<>(life, content(), model, offers());
         VBox.setVgrow(states, Priority.ALWAYS);
-        root.getChildren().addAll(head, states);
+        root.getChildren().addAll(head, new ConnectionTabs(desk.navigator(), "open"), states);
         Runnable select = () -> model.select(filter.getText(), order.getValue());
-        life.onChange(filter.textProperty(), select);
+        life.onChange(filter.textProperty(), () -> {
+            desk.navigator().refine(new Place.Connections(filter.getText()));
+            select.run();
+        });
+        life.onChange(table.getSelectionModel().selectedItemProperty(), this::showDetails);
+        life.onChange(model.selected().stateProperty(), this::showDetails);
         life.onChange(order.valueProperty(), select);
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
+        if (!firstFilter.isEmpty()) {
+            select.run();
+        }
+    }
+
+    @Override
+    public List<LiveModel<?>> live() {
+        return table.getSelectionModel().isEmpty() ? List.of(model) : List.of(model, model.selected());
     }
 
     @Override
@@ -85,7 +111,7 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
         return wasFiltered;
     }
 
-    private Card card() {
+    private Node content() {
         table.setPlaceholder(placeholder);
         summary.setId("connections-summary");
         nodeCounts.setId("connections-nodes");
@@ -93,7 +119,12 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
         foot.getStyleClass().add("table-foot");
         Card card = new Card().with(table);
         card.getChildren().add(foot);
-        return card;
+        card.setMinHeight(140);
+        card.setPrefHeight(200);
+        VBox.setVgrow(card, Priority.ALWAYS);
+        details.card().managedProperty().bind(details.card().visibleProperty());
+        details.card().setVisible(false);
+        return new VBox(12, card, details.card());
     }
 
     private Map<ViewState.Reason, StatePane.Offer> offers() {
@@ -130,12 +161,32 @@ public final class ConnectionsScreen extends ModelScreen<ConnectionsModel> {
     }
 
     private void show(ConnectionsView view) {
-        Tables.update(table, view.connections(), row -> List.of(row.node(), row.id(), row.sinceMillis()));
+        // An update clears the selection for a moment, which would hide the details and take their focus.
+        isUpdating = true;
+        Tables.update(table, view.connections(), SelectedConnectionModel::keyOf);
+        if (selectsFirstMatch && view.connections().size() == 1) {
+            table.getSelectionModel().selectFirst();
+        }
+        selectsFirstMatch &= view.connections().isEmpty();
+        isUpdating = false;
+        showDetails();
         placeholder.setText(view.silentNodes().isEmpty() ? "" : t("connections.unknown"));
         summary.setText(summary(view));
         nodeCounts
                 .getChildren()
                 .setAll(view.nodes().stream().map(ConnectionsScreen::nodeCount).toList());
+    }
+
+    private void showDetails() {
+        if (isUpdating) {
+            return;
+        }
+        Row row = table.getSelectionModel().getSelectedItem();
+        details.card().setVisible(row != null);
+        if (row != null) {
+            model.selected().select(row);
+            details.show(row, model.selected().subscriptionsOf(row));
+        }
     }
 
     private static String summary(ConnectionsView view) {

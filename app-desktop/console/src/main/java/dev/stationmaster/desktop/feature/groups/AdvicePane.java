@@ -10,8 +10,10 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.GroupAdvice;
 import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.GroupsView;
+import java.util.Objects;
 import java.util.function.Function;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -27,6 +29,7 @@ final class AdvicePane extends VBox {
     private final Label text = Labels.paragraph("");
     private final Label commandLabel = Labels.paragraph("", "mono", "tone-text-accent");
     private final Button keep;
+    private final Button connection = Labels.button("act-member-connection", t("connections.link.member"), () -> {});
     private final @Nullable Function<String, Deed> keepLonger;
     private String command = "";
     private String station = "";
@@ -53,9 +56,12 @@ final class AdvicePane extends VBox {
         keep.setMinWidth(USE_PREF_SIZE);
         keep.setVisible(false);
         keep.managedProperty().bind(keep.visibleProperty());
+        connection.setMinWidth(USE_PREF_SIZE);
+        connection.setVisible(false);
+        connection.managedProperty().bind(connection.visibleProperty());
         text.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(text, Priority.ALWAYS);
-        getChildren().setAll(Labels.row(12, text, keep), commandRow);
+        getChildren().setAll(Labels.row(12, text, connection, keep), commandRow);
     }
 
     private void keepLonger() {
@@ -67,6 +73,10 @@ final class AdvicePane extends VBox {
     void show(GroupsView.Row row, long nowMillis) {
         text.setText(VisibleText.line(GroupAdvice.text(row, nowMillis)));
         station = row.station();
+        String member = Objects.requireNonNullElse(row.diagnosis().member(), "");
+        connection.setVisible(!member.isEmpty() && desk.session().rights().manages());
+        connection.setOnAction(
+                _ -> desk.navigator().go(Place.Connections.ofMember(row.station(), row.group(), member)));
         keep.setVisible(keepLonger != null
                 && row.diagnosis().expiry() != null
                 && !StationName.isStream(station)

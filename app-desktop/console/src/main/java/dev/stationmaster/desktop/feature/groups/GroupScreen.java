@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.CellLinks;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
@@ -218,7 +219,7 @@ public final class GroupScreen implements Screen {
                         in));
         members.getColumns()
                 .setAll(List.of(
-                        Tables.column(t("group.member"), 150, GroupScreen::member),
+                        Tables.column(t("group.member"), 150, this::member),
                         client,
                         pulled,
                         Tables.text(t("group.acked"), 84, row -> ago(row.lastAckMillis()), "figure"),
@@ -238,6 +239,7 @@ public final class GroupScreen implements Screen {
         Tables.makeRoom(inHand, List.of(delivery, since));
         List.of(partitions, members, inHand)
                 .forEach(table -> table.getStyleClass().add("tight"));
+        CellLinks.onEnter(members, this::openConnection);
         members.setPlaceholder(Labels.text(t("group.no.members"), "faint"));
         inHand.setPlaceholder(Labels.text(t("group.none.in.hand"), "faint"));
     }
@@ -271,12 +273,23 @@ public final class GroupScreen implements Screen {
         cell.getTooltip().setText(cell.getAccessibleText());
     }
 
-    private static void member(TableCell<GroupView.Member, GroupView.Member> cell, GroupView.Member row) {
+    private void member(TableCell<GroupView.Member, GroupView.Member> cell, GroupView.Member row) {
         cell.setText(row.names().isEmpty() ? t("group.nameless") : row.names());
         cell.getStyleClass().remove("faint");
         if (!row.active()) {
             cell.setText(t("group.gone", row.names()));
             cell.getStyleClass().add("faint");
+        }
+        CellLinks.set(cell, hasConnection(row), this::openConnection);
+    }
+
+    private boolean hasConnection(GroupView.Member row) {
+        return row.active() && desk.session().rights().manages();
+    }
+
+    private void openConnection(GroupView.Member row) {
+        if (hasConnection(row)) {
+            desk.navigator().go(Place.Connections.ofMember(model.station(), model.group(), row.names()));
         }
     }
 

@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.control.RailwayMap;
 import dev.stationmaster.desktop.i18n.CauseText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
@@ -38,6 +39,7 @@ final class OverviewPane {
     private final Drawing causesDrawing = new Drawing();
     private final Runnable openDeadLetters;
     private final ScrollPane root;
+    private List<StationView.Producer> producers = List.of();
 
     OverviewPane(Lifetime life, StationModel model, Desk desk, Clock clock, Runnable openDeadLetters) {
         this.model = model;
@@ -45,6 +47,11 @@ final class OverviewPane {
         this.openDeadLetters = openDeadLetters;
         map = new RailwayMap(life, desk.theme());
         map.onGroup(group -> model.chosenGroupProperty().set(group));
+        if (desk.session().rights().manages()) {
+            map.onProducer(index -> desk.navigator()
+                    .go(Place.Connections.ofProducer(
+                            model.name(), producers.get(index).name())));
+        }
         history = new StationCharts(desk, life, model.name(), clock);
         HBox charts = new HBox(12, sized(history.card()), sized(deadLetters()));
         history.card().setPrefWidth(760);
@@ -65,6 +72,7 @@ final class OverviewPane {
         long now = clock.millis();
         int chosen = Math.clamp(
                 model.chosenGroupProperty().get(), 0, Math.max(0, view.groups().size() - 1));
+        producers = view.producers();
         map.show(
                 StationMap.plan(view, now),
                 view.groups().size() > 1 && model.chosenGroupProperty().get() > 0 ? chosen : -1,

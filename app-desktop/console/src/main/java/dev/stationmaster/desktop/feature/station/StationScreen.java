@@ -127,6 +127,14 @@ public final class StationScreen implements Screen {
         } else {
             OverviewPane overview = new OverviewPane(life, model, desk, clock, this::openDeadLetters);
             content = new StatePane<>(life, overview.node(), model, Map.of());
+            if (desk.session().rights().manages()) {
+                Place connections = Place.Connections.ofStation(model.name());
+                tabs.addTrailing(Labels.button(
+                        "act-connections",
+                        t("connections.link"),
+                        () -> desk.navigator().go(connections),
+                        "link"));
+            }
             escape = () -> false;
             find = () -> {};
             deeds = List::of;

@@ -2,6 +2,10 @@ package dev.stationmaster.desktop.feature.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.place.Navigator;
+import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.preview.LongNames;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shell.Keyboard;
 import dev.stationmaster.desktop.shell.OffscreenConsole;
@@ -59,6 +63,42 @@ class ConnectionsScreenTest {
             assertThat(console.<Node>find("#state-empty"))
                     .as("while a node is unknown")
                     .isNull();
+        }
+    }
+
+    @Test
+    void membersAndConnectionsLinkToEachOtherAndRefusalsHaveReasons(@TempDir Path folder) throws Exception {
+        try (OffscreenConsole opened = new OffscreenConsole(link, folder)) {
+            console = opened;
+            Keyboard keyboard = new Keyboard(console);
+            Navigator navigator = console.desk().navigator();
+            console.act(() -> navigator.go(new Place.Group("orders", "billing")));
+            keyboard.tabTo("group-members");
+            keyboard.press(KeyCode.HOME);
+            keyboard.press(KeyCode.ENTER);
+
+            assertThat(navigator.place())
+                    .isInstanceOfSatisfying(
+                            Place.Connections.class,
+                            place -> assertThat(place.filter())
+                                    .startsWith("member:")
+                                    .endsWith(" group:billing station:orders"));
+            assertThat(texts("#client-connections")).contains(LongNames.GROUP + ", checkout");
+            assertThat(texts("#connection-roles"))
+                    .contains("Member", "billing", "Producer", "checkout", "orders", "Subscription", "prices.>");
+
+            keyboard.tabTo("connection-roles");
+            keyboard.press(KeyCode.HOME);
+            keyboard.press(KeyCode.ENTER);
+            assertThat(navigator.place()).isEqualTo(new Place.Group("orders", "billing"));
+
+            keyboard.activate("nav-connections");
+            keyboard.activate("tab-connections-refused");
+            assertThat(texts("#closed-connections"))
+                    .contains("Wrong password", Figures.count(12_408))
+                    .doesNotContain("Slow consumer");
+            keyboard.activate("tab-connections-closed");
+            assertThat(texts("#closed-connections")).contains("Slow consumer").doesNotContain("Wrong password");
         }
     }
 
