@@ -85,7 +85,11 @@ public final class GroupReport implements NodeReport {
 
     @Override
     public Map<Long, Set<ProducerReport>> producers() {
-        Directory directory = accounts.get().getFirst().directory();
+        List<AccountStreams> all = accounts.get();
+        if (all.isEmpty()) {
+            return Map.of();
+        }
+        Directory directory = all.getFirst().directory();
         Map<Long, Set<ProducerReport>> byClient = new HashMap<>();
         for (Publishers.Source source : sources.get()) {
             StreamRef stream = directory.stream(source.streamId());
