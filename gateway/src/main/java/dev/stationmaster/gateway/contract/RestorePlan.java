@@ -28,8 +28,8 @@ public record RestorePlan(
                     Refusal.Kind.EXISTS,
                     "SM-RESTORE-CONFLICT",
                     "Cannot restore, because these already exist: " + abbreviate(conflicts)
-                            + ". Nothing was changed. Delete them, select other stations, or restore into an empty"
-                            + " cluster");
+                            + ". Nothing was changed. Select only the stations that are missing, restore one under"
+                            + " a new name, or restore into an empty cluster");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.stationmaster.desktop.link.BackupLink;
 import dev.stationmaster.desktop.link.HttpBackupLink;
 import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.backup.RestoreConflicts;
 import dev.stationmaster.gateway.backup.VerifiedBackup;
 import dev.stationmaster.gateway.contract.RestoreOptions;
 import dev.stationmaster.gateway.contract.RestorePlan;
@@ -97,7 +98,7 @@ final class RestoreCommand implements Callable<Integer> {
         try (ApiClient api = remote.connect()) {
             BackupLink link = new HttpBackupLink(api);
             RestorePlan plan = link.plan(backup.manifest(), options);
-            plan.requireNoConflicts();
+            requireNoConflicts(plan, backup, options);
             String contents = only.isEmpty()
                     ? summary.contents()
                     : options.only().stream()
@@ -112,6 +113,32 @@ final class RestoreCommand implements Callable<Integer> {
                             summary,
                             restore(link, options).notes());
         }
+    }
+
+    /// The error names the options with which the restore would work.
+    private static void requireNoConflicts(RestorePlan plan, VerifiedBackup backup, RestoreOptions options) {
+        if (plan.conflicts().isEmpty()) {
+            return;
+        }
+        RestoreConflicts conflicts = RestoreConflicts.of(backup.manifest(), options, plan);
+        String remedy;
+        if (conflicts.canNarrow(options)) {
+            remedy = "To restore only what is missing from the cluster, use --station "
+                    + String.join(",", conflicts.missing());
+        } else if (!conflicts.existing().isEmpty()) {
+            String station =
+                    conflicts.existing().size() == 1 ? conflicts.existing().getFirst() : "STATION";
+            remedy = "To restore a station beside the existing one, use --station " + station + " --as NEW_NAME";
+        } else {
+            remedy = options.name().isEmpty()
+                    ? "Restore into another cluster"
+                    : "Choose another name for --as, or restore into another cluster";
+        }
+        throw new Refusal(
+                Refusal.Kind.EXISTS,
+                "SM-RESTORE-CONFLICT",
+                "Cannot restore, because these already exist: " + RestorePlan.abbreviate(plan.conflicts())
+                        + ". Nothing was changed. " + remedy);
     }
 
     private RestoreOptions options() {

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.preview;
 
 import dev.stationmaster.desktop.link.BackupLink;
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.BackupManifest;
 import dev.stationmaster.gateway.contract.RestoreOptions;
 import dev.stationmaster.gateway.contract.RestorePlan;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Serves the stored backup of format version 1, and records what is restored.
 public final class PreviewBackups implements BackupLink {
@@ -25,6 +27,9 @@ public final class PreviewBackups implements BackupLink {
     public final List<Path> restored = new CopyOnWriteArrayList<>();
 
     public volatile RestoreOptions lastOptions;
+
+    /// Which stations and streams the cluster has.
+    public volatile Predicate<String> exists = _ -> false;
 
     /// Where a download breaks off.
     public volatile int bytesMax = Integer.MAX_VALUE;
@@ -41,8 +46,15 @@ public final class PreviewBackups implements BackupLink {
 
     @Override
     public RestorePlan plan(BackupManifest manifest, RestoreOptions options) {
+        List<String> conflicts = manifest == null || !options.name().isEmpty()
+                ? List.of()
+                : manifest.select(options.stations()).stations().stream()
+                        .map(StationsReply.Station::name)
+                        .filter(exists)
+                        .map(name -> StationsReply.isStream(name) ? name.replace(':', ' ') : "station " + name)
+                        .toList();
         return new RestorePlan(
-                2, 3, 1, 1, List.of(), List.of("Replicas change to 1, the limit of this cluster: orders."));
+                2, 3, 1, 1, conflicts, List.of("Replicas change to 1, the limit of this cluster: orders."));
     }
 
     @Override

@@ -28,7 +28,10 @@ class StoredBackupTest {
             BackupScene.assertStationRestored(cluster);
             assertThat(cluster.run("restore", FIXTURE, "--station", BackupScene.STATION)
                             .out())
-                    .contains("already exist: station backup-orders");
+                    .contains("already exist: station backup-orders", "--station backup-orders --as NEW_NAME");
+            assertThat(cluster.run("restore", FIXTURE, "--dry-run").out())
+                    .containsPattern("what is missing from the cluster, use --station \\S+")
+                    .doesNotContainPattern("--station \\S*backup-orders|Delete");
 
             String file =
                     Files.writeString(folder.resolve("definitions.json"), """

@@ -99,6 +99,10 @@ final class BackupForm {
                 .toList();
     }
 
+    void select(List<String> names) {
+        stations.setText(String.join(", ", names));
+    }
+
     /// The first warnings of a backup, and how many more there are.
     static String summarize(List<String> warnings) {
         int shown = Math.min(warnings.size(), WARNINGS_MAX);

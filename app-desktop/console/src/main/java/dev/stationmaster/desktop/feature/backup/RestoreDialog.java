@@ -11,6 +11,7 @@ import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.backup.RestoreConflicts;
 import dev.stationmaster.gateway.backup.VerifiedBackup;
 import dev.stationmaster.gateway.contract.RestoreOptions;
 import dev.stationmaster.gateway.contract.RestorePlan;
@@ -29,7 +30,9 @@ import javafx.stage.FileChooser;
 /// Asks for the file, verifies it, shows what a restore would do, and restores it in the background.
 final class RestoreDialog {
 
-    private record Preview(Path file, RestoreOptions options, VerifiedBackup backup, RestorePlan plan) {}
+    /// @param isNarrowed whether the options select only what the cluster lacks, instead of all that was asked for
+    private record Preview(
+            Path file, RestoreOptions options, VerifiedBackup backup, RestorePlan plan, boolean isNarrowed) {}
 
     /// What a lost database takes with it.
     private static final Set<StoredKind> DATABASE = Stream.of(StoredKind.values())
@@ -44,6 +47,7 @@ final class RestoreDialog {
     private final ComboBox<Integer> retentionDays = new ComboBox<>();
     private final CheckBox databaseOnly = new CheckBox(t("restore.database"));
     private final Button verify;
+    private final VBox form = new VBox();
 
     RestoreDialog(Desk desk) {
         this.desk = desk;
@@ -79,13 +83,12 @@ final class RestoreDialog {
                         new VBox(4, Labels.text(t("restore.retention"), "muted"), retentionDays)));
         stationOptions.disableProperty().bind(databaseOnly.selectedProperty());
         VBox choice = new VBox(12, stationOptions, databaseOnly);
-        desk.dialogs()
-                .show(
-                        t("restore.title"),
-                        fields.form(t("restore.text"), FileChooser::showOpenDialog, verify, choice),
-                        fields.focus(),
-                        cancel(),
-                        verify);
+        form.getChildren().setAll(fields.form(t("restore.text"), FileChooser::showOpenDialog, verify, choice));
+        showForm();
+    }
+
+    private void showForm() {
+        desk.dialogs().show(t("restore.title"), form, fields.focus(), cancel(), verify);
     }
 
     private Button cancel() {
@@ -116,7 +119,7 @@ final class RestoreDialog {
         verify.setDisable(true);
         BackgroundTask<Preview> task = BackgroundTask.shown(t("restore.verifying"), progress -> {
             VerifiedBackup backup = BackupFile.verify(file, fraction -> progress.report(fraction, ""));
-            return new Preview(file, options, backup, link.plan(backup.manifest(), options));
+            return plan(file, backup, options);
         });
         desk.runner()
                 .run(task.onSuccess(this::showPreview)
@@ -125,10 +128,38 @@ final class RestoreDialog {
                         .onFinished(() -> verify.setDisable(false)));
     }
 
+    /// In a cluster that is in use, the restore is narrowed to what is missing. Blocks.
+    private Preview plan(Path file, VerifiedBackup backup, RestoreOptions options) {
+        RestorePlan plan = link.plan(backup.manifest(), options);
+        RestoreConflicts conflicts = RestoreConflicts.of(backup.manifest(), options, plan);
+        if (plan.conflicts().isEmpty() || !conflicts.canNarrow(options)) {
+            return new Preview(file, options, backup, plan, false);
+        }
+        RestoreOptions narrowed = conflicts.narrow(options);
+        return new Preview(file, narrowed, backup, link.plan(backup.manifest(), narrowed), true);
+    }
+
+    private static String describeConflicts(Preview preview) {
+        RestoreOptions options = preview.options();
+        RestoreConflicts conflicts = RestoreConflicts.of(preview.backup().manifest(), options, preview.plan());
+        if (conflicts.missing().isEmpty() && !conflicts.existing().isEmpty()) {
+            return t(
+                    "restore.exists",
+                    conflicts.existing().size(),
+                    conflicts.existing().getFirst());
+        }
+        return t(
+                options.name().isEmpty() ? "restore.conflicts" : "restore.conflicts.name",
+                RestorePlan.abbreviate(preview.plan().conflicts()));
+    }
+
     private void showPreview(Preview preview) {
         RestorePlan plan = preview.plan();
+        if (preview.isNarrowed()) {
+            fields.select(preview.options().stations());
+        }
         if (!plan.conflicts().isEmpty()) {
-            fields.showProblem(t("restore.conflicts", RestorePlan.abbreviate(plan.conflicts())));
+            fields.showProblem(describeConflicts(preview));
         } else if (fields.isShown()) {
             String contents = t(
                     "restore.contents",
@@ -138,6 +169,11 @@ final class RestoreDialog {
                     plan.schemas(),
                     plan.users());
             VBox body = new VBox(10, Labels.paragraph(contents, "dialog-text"));
+            if (preview.isNarrowed()) {
+                String names = RestorePlan.abbreviate(preview.options().stations());
+                body.getChildren().add(Labels.paragraph(t("restore.missing", names), "strong"));
+                body.getChildren().add(Labels.paragraph(t("restore.missing.rest"), "dialog-text"));
+            }
             if (!preview.backup().warnings().isEmpty()) {
                 body.getChildren()
                         .add(Labels.paragraph(
@@ -156,8 +192,9 @@ final class RestoreDialog {
             Runnable confirm = () -> desk.dialogs()
                     .confirmHostIfRemote(t("restore.title"), contents, t("restore.act"), () -> start(preview));
             Button restore = Labels.button("dialog-act", t("restore.act"), confirm, "main");
+            Button back = Labels.button("restore-back", t("restore.back"), this::showForm);
             desk.dialogs().close();
-            desk.dialogs().show(t("restore.title"), body, cancel, cancel, restore);
+            desk.dialogs().show(t("restore.title"), body, cancel, back, cancel, restore);
         }
     }
 

@@ -81,6 +81,30 @@ class BackupDialogsTest {
         }
     }
 
+    @Test
+    void inAClusterThatIsInUseOnlyTheDeletedStationIsRestored(@TempDir Path folder) throws Exception {
+        PreviewLink link = new PreviewLink();
+        try (OffscreenConsole opened = new OffscreenConsole(link, folder)) {
+            console = opened;
+            keyboard = new Keyboard(console);
+            link.backups.exists = _ -> true;
+            open("Restore a backup", Files.copy(PreviewBackups.FIXTURE, folder.resolve("a.smbackup")));
+            press();
+            assertThat(console.<Label>find("#backup-problem").getText())
+                    .contains("give it a new name")
+                    .doesNotContainIgnoringCase("delete");
+
+            link.backups.exists = name -> !name.equals("backup-orders");
+            press();
+            keyboard.activate("restore-back");
+            assertThat(console.<TextField>find("#backup-stations").getText()).isEqualTo("backup-orders");
+            console.act(console.<TextField>find("#backup-stations")::clear);
+            press();
+            press();
+            assertThat(link.backups.lastOptions).isEqualTo(RestoreOptions.of(List.of("backup-orders"), 0));
+        }
+    }
+
     private void open(String command, Path file) throws Exception {
         keyboard.runCommand(command);
         assertThat(keyboard.focusedId()).isEqualTo("backup-path");
