@@ -36,8 +36,8 @@ final class ClusterChanges {
                 .sorted()
                 .forEach(id -> events.add(
                         new NewEvent(atMillis, EventKind.NODE_REMOVED, "Node " + id + " was removed", About.node(id))));
-        cluster.groupList().forEach(group -> lead(group, seen.leads().get(group.id())));
-        majorities(cluster.groupList(), seen.leads());
+        cluster.groupList().forEach(group -> lead(group, seen.leads().get(group.id()), cluster));
+        majorities(cluster, seen.leads(), seen.health());
     }
 
     /// No node answers at all.
@@ -73,8 +73,11 @@ final class ClusterChanges {
         }
     }
 
-    private void lead(ClusterReply.Group group, Seen.@Nullable Lead former) {
-        boolean majority = hasMajority(group, former == null || former.majority());
+    private void lead(ClusterReply.Group group, Seen.@Nullable Lead former, ClusterReply cluster) {
+        boolean hadMajority = former == null || former.majority();
+        // After a lost disk, the group is back only once it is known whether its streams still exist.
+        boolean isUnchecked = cluster.recreations(group.id()).stream().anyMatch(one -> one.atMillis() == 0);
+        boolean majority = hasMajority(group, hadMajority) && (hadMajority || !isUnchecked);
         if (group.leader() == 0) {
             long since = former == null || former.lostSince() == 0 ? atMillis : former.lostSince();
             int last = former == null ? 0 : former.leader();
@@ -126,17 +129,18 @@ final class ClusterChanges {
     }
 
     /// One event for all partitions: it is one cause.
-    private void majorities(List<ClusterReply.Group> groups, Map<String, Seen.Lead> former) {
+    private void majorities(ClusterReply cluster, Map<String, Seen.Lead> former, Seen.Reported reported) {
         List<ClusterReply.Group> lost = new ArrayList<>();
         List<String> back = new ArrayList<>();
-        for (ClusterReply.Group group : groups) {
+        List<String> emptied = new ArrayList<>();
+        for (ClusterReply.Group group : cluster.groupList()) {
             Seen.Lead before = former.get(group.id());
             boolean majority = Objects.requireNonNull(leads.get(group.id())).majority();
             if (before == null || before.majority() == majority || !names.isUsed(group.id())) {
                 continue;
             }
             if (majority) {
-                back.add(group.id());
+                (isEmptied(cluster, group.id(), reported) ? emptied : back).add(group.id());
             } else {
                 lost.add(group);
             }
@@ -148,6 +152,14 @@ final class ClusterChanges {
         if (!back.isEmpty()) {
             events.add(new NewEvent(atMillis, EventKind.QUORUM_BACK, texts.restored(back), About.CLUSTER));
         }
+        if (!emptied.isEmpty()) {
+            events.add(new NewEvent(atMillis, EventKind.QUORUM_BACK, texts.emptied(emptied), About.CLUSTER));
+        }
+    }
+
+    /// Whether the group has lost streams since the last reading.
+    private static boolean isEmptied(ClusterReply cluster, String group, Seen.Reported reported) {
+        return cluster.recreations(group).stream().anyMatch(reported::isNewLoss);
     }
 
     List<NewEvent> events() {

@@ -20,6 +20,7 @@ public record ClusterReply(
     /// @param health null if the node did not respond or runs an earlier release
     /// @param lostMessages the latest of each replica, oldest first
     /// @param protocols null as for `health`
+    /// @param recreations since the node started; null as for `health`
     public record Node(
             int id,
             @Nullable String name,
@@ -47,7 +48,72 @@ public record ClusterReply(
             @Nullable NodeHealth health,
             @Nullable List<LostMessage> lostMessages,
             @Nullable Long memoryRefusals,
-            @Nullable ProtocolAddresses protocols) {
+            @Nullable ProtocolAddresses protocols,
+            @Nullable List<Recreation> recreations) {
+
+        /// A node that has recreated no streams.
+        public Node(
+                int id,
+                @Nullable String name,
+                @Nullable String client,
+                @Nullable String websocket,
+                @Nullable String monitor,
+                boolean up,
+                @Nullable Integer connections,
+                @Nullable Long subscriptions,
+                @Nullable Long slowConsumers,
+                @Nullable Long inMsgs,
+                @Nullable Long outMsgs,
+                @Nullable Long inBytes,
+                @Nullable Long outBytes,
+                @Nullable Double cpuPercent,
+                @Nullable Long memoryBytes,
+                @Nullable Long heapBytes,
+                @Nullable Long diskBytes,
+                @Nullable Long diskFreeBytes,
+                @Nullable Boolean diskFull,
+                @Nullable Long uptimeMs,
+                int leads,
+                int holds,
+                @Nullable DeadLetters deadLetters,
+                @Nullable NodeHealth health,
+                @Nullable List<LostMessage> lostMessages,
+                @Nullable Long memoryRefusals,
+                @Nullable ProtocolAddresses protocols) {
+            this(
+                    id,
+                    name,
+                    client,
+                    websocket,
+                    monitor,
+                    up,
+                    connections,
+                    subscriptions,
+                    slowConsumers,
+                    inMsgs,
+                    outMsgs,
+                    inBytes,
+                    outBytes,
+                    cpuPercent,
+                    memoryBytes,
+                    heapBytes,
+                    diskBytes,
+                    diskFreeBytes,
+                    diskFull,
+                    uptimeMs,
+                    leads,
+                    holds,
+                    deadLetters,
+                    health,
+                    lostMessages,
+                    memoryRefusals,
+                    protocols,
+                    null);
+        }
+
+        List<Recreation> recreationList() {
+            return recreations == null ? List.of() : recreations;
+        }
 
         /// A node that did not respond: only its name and addresses are known.
         Node silent() {
@@ -69,6 +135,13 @@ public record ClusterReply(
 
     /// A message of which no replica has an intact copy.
     public record LostMessage(String group, String stream, long sequence) {}
+
+    /// The streams of a Raft group that were lost with a disk, and were created again empty.
+    ///
+    /// @param atMillis when that was finished, since 1970; 0 while the node has not checked the group
+    /// @param count 0 if none was lost
+    /// @param streams the first of their names
+    public record Recreation(String group, long atMillis, int count, List<String> streams) {}
 
     /// What a node did with dead letters since its start.
     ///
@@ -171,6 +244,14 @@ public record ClusterReply(
                 .filter(group -> group.count(one -> one.node() == node.id() && !one.isInSync()) > 0)
                 .map(group -> "its replica of group " + group.id() + " is behind the leader")
                 .findFirst();
+    }
+
+    /// What the nodes report about the recreation of this group's streams.
+    List<Recreation> recreations(String group) {
+        return nodeList().stream()
+                .flatMap(node -> node.recreationList().stream())
+                .filter(recreation -> recreation.group().equals(group))
+                .toList();
     }
 
     public List<Node> nodeList() {

@@ -47,6 +47,10 @@ final class HealthChanges {
         cluster.nodeList().forEach(this::node);
         cluster.groupList().forEach(this::losses);
         cluster.groupList().forEach(group -> cluster.nodeList().forEach(node -> divergedCopies(node, group)));
+        cluster.nodeList()
+                .forEach(node -> node.recreationList().stream()
+                        .filter(reported::isNewLoss)
+                        .forEach(one -> recreation(node.id(), one)));
     }
 
     List<NewEvent> events() {
@@ -116,6 +120,15 @@ final class HealthChanges {
         } else {
             lostMessages.put(key, (long) copies.size());
         }
+    }
+
+    private void recreation(int node, ClusterReply.Recreation recreation) {
+        lostMessages.put(Seen.Reported.key(recreation), (long) recreation.count());
+        int more = recreation.count() - recreation.streams().size();
+        String text = "Messages and consumer groups were lost with the files of node " + node + ". Restarted empty: "
+                + recreation.streams().stream().map(names::describeStream).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more." : ".");
+        events.add(new NewEvent(atMillis, EventKind.MESSAGES_LOST, text, About.raftGroup(recreation.group())));
     }
 
     private String which(ClusterReply.Node node, ClusterReply.Group group, long count) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.watch;
 
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.engine.contract.StoredKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,13 @@ final class PartitionNames {
     /// The partition that a stream holds, such as `orders/2`.
     String ofStream(String stream) {
         return byStream.getOrDefault(stream, stream);
+    }
+
+    /// With its kind, such as `station orders/2` or `bucket prices`.
+    String describeStream(String stream) {
+        String name = byStream.getOrDefault(stream, StationsReply.STREAM + stream);
+        StoredKind kind = StoredKind.ofName(name);
+        return kind.label() + " " + name.substring(kind.namePrefix().length());
     }
 
     /// Whether anything rests on the group.

@@ -35,6 +35,10 @@ public final class QuorumTexts {
         return subject(groups) + " available again.";
     }
 
+    String emptied(List<String> groups) {
+        return subject(groups) + " accepting messages again, after a loss of stored messages.";
+    }
+
     /// A format whose argument is the possessive pronoun.
     private static String cause(ClusterReply.Group group) {
         int size = group.memberList().size();

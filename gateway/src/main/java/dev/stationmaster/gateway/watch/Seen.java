@@ -31,13 +31,22 @@ record Seen(
     /// What has been reported of the health of nodes.
     ///
     /// @param degradedSince by node, only for degraded ones
-    /// @param lostMessages totals by Raft group
+    /// @param lostMessages totals by Raft group, and what identifies the other losses that were reported
     record Reported(Map<Integer, Long> degradedSince, Map<String, Long> lostMessages) {
         static final Reported NOTHING = new Reported(Map.of(), Map.of());
 
         Reported {
             degradedSince = Map.copyOf(degradedSince);
             lostMessages = Map.copyOf(lostMessages);
+        }
+
+        /// A node reports a recreation until it stops; its time tells it from an earlier one.
+        boolean isNewLoss(ClusterReply.Recreation recreation) {
+            return recreation.count() > 0 && !lostMessages.containsKey(key(recreation));
+        }
+
+        static String key(ClusterReply.Recreation recreation) {
+            return recreation.group() + " recreated at " + recreation.atMillis();
         }
     }
 

@@ -31,6 +31,7 @@ class ChangesTest {
     private final Set<Integer> behind = new HashSet<>();
     private final List<ClusterReply.LostMessage> lost = new ArrayList<>();
     private final List<String> divergedCopies = new ArrayList<>();
+    private List<ClusterReply.Recreation> recreations = List.of();
     private int leader = 3;
     private long term = 1;
     private long pause;
@@ -115,7 +116,8 @@ class ChangesTest {
                     up[id - 1] ? health(id) : null,
                     lost,
                     null,
-                    null));
+                    null,
+                    id == 1 ? recreations : null));
             members.add(new ClusterReply.Member(id, 0, up[id - 1] ? "follower" : "down", !behind.contains(id), null));
         }
         ClusterReply cluster = new ClusterReply(
@@ -289,6 +291,40 @@ class ChangesTest {
                 .containsExactly(
                         "1 message was lost because no replica has an intact copy: orders/2 #17",
                         "2 messages were lost because no replica has an intact copy: orders/1 #4, orders/1 #5");
+    }
+
+    @Test
+    void aStationThatRestartsEmptyIsReportedAsLostAndNotAsAvailableAgain() {
+        replicas = 1;
+        up[0] = false;
+        looks(6);
+        up[0] = true;
+        recreations = List.of(new ClusterReply.Recreation("r3-1", 0, 0, List.of()));
+        looks(2);
+        recreations = List.of(new ClusterReply.Recreation("r3-1", clock, 3, List.of("KV_prices", "orders$2")));
+        looks(2);
+        restart();
+        looks(2);
+        assertThat(texts())
+                .hasSize(5)
+                .endsWith(
+                        "orders/1 and orders/2 are accepting messages again, after a loss of stored messages.",
+                        "Messages and consumer groups were lost with the files of node 1. Restarted empty: bucket"
+                                + " prices, station orders/2 and 1 more.");
+        assertThat(events.newest(1, _ -> true).getFirst().kind()).isEqualTo(EventKind.MESSAGES_LOST);
+
+        up[0] = false;
+        looks(6);
+        up[0] = true;
+        look();
+        assertThat(texts()).endsWith("orders/1 and orders/2 are available again.");
+    }
+
+    @Test
+    void aReplacementThatKeptTheFilesReportsNoLoss() {
+        recreations = List.of(new ClusterReply.Recreation("r3-1", clock, 0, List.of()));
+        looks(2);
+        assertThat(texts()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.boot;
 
+import dev.stationmaster.engine.group.GroupHost;
 import dev.stationmaster.engine.meta.StreamRecreation;
+import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.worker.Worker;
 import java.io.IOException;
@@ -8,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,12 +22,36 @@ final class ReplacementCleanup implements AutoCloseable {
 
     private final NodeDirectory directory;
     private final StreamRecreation streams;
+    private final GroupHost groups;
     private final Worker worker;
 
-    ReplacementCleanup(NodeDirectory directory, StreamRecreation streams) {
+    /// Found once, because an attempt that fails may have created some of them. Confined to the worker.
+    private @Nullable List<StreamRef> missing;
+
+    /// Written by [#readPending] and then by the worker; read by any thread.
+    private volatile List<RecreationReport> reports = List.of();
+
+    ReplacementCleanup(NodeDirectory directory, StreamRecreation streams, GroupHost groups) {
         this.directory = directory;
         this.streams = streams;
+        this.groups = groups;
         this.worker = Worker.every("replacement cleanup", Duration.ZERO, PERIOD, this::turn);
+    }
+
+    /// Call it before the node reports on itself, so that a group never seems complete before it has been checked.
+    void readPending() {
+        try {
+            reports = directory.groupsWithLostStreams().stream()
+                    .map(RecreationReport::pending)
+                    .toList();
+        } catch (IOException e) {
+            LOG.warn("Failed to read which streams may be lost; will retry: {}", e.toString());
+        }
+    }
+
+    /// Empty unless this start followed a replacement or a recovery.
+    List<RecreationReport> reports() {
+        return reports;
     }
 
     void start() {
@@ -35,9 +62,7 @@ final class ReplacementCleanup implements AutoCloseable {
         try {
             List<GroupId> lost = directory.groupsWithLostStreams();
             if (!lost.isEmpty()) {
-                if (streams.tryRecreate(lost)) {
-                    directory.onStreamsRecreated();
-                }
+                maybeRecreate(lost);
             } else if (!Files.exists(directory.replaced())) {
                 close();
             } else if (directory.hasJoined()) {
@@ -50,6 +75,25 @@ final class ReplacementCleanup implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private void maybeRecreate(List<GroupId> lost) {
+        if (missing == null) {
+            missing = streams.tryFindMissing(lost, groups, directory.node()).orElse(null);
+        }
+        List<StreamRef> found = missing;
+        if (found == null || !streams.tryRecreate(lost)) {
+            return;
+        }
+        found.forEach(stream -> LOG.warn(
+                "The messages and consumers of stream {} are lost; it restarts empty in Raft group {}",
+                stream.name(),
+                stream.group()));
+        long now = System.currentTimeMillis();
+        reports = lost.stream()
+                .map(group -> RecreationReport.done(group, found, now))
+                .toList();
+        directory.onStreamsRecreated();
     }
 
     @Override

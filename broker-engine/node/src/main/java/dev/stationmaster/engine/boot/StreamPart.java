@@ -98,6 +98,7 @@ final class StreamPart {
     private final Optional<ResentAcks> acks;
     private final HealthMonitor health;
     private final GroupReport report;
+    private final ReplacementCleanup cleanup;
     private final StepDownApi stepDowns = new StepDownApi();
 
     /// Empty where the nodes are fixed: in a bare broker.
@@ -181,6 +182,12 @@ final class StreamPart {
                 this::accounts,
                 health,
                 () -> first.publishers().sources(config.node()));
+        StreamRecreation recreation = new StreamRecreation(
+                directory,
+                groups().features(),
+                groups(),
+                (command, handler) -> groups().proposeRaw(GroupId.META, command, handler));
+        this.cleanup = new ReplacementCleanup(new NodeDirectory(config), recreation, groups());
     }
 
     NodeGroups groups() {
@@ -281,12 +288,14 @@ final class StreamPart {
         stores.ifPresent(_ -> StreamValidation.serve(first.router()));
         stores.map(open -> new RestoreTargets(directory, first.names(), open.schemas()))
                 .ifPresent(targets -> new RestoreApi(first.router(), targets, groups(), groups().features()).serve());
+        cleanup.readPending();
         Supplier<Map<String, Object>> all = () -> {
             Map<String, Object> known = new LinkedHashMap<>(figures.get());
             known.put("usersVersion", directory.usersVersion());
             known.put("featureLevel", groups().features().current());
             known.put("featureLevelSupported", FeatureLevel.SUPPORTED);
             known.put("copyProblems", copyProblems());
+            known.put("recreations", cleanup.reports());
             resend.ifPresent(letters -> known.put("deadLetters", figures(letters)));
             return known;
         };
@@ -330,7 +339,8 @@ final class StreamPart {
         groups().start();
         started.addStreams("groups", groups());
         startLink();
-        startCleanup();
+        cleanup.start();
+        started.add("replacement cleanup", cleanup);
         monitorHealth();
         MetricsSetup.addHeadroom(parts.metrics(), config.directory(), groups().memory());
         first.office().start();
@@ -343,17 +353,6 @@ final class StreamPart {
             open.start();
             started.add("resent dead letters", open);
         });
-    }
-
-    private void startCleanup() {
-        StreamRecreation streams = new StreamRecreation(
-                directory,
-                groups().features(),
-                groups(),
-                (command, handler) -> groups().proposeRaw(GroupId.META, command, handler));
-        ReplacementCleanup cleanup = new ReplacementCleanup(new NodeDirectory(config), streams);
-        cleanup.start();
-        started.add("replacement cleanup", cleanup);
     }
 
     private void monitorHealth() {

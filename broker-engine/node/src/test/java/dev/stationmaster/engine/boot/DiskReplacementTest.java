@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Three nodes with a replicated stream and a single-replica stream on each node, of which disks are lost.
 @IntegrationTest
@@ -69,8 +71,9 @@ class DiskReplacementTest {
         assertThat(cluster.storage().groupsWithoutQuorum(2, Set.of(1, 3))).hasSize(4);
         cluster.start(3);
         awaitVoters();
-        try (Connection connection = cluster.connect(3)) {
+        try (Connection connection = cluster.connectAsRoot(3)) {
             awaitSingles(connection, List.of(0L, 1L, 1L));
+            assertThat(awaitRecreated(connection)).singleElement().isIn(SINGLES);
         }
 
         cluster.stopAll();
@@ -92,8 +95,9 @@ class DiskReplacementTest {
         cluster.start(2);
         awaitVoters();
         eventually().until(() -> !Files.exists(cluster.directory(2).resolve("replaced")));
-        try (Connection connection = cluster.connect(2)) {
+        try (Connection connection = cluster.connectAsRoot(2)) {
             awaitSingles(connection, List.of(1L, 1L, 1L));
+            assertThat(awaitRecreated(connection)).isEmpty();
         }
     }
 
@@ -113,8 +117,9 @@ class DiskReplacementTest {
         recovery.apply(cluster.storage());
         cluster.startAll();
         awaitVoters();
-        try (Connection connection = cluster.connect(1)) {
+        try (Connection connection = cluster.connectAsRoot(1)) {
             awaitSingles(connection, List.of(0L, 0L, 1L));
+            assertThat(awaitRecreated(connection)).hasSize(2).isSubsetOf(SINGLES);
             cluster.stop(2);
             assertThat(publish(connection, REPLICATED, "second")).isEqualTo(2);
         }
@@ -147,6 +152,23 @@ class DiskReplacementTest {
             }
             assertThat(found).containsExactlyInAnyOrderElementsOf(counts);
         });
+    }
+
+    /// The streams that the nodes report as lost, once all have checked theirs.
+    private static List<String> awaitRecreated(Connection connection) {
+        JsonNode reply = eventually()
+                .until(
+                        () -> new JsonMapper()
+                                .readTree(connection
+                                        .request("$SM.API.CLUSTER", new byte[0], Duration.ofSeconds(5))
+                                        .getData()),
+                        found -> found.get("missing").isEmpty()
+                                && found.findValues("atMillis").stream().allMatch(time -> time.asLong() > 0));
+        return reply.findValues("recreations").stream()
+                .flatMap(JsonNode::valueStream)
+                .flatMap(report -> report.get("streams").valueStream())
+                .map(JsonNode::asString)
+                .toList();
     }
 
     /// Repeats until it is stored, and returns its sequence.
