@@ -29,22 +29,45 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
     /// @param stations with all streams
     /// @param fresh whether the brokers have responded within the last few seconds
     static Health of(List<ClusterView.Node> nodes, List<Group> groups, List<StationFigures> stations, boolean fresh) {
+        RecoveryAdvice advice = new RecoveryAdvice(
+                RecoveryAdvice.states(nodes),
+                groups.stream()
+                        .map(group ->
+                                group.memberList().stream().map(Member::node).toList())
+                        .toList());
         if (!nodes.isEmpty() && nodes.stream().allMatch(node -> NOT_RUNNING.contains(node.state()))) {
-            return silence("down", "No node is running. Nothing can be published or consumed until nodes are started.");
+            return silence(
+                    "down",
+                    "No node is running. Nothing can be published or consumed until nodes are started."
+                            + failures(nodes, advice));
         }
         if (!fresh) {
-            return silence("unknown", "No broker is responding. The state of nodes and stations is unknown.");
+            return silence(
+                    "unknown",
+                    "No broker is responding. The state of nodes and stations is unknown." + failures(nodes, advice));
         }
         List<StationFigures> listed = stations.stream()
                 .filter(one -> !StationsReply.isInternal(one.name()))
                 .toList();
-        Health health = new Assessment(nodes, groups, listed).health();
+        Health health = new Assessment(nodes, groups, listed, advice).health();
         // An internal stream is named only when it is the one thing that has lost its quorum.
         if (health.is(TroubleKind.AWAY) || health.is(TroubleKind.REPLICAS)) {
-            Health withInternal = new Assessment(nodes, groups, stations).health();
+            Health withInternal = new Assessment(nodes, groups, stations, advice).health();
             return withInternal.is(TroubleKind.HALTED) ? withInternal : health;
         }
         return health;
+    }
+
+    /// Why nodes have ended by themselves, and what to do; each sentence follows a space.
+    private static String failures(List<ClusterView.Node> nodes, RecoveryAdvice advice) {
+        return Stream.concat(
+                        nodes.stream()
+                                .filter(node ->
+                                        node.state().equals("crashed") || RecoveryAdvice.isStartFailure(node.reason()))
+                                .map(Assessment::cause),
+                        advice.lostDiskRemedy().stream())
+                .map(sentence -> " " + sentence)
+                .collect(Collectors.joining());
     }
 
     private boolean is(TroubleKind kind) {
@@ -70,7 +93,8 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
         return new Health(state, sentence, Trouble.of(TroubleKind.SILENCE, List.of(), List.of()));
     }
 
-    private record Assessment(List<ClusterView.Node> nodes, List<Group> groups, List<StationFigures> stations) {
+    private record Assessment(
+            List<ClusterView.Node> nodes, List<Group> groups, List<StationFigures> stations, RecoveryAdvice advice) {
 
         Health health() {
             return withoutQuorum(this::isRunning)
@@ -108,10 +132,19 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
 
         private String remedy(List<Integer> missing) {
             List<Integer> startable = missing.stream()
-                    .filter(id -> NOT_RUNNING.contains(node(id).state()))
+                    .filter(advice.nodes(RecoveryAdvice.Step.START)::contains)
                     .toList();
-            String start = startable.isEmpty() ? "" : " Start " + list(startable, " or ") + ".";
-            return causes(missing) + start;
+            boolean refuses = startable.stream().anyMatch(id -> RecoveryAdvice.isStartFailure(node(id).reason()));
+            String start = (refuses ? " Fix the cause, then start " : " Start ") + list(startable, " or ") + ".";
+            return causes(missing) + (startable.isEmpty() ? "" : start) + lostDiskRemedy(missing);
+        }
+
+        /// Empty unless one of these nodes has lost its disk; otherwise it starts with a space.
+        private String lostDiskRemedy(List<Integer> ids) {
+            return advice.lostDiskRemedy()
+                    .filter(_ -> ids.stream().anyMatch(id -> RecoveryAdvice.isDiskLost(node(id).reason())))
+                    .map(remedy -> " " + remedy)
+                    .orElse("");
         }
 
         private Optional<Health> withoutLeader() {
@@ -186,7 +219,8 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
             }
             return degraded(
                     trouble,
-                    "All stations are available, with reduced redundancy. " + causes(affected) + " " + outlook);
+                    "All stations are available, with reduced redundancy. " + causes(affected)
+                            + lostDiskRemedy(affected) + " " + outlook);
         }
 
         private Optional<Health> withDegradedNode(Predicate<ClusterView.Node> which) {
@@ -208,7 +242,10 @@ record Health(String state, String sentence, ClusterView.@Nullable Trouble troub
 
         private static String cause(ClusterView.Node node) {
             String name = "Node " + node.id();
-            String reason = node.reason().replaceFirst("\\.$", "");
+            String reason = RecoveryAdvice.cause(node.reason());
+            if (RecoveryAdvice.isStartFailure(node.reason())) {
+                return name + " cannot start: " + reason + ".";
+            }
             return switch (node.state()) {
                 case "healthy" -> name + " is not in sync.";
                 case "degraded" -> name + " is degraded: " + reason + ".";

@@ -85,7 +85,7 @@ final class Nodes {
     }
 
     /// A node of which only the supervisor knows as yet.
-    private static ClusterView.Node ofProcess(SupervisorStatus.Node process) {
+    static ClusterView.Node ofProcess(SupervisorStatus.Node process) {
         String state = isRunning(process) ? "starting" : process.state();
         return new ClusterView.Node(
                 process.id(),
@@ -158,10 +158,8 @@ final class Nodes {
         return switch (process.state()) {
             case "stopped" -> "it was stopped by a user";
             case "killed" -> "it was killed by a user";
-            case "crashed" ->
-                "its process exited with code "
-                        + (process.lastExit() == null ? -1 : process.lastExit().code());
-            case "restarting" -> "its process exited and is being restarted";
+            case "crashed", "restarting" ->
+                process.reason().startsWith("exited ") ? "its process " + process.reason() : process.reason();
             case "starting" -> "its process is starting";
             default -> process.reason();
         };

@@ -7,10 +7,12 @@ import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Trouble;
 import dev.stationmaster.gateway.contract.ClusterView.TroubleKind;
+import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.StationFigures;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -162,6 +164,59 @@ class HealthTest {
         assertThat(with(1, 2).sentence())
                 .contains(": orders.", "Start node 1 or node 2.")
                 .doesNotContain("r3", "meta");
+    }
+
+    @Test
+    void aLostDiskIsNamedWithItsRemedyInsteadOfAStart() {
+        assertThat(withCrashed("", "", lostDisk(3)))
+                .isEqualTo("clicks is unavailable: its only replica is on node 3. Node 3 cannot start: Data directory"
+                        + " d has disk ID (none), but the cluster recorded 7 for this node. Bring the disk back, or"
+                        + " replace node 3.");
+        assertThat(withCrashed("", lostDisk(2), "")).contains("reduced redundancy", "or replace node 2.");
+    }
+
+    @Test
+    void aReplacementWaitsForAQuorumAndTwoLostDisksNeedARecovery() {
+        assertThat(withCrashed("exited with code 137", lostDisk(2), ""))
+                .contains("Node 1 is down: its process exited with code 137.")
+                .endsWith("Start node 1. Bring the disk back, or replace node 2 once the other nodes have a quorum.");
+        assertThat(withCrashed("", lostDisk(2), lostDisk(3)))
+                .contains("`stationmaster recover`")
+                .doesNotContain("Start node", "node replace");
+        assertThat(withCrashed(lostDisk(1), lostDisk(2), lostDisk(3)))
+                .contains("No node is running", "Node 1 cannot start", "`stationmaster recover`");
+    }
+
+    @Test
+    void anyOtherRefusalToStartIsQuoted() {
+        assertThat(withCrashed("", "", "node-3 failed to start: The client port 6668 is already in use"))
+                .endsWith("Node 3 cannot start: The client port 6668 is already in use. Fix the cause, then start"
+                        + " node 3.");
+    }
+
+    private static String lostDisk(int node) {
+        return "node-" + node + " failed to start: Data directory d has disk ID (none), but the cluster recorded 7 for"
+                + " this node. If the recorded disk is lost, run `stationmaster node replace " + node + "`";
+    }
+
+    /// @param reasons why each of three nodes has crashed, as the supervisor reports it; `""` for one that runs
+    private String withCrashed(String... reasons) {
+        List<ClusterView.Node> nodes = new ArrayList<>();
+        Set<Integer> gone = new HashSet<>();
+        for (String reason : reasons) {
+            int id = nodes.size() + 1;
+            if (reason.isEmpty()) {
+                nodes.add(node(id, "healthy"));
+            } else {
+                gone.add(id);
+                nodes.add(Nodes.ofProcess(
+                        new SupervisorStatus.Node(id, "crashed", reason, null, 0, null, 0, "", "", "", "", "", "")));
+            }
+        }
+        List<ClusterReply.Group> groups = List.of(
+                group("r3-1", gone.size() > 1 ? 0 : 1, gone, 1, 2, 3),
+                group("r1-3", gone.contains(3) ? 0 : 3, gone, 3));
+        return Health.of(nodes, groups, stations, true).sentence();
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.cluster.PortState;
 import dev.stationmaster.desktop.cluster.PortSurvey;
 import dev.stationmaster.desktop.cluster.StrayProcesses;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import dev.stationmaster.metadata.Release;
@@ -101,6 +102,7 @@ public final class LocalDoctor {
         if (needsSupervisor && !supervisorProblem.isEmpty()) {
             return check.unknown(supervisorProblem);
         }
+        List<ClusterView.Group> groups = view.map(ClusterView::groups).orElse(List.of());
         try {
             return switch (check) {
                 case PORTS -> status.map(this::portsOfRunningCluster).orElseGet(this::portsOfNextStart);
@@ -111,13 +113,9 @@ public final class LocalDoctor {
                 case PROCESSES -> processes();
                 case VERSION -> version();
                 case DATABASE -> new DatabaseCheck(inspection, status, restart(lastStart.command())).run();
-                case NODES -> status.isPresent() ? NodeChecks.nodes(nodes()) : stoppedNodes();
+                case NODES -> status.isPresent() ? NodeChecks.nodes(nodes(), groups) : stoppedNodes();
                 case GATEWAY -> status.map(this::gateway).orElse(check.unknown(NOT_RUNNING));
-                case REPLICAS ->
-                    status.isPresent()
-                            ? NodeChecks.replicas(
-                                    nodes(), view.map(ClusterView::groups).orElse(List.of()))
-                            : check.unknown(NOT_RUNNING);
+                case REPLICAS -> status.isPresent() ? NodeChecks.replicas(nodes(), groups) : check.unknown(NOT_RUNNING);
             };
         } catch (IOException | RuntimeException failure) {
             return check.unknown(sentence("Failed to run the check: " + failure.getMessage()));
@@ -262,6 +260,13 @@ public final class LocalDoctor {
                     Remedy.manual(
                             "Check again in a moment. If this persists, read the supervisor's log.",
                             List.of(List.of("logs", "--process", "supervisor"))));
+        }
+        if (RecoveryAdvice.isDiskLost(lastStart.message())) {
+            return Check.NODES.failed(
+                    sentence("The last start failed: " + lastStart.message()),
+                    Remedy.manual(
+                            "Bring the disks back and start the cluster. If they are lost, see what a recovery would lose; add --yes to recover.",
+                            List.of(List.of("recover"))));
         }
         List<List<String>> start = List.of(lastStart.command());
         return lastStart.code().isEmpty() || lastStart.code().equals("SM-STOPPED")

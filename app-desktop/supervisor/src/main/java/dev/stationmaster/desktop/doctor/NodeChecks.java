@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.doctor;
 
 import dev.stationmaster.engine.contract.NodeHealth;
+import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import dev.stationmaster.gateway.contract.ClusterView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,12 +10,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The checks that rest on what the nodes report, for local and remote clusters alike.
 final class NodeChecks {
     private NodeChecks() {}
 
-    static Finding nodes(List<NodeFacts> nodes) {
+    /// @param groups as their leaders see them; empty if the gateway does not respond
+    static Finding nodes(List<NodeFacts> nodes, List<ClusterView.Group> groups) {
         List<NodeFacts> troubled = nodes.stream()
                 .filter(node -> !node.responds()
                         || node.problem(NodeHealth.Finding.WORKER).isPresent()
@@ -26,7 +29,7 @@ final class NodeChecks {
             return Check.NODES.ok(nodes.size() + " of " + nodes.size() + " running and responding.");
         }
         String text = troubled.stream().map(NodeChecks::describe).collect(Collectors.joining(" "));
-        Remedy remedy = remedy(troubled.getFirst(), nodes);
+        Remedy remedy = remedy(troubled.getFirst(), nodes, groups);
         return isFailed(troubled.getFirst()) || nodes.stream().noneMatch(NodeFacts::responds)
                 ? Check.NODES.failed(text, remedy)
                 : Check.NODES.warning(text, remedy);
@@ -39,17 +42,16 @@ final class NodeChecks {
     private static String describe(NodeFacts node) {
         String state = switch (node.state()) {
             case "unknown", "unreachable" -> "is not responding";
-            case "crashed" -> "crashed";
+            case "crashed" -> RecoveryAdvice.isStartFailure(node.reason()) ? "cannot start" : "crashed";
             case "killed" -> "was killed";
             default -> "is " + node.state();
         };
         boolean hasReason = !node.reason().isEmpty() && !node.reason().endsWith("on request");
-        return "Node " + node.id() + " " + state
-                + (hasReason ? ": " + node.reason().replaceFirst("\\.$", "") : "") + ".";
+        return "Node " + node.id() + " " + state + (hasReason ? ": " + RecoveryAdvice.cause(node.reason()) : "") + ".";
     }
 
     /// Stopped nodes are started first: that is always safe, and a node that missed a probe may be part of the quorum.
-    private static Remedy remedy(NodeFacts node, List<NodeFacts> nodes) {
+    private static Remedy remedy(NodeFacts node, List<NodeFacts> nodes, List<ClusterView.Group> groups) {
         List<List<String>> starts = nodes.stream()
                 .filter(other -> other.isDown() && !other.hasLostDisk())
                 .map(other -> other.command("start"))
@@ -63,17 +65,11 @@ final class NodeChecks {
                     true);
         }
         if (node.hasLostDisk()) {
-            return nodes.size() == 1
-                    ? Remedy.manual(
-                            "Restore the node's directory from a backup, or see what a recovery would lose.",
-                            List.of(List.of("down"), List.of("recover")))
-                    : Remedy.manual(
-                            "Bring the node's disk back, or replace the node. The command shows what would be lost; add --yes to replace the node.",
-                            List.of(node.command("replace")));
+            return lostDiskRemedy(nodes, groups);
         }
-        if (node.isSilent() && nodes.size() > 1 && !hasQuorum(nodes, NodeFacts::responds)) {
+        if (node.isSilent() && nodes.size() > 1 && !keepsQuorumWithout(node, nodes)) {
             return Remedy.manual(
-                    "Check again, and look for the cause in the node's log. While messages flow, leave it running: the quorum depends on it.",
+                    "Check again, and look for the cause in the node's log. While messages flow, leave it running: a quorum may depend on it.",
                     List.of(node.logsCommand()));
         }
         if (node.isSilent()) {
@@ -82,6 +78,43 @@ final class NodeChecks {
                     List.of(node.command("kill"), node.command("start")));
         }
         return Remedy.manual("If this persists, look for the cause in the node's log.", List.of(node.logsCommand()));
+    }
+
+    private static Remedy lostDiskRemedy(List<NodeFacts> nodes, List<ClusterView.Group> groups) {
+        RecoveryAdvice advice = new RecoveryAdvice(
+                nodes.stream()
+                        .map(node -> new RecoveryAdvice.NodeState(node.id(), node.state(), node.reason()))
+                        .toList(),
+                RecoveryAdvice.members(groups));
+        String text = advice.lostDiskRemedy().orElse("Check again when the node has exited.");
+        if (!advice.nodes(RecoveryAdvice.Step.RECOVER).isEmpty()) {
+            return Remedy.manual(text, RecoveryAdvice.RECOVER_COMMANDS);
+        }
+        List<Integer> replaceable = advice.nodes(RecoveryAdvice.Step.REPLACE);
+        return replaceable.isEmpty()
+                ? Remedy.manual(text, List.of(List.of("status")))
+                : Remedy.manual(
+                        text + " The command shows what would be lost; add --yes to replace the node.",
+                        List.of(List.of(
+                                "node", "replace", replaceable.getFirst().toString())));
+    }
+
+    /// Whether every replicated Raft group is known to have a quorum of in-sync replicas on the other nodes. A node
+    /// that responds may still be joining or catching up, and with five nodes most groups have only three members.
+    private static boolean keepsQuorumWithout(NodeFacts node, List<NodeFacts> nodes) {
+        List<NodeFacts> others = nodes.stream()
+                .filter(other -> other.id() != node.id() && other.responds())
+                .toList();
+        return hasQuorum(nodes, others::contains)
+                && others.stream()
+                        .flatMap(other -> Stream.ofNullable(other.health()))
+                        .flatMap(health -> health.replicas().stream())
+                        .map(NodeHealth.Replica::group)
+                        .filter(group -> !group.startsWith("r1-"))
+                        .allMatch(group -> others.stream()
+                                        .filter(other -> other.isInSync(group))
+                                        .count()
+                                > (group.startsWith("r3-") ? 3 : nodes.size()) / 2);
     }
 
     private static boolean hasQuorum(List<NodeFacts> nodes, Predicate<NodeFacts> counts) {
@@ -104,7 +137,7 @@ final class NodeChecks {
             }
             for (NodeHealth.Replica replica : health.replicas()) {
                 if (!replica.state().equals(NodeHealth.Replica.IN_SYNC)) {
-                    return outOfSync(node, replica, nodes.size());
+                    return outOfSync(node, replica, nodes);
                 }
                 if (replica.divergedCopies() != null) {
                     replica.divergedCopies().forEach(path -> divergedCopies.add(path + " on node " + node.id()));
@@ -132,7 +165,7 @@ final class NodeChecks {
                         + " may be behind. Their state is unknown because the node is not responding."
                 : "The replicas on node " + node.id() + " are behind" + (lag > 0 ? " by " + entries(lag) : "")
                         + " because the node is not " + (node.isSilent() ? "responding." : "running.");
-        Remedy remedy = remedy(node, nodes);
+        Remedy remedy = remedy(node, nodes, groups);
         if (hasQuorum(nodes, NodeFacts::responds)) {
             return Check.REPLICAS.warning(text, remedy);
         }
@@ -141,7 +174,7 @@ final class NodeChecks {
                 : Check.REPLICAS.failed(text + " The cluster has no quorum.", remedy);
     }
 
-    private static Finding outOfSync(NodeFacts node, NodeHealth.Replica replica, int nodes) {
+    private static Finding outOfSync(NodeFacts node, NodeHealth.Replica replica, List<NodeFacts> nodes) {
         String name = "The replica of Raft group " + replica.group() + " on node " + node.id();
         Remedy log =
                 Remedy.manual("If this persists, look for the cause in the node's log.", List.of(node.logsCommand()));
@@ -150,7 +183,7 @@ final class NodeChecks {
             case NodeHealth.Replica.BEHIND ->
                 Check.REPLICAS.warning(
                         name + " is behind" + (lag == null || lag == 0 ? "" : " by " + entries(lag)) + ".",
-                        nodes == 1
+                        !keepsQuorumWithout(node, nodes)
                                 ? log
                                 : Remedy.manual(
                                         "It catches up by itself. If the lag does not shrink, restart the node.",

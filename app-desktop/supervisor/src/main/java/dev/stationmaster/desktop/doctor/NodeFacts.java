@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.doctor;
 
 import dev.stationmaster.engine.contract.NodeHealth;
+import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.util.List;
@@ -39,7 +40,13 @@ record NodeFacts(
 
     /// Whether it refuses to start until its disk is restored or replaced.
     boolean hasLostDisk() {
-        return reason.contains("node replace") || reason.contains("stationmaster recover");
+        return !responds() && RecoveryAdvice.isDiskLost(reason);
+    }
+
+    /// Whether its replica of the group counts for the quorum.
+    boolean isInSync(String group) {
+        return health != null
+                && health.replica(group).filter(NodeHealth.Replica::inSync).isPresent();
     }
 
     /// The node's description of a problem, if it reports one of this kind.

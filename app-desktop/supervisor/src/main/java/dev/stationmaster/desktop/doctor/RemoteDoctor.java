@@ -26,7 +26,10 @@ public final class RemoteDoctor {
                 NodeChecks.memoryFull(nodes, List.of())
                         .orElse(ifAllReport(check, nodes, "No node reports a lack of memory."));
             case DATABASE -> database(view);
-            case NODES -> nodes.isEmpty() ? check.unknown("The gateway reports no nodes.") : NodeChecks.nodes(nodes);
+            case NODES ->
+                nodes.isEmpty()
+                        ? check.unknown("The gateway reports no nodes.")
+                        : NodeChecks.nodes(nodes, view.groups());
             case GATEWAY -> check.ok("The gateway responds, with release " + view.version() + ".");
             case REPLICAS ->
                 nodes.isEmpty()

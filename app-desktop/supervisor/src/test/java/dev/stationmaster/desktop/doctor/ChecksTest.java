@@ -76,10 +76,10 @@ class ChecksTest {
     @Test
     void onlyANodeWithItsDiskIsStartedAutomatically() {
         Remedy start = NodeChecks.nodes(
-                        List.of(running(1, IN_SYNC), new NodeFacts(2, "crashed", "exited with code 137", null)))
+                        List.of(running(1, IN_SYNC), new NodeFacts(2, "crashed", "exited with code 137", null)),
+                        List.of())
                 .remedy();
-        Remedy replace = NodeChecks.nodes(List.of(
-                        running(1, IN_SYNC), new NodeFacts(2, "crashed", "run `stationmaster node replace 2`", null)))
+        Remedy replace = NodeChecks.nodes(List.of(running(1, IN_SYNC), lostDisk(2), running(3, IN_SYNC)), List.of())
                 .remedy();
 
         assertThat(start.automatic()).isTrue();
@@ -94,7 +94,7 @@ class ChecksTest {
                 running(1, IN_SYNC), new NodeFacts(2, "unknown", "", null), new NodeFacts(3, "stopped", "", null));
         Finding replicas = NodeChecks.replicas(nodes, List.of());
         assertThat(replicas.text()).endsWith("Whether the cluster has a quorum is unknown.");
-        assertThat(List.of(replicas, NodeChecks.nodes(nodes)))
+        assertThat(List.of(replicas, NodeChecks.nodes(nodes, List.of())))
                 .allSatisfy(finding ->
                         assertThat(finding.remedy().commands()).containsExactly(List.of("node", "start", "3")));
     }
@@ -102,17 +102,59 @@ class ChecksTest {
     @Test
     void aSilentNodeIsKilledOnlyIfTheOthersHaveAQuorum() {
         NodeFacts silent = new NodeFacts(2, "unknown", "", null);
-        assertThat(NodeChecks.nodes(List.of(running(1, IN_SYNC), silent, running(3, IN_SYNC)))
+        assertThat(NodeChecks.nodes(List.of(running(1, IN_SYNC), silent, running(3, IN_SYNC)), List.of())
                         .remedy()
                         .commands())
                 .contains(List.of("node", "kill", "2"));
         for (String third : List.of("unknown", "restarting", "starting")) {
             List<NodeFacts> nodes = List.of(running(1, IN_SYNC), silent, new NodeFacts(3, third, "", null));
-            assertThat(List.of(NodeChecks.nodes(nodes), NodeChecks.replicas(nodes, List.of())))
+            assertThat(List.of(NodeChecks.nodes(nodes, List.of()), NodeChecks.replicas(nodes, List.of())))
                     .flatExtracting(finding -> finding.remedy().commands())
                     .extracting(List::getFirst)
                     .containsOnly("logs");
         }
+    }
+
+    @Test
+    void noNodeIsStoppedWhileAnotherReplicaDoesNotCountForTheQuorum() {
+        NodeFacts first = running(1, IN_SYNC);
+        NodeFacts recovering = running(3, replica(NodeHealth.Replica.RECOVERING, 5));
+        NodeFacts behind = running(2, replica(NodeHealth.Replica.BEHIND, 5));
+
+        assertThat(List.of(
+                        NodeChecks.nodes(List.of(first, new NodeFacts(2, "unknown", "", null), recovering), List.of()),
+                        NodeChecks.replicas(List.of(first, behind, recovering), List.of())))
+                .flatExtracting(finding -> finding.remedy().commands())
+                .extracting(List::getFirst)
+                .containsOnly("logs");
+        assertThat(NodeChecks.replicas(List.of(first, behind, running(3, IN_SYNC)), List.of())
+                        .remedy()
+                        .commands())
+                .contains(List.of("node", "stop", "2"));
+    }
+
+    @Test
+    void aMajorityOfFiveNodesDoesNotMakeItSafeToKillOne() {
+        NodeHealth.Replica other =
+                new NodeHealth.Replica("r3-3", NodeHealth.Replica.IN_SYNC, true, 0L, 0, 0, 0, 0, 0, 0);
+        List<NodeFacts> nodes = List.of(
+                new NodeFacts(1, "unknown", "", null),
+                new NodeFacts(2, "unknown", "", null),
+                running(3, IN_SYNC),
+                running(4, other),
+                running(5, other));
+        assertThat(NodeChecks.nodes(nodes, List.of()).remedy().commands())
+                .containsExactly(List.of("logs", "--process", "node-1"));
+    }
+
+    @Test
+    void aReplacementIsSuggestedOnlyIfItCanWork() {
+        Finding twoLost = NodeChecks.nodes(List.of(running(1, IN_SYNC), lostDisk(2), lostDisk(3)), List.of());
+        assertThat(twoLost.remedy().commands()).containsExactly(List.of("down"), List.of("recover"));
+        assertThat(twoLost.text()).doesNotContain("node replace");
+
+        List<NodeFacts> silent = List.of(running(1, IN_SYNC), new NodeFacts(2, "unknown", "", null), lostDisk(3));
+        assertThat(NodeChecks.nodes(silent, List.of()).remedy().commands()).containsExactly(List.of("status"));
     }
 
     @Test
@@ -159,6 +201,11 @@ class ChecksTest {
                                 .status()))
                 .containsExactly(
                         Finding.Status.OK, Finding.Status.WARNING, Finding.Status.FAILED, Finding.Status.FAILED);
+    }
+
+    private static NodeFacts lostDisk(int id) {
+        String reason = "node-" + id + " failed to start: No state; run `stationmaster node replace " + id + "`";
+        return new NodeFacts(id, "crashed", reason, null);
     }
 
     private static NodeFacts running(int id, NodeHealth.Replica replica) {

@@ -180,7 +180,7 @@ class DoctorTest {
     private void crashedNode() throws IOException {
         Files.delete(data.resolve("node-2/disk.json"));
         RunningCluster.signal("KILL", List.of(pid("/nodes/1/pid")));
-        JsonNode crashed = expect("nodes", "failed", "Node 2 crashed");
+        JsonNode crashed = expect("nodes", "failed", "Node 2 cannot start");
         // The remedy discards data, so the user must confirm it.
         assertThat(commands(crashed)).doesNotContain("--yes");
         assertSucceeds(commands(crashed) + " --yes");

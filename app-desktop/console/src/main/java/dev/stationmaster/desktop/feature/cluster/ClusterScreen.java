@@ -54,8 +54,7 @@ public final class ClusterScreen implements Screen {
     /// @param sendFirst sends a message and shows it
     public record Beginning(FirstStepsModel steps, SampleModel sample, Runnable sendFirst) {}
 
-    /// @param missing nodes that can be started
-    private record Banner(ClusterModel.Sentence sentence, List<Integer> missing, boolean affectsPartitions) {}
+    private record Banner(ClusterModel.Sentence sentence, RecoveryButtons remedies, boolean affectsPartitions) {}
 
     private static final int ASKING_BEATS = 5;
     private static final double SERVICES_ROOM = 240;
@@ -273,12 +272,7 @@ public final class ClusterScreen implements Screen {
 
     private void banner(ClusterView view) {
         ClusterModel.Sentence sentence = ClusterModel.sentence(view);
-        List<Integer> missing = view.nodes().stream()
-                .filter(_ -> desk.actions().isOpen(Action.NODE_START))
-                .filter(node -> NodeCard.actions(node, view.nodes().size()).contains(NodeAction.START))
-                .map(ClusterView.Node::id)
-                .toList();
-        Banner next = new Banner(sentence, missing, grid.hasProblems());
+        Banner next = new Banner(sentence, RecoveryButtons.of(view), grid.hasProblems());
         if (next.equals(shown)) {
             // One of its buttons may have the focus.
             return;
@@ -296,12 +290,7 @@ public final class ClusterScreen implements Screen {
         Text rest = new Text(sentence.rest());
         rest.getStyleClass().add("banner-rest");
         HBox actions = Labels.row(12, Labels.spring());
-        missing.forEach(node -> actions.getChildren()
-                .add(Labels.button(
-                        "act-banner-start-" + node,
-                        t("cluster.start.node", node),
-                        () -> model.act(node, NodeAction.START),
-                        "link")));
+        actions.getChildren().addAll(next.remedies().create(desk, this::act));
         if (next.affectsPartitions()) {
             actions.getChildren()
                     .add(Labels.button(

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Meter;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.ConsoleLink.NodeAction;
+import dev.stationmaster.gateway.cluster.RecoveryAdvice;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ClusterView.Node;
 import java.util.List;
@@ -150,10 +151,15 @@ final class NodeCard extends VBox {
         values[index].setText(text);
     }
 
-    /// What can be done to a node in its state.
+    /// What can be done to a node in its state; for one that is down, the remedy comes first.
     static List<NodeAction> actions(Node node, int clusterSize) {
         if (node.state().equals("crashed")) {
-            return List.of(NodeAction.START, NodeAction.REPLACE);
+            if (clusterSize == 1) {
+                return List.of(NodeAction.START);
+            }
+            return RecoveryAdvice.isDiskLost(node.reason())
+                    ? List.of(NodeAction.REPLACE, NodeAction.START)
+                    : List.of(NodeAction.START, NodeAction.REPLACE);
         }
         if (serves(node)) {
             return clusterSize == 1
@@ -169,19 +175,27 @@ final class NodeCard extends VBox {
     private void actions(List<NodeAction> possible, boolean busy) {
         if (!possible.equals(actions.getUserData())) {
             actions.setUserData(possible);
-            actions.getChildren().setAll(possible.stream().map(this::action).toList());
+            actions.getChildren()
+                    .setAll(possible.stream()
+                            .map(action -> action(action, isRemedy(action, possible) ? "strong" : "quiet"))
+                            .toList());
         }
         actions.getChildren().forEach(button -> button.setDisable(busy));
     }
 
-    private Button action(NodeAction action) {
+    /// The first action of a node that is down.
+    private static boolean isRemedy(NodeAction action, List<NodeAction> possible) {
+        return action == possible.getFirst() && possible.contains(NodeAction.START);
+    }
+
+    private Button action(NodeAction action, String emphasis) {
         String name = action.id();
         return Labels.button(
                 "act-node-" + id + "-" + name,
                 t("action.node-" + name + ".button"),
                 () -> act.accept(id, action),
                 "link",
-                action == NodeAction.START ? "strong" : "quiet");
+                emphasis);
     }
 
     private static String words(Node node, long nowMillis) {
@@ -189,6 +203,9 @@ final class NodeCard extends VBox {
         ClusterView.Exit exit = node.lastExit();
         if (exit == null) {
             return word;
+        }
+        if (RecoveryAdvice.isDiskLost(node.reason())) {
+            return t("cluster.disk.lost");
         }
         String since = Figures.span(nowMillis - exit.atMillis());
         return switch (node.state()) {

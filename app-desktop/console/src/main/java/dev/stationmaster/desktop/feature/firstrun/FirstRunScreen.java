@@ -127,6 +127,10 @@ public final class FirstRunScreen implements Screen {
                         .and(model.freePortsProperty().not()));
         Label why = Labels.paragraph("", "tone-text-bad");
         why.setId("first-problem");
+        Button doctor = Labels.button(
+                "first-doctor", t("doctor.open"), () -> desk.navigator().go(new Place.Logs("", 0)), "link");
+        doctor.visibleProperty().bind(why.visibleProperty());
+        doctor.managedProperty().bind(why.visibleProperty());
         life.follow(model.problemProperty(), problem -> {
             why.setText(problem.map(said -> said.message() + "  " + said.code()).orElse(""));
             why.setVisible(problem.isPresent());
@@ -139,7 +143,8 @@ public final class FirstRunScreen implements Screen {
                         section(t("first.data"), folder(), disk),
                         section(t("first.ports"), startsOnEnter(portBox(), start), networkLink()),
                         why,
-                        Labels.row(14, start, Labels.text(t("first.hint"), "key-value"), Labels.spring(), other));
+                        Labels.row(
+                                14, start, Labels.text(t("first.hint"), "key-value"), Labels.spring(), doctor, other));
         Platform.runLater(() -> {
             if (!desk.dialogs().open()) {
                 start.requestFocus();

@@ -1,0 +1,140 @@
+package dev.stationmaster.gateway.cluster;
+
+import dev.stationmaster.gateway.contract.ClusterView;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Why nodes are down and what brings them back. The cluster's status sentence, the doctor and the console's buttons
+/// all follow it. It needs only the states and reasons that supervisors of every release report. Immutable.
+public final class RecoveryAdvice {
+    /// What brings a node back.
+    public enum Step {
+        START,
+        /// Its disk is lost, and the other nodes have a quorum.
+        REPLACE,
+        /// Its disk is lost, and the other nodes have a quorum only once more of them serve.
+        REPLACE_AFTER_QUORUM,
+        /// So many disks are lost that one of its Raft groups cannot form a quorum.
+        RECOVER
+    }
+
+    /// @param state and `reason` as in [ClusterView.Node]
+    public record NodeState(int id, String state, String reason) {}
+
+    /// The commands of [Step#RECOVER]. They change no data until `--yes` is added.
+    public static final List<List<String>> RECOVER_COMMANDS = List.of(List.of("down"), List.of("recover"));
+
+    private static final Set<String> DOWN = Set.of("stopped", "killed", "crashed", "restarting");
+    private static final Set<String> SERVING = Set.of("healthy", "degraded");
+    private static final Pattern START_FAILURE = Pattern.compile("^node-\\d+ failed to start: ");
+    private static final Pattern NEXT_RESTART = Pattern.compile("; restarting in \\d+ s$");
+
+    /// How a node that has lost its state ends its error. It cannot know whether the other nodes have theirs.
+    private static final Pattern LOST_DISK_REMEDY = Pattern.compile(
+            "(; |\\. If the recorded disk is lost, )?(restore a backup, or )?run `stationmaster (node replace \\d+|recover)`");
+
+    private final List<NodeState> nodes;
+    private final List<List<Integer>> groups;
+
+    /// @param groups the members of each Raft group; empty if they are unknown
+    public RecoveryAdvice(List<NodeState> nodes, List<List<Integer>> groups) {
+        this.nodes = List.copyOf(nodes);
+        List<List<Integer>> replicated =
+                groups.stream().filter(members -> members.size() > 1).toList();
+        this.groups =
+                replicated.isEmpty() ? List.of(nodes.stream().map(NodeState::id).toList()) : replicated;
+    }
+
+    public static RecoveryAdvice of(ClusterView view) {
+        return new RecoveryAdvice(states(view.nodes()), members(view.groups()));
+    }
+
+    static List<NodeState> states(List<ClusterView.Node> nodes) {
+        return nodes.stream()
+                .map(node -> new NodeState(node.id(), node.state(), node.reason()))
+                .toList();
+    }
+
+    public static List<List<Integer>> members(List<ClusterView.Group> groups) {
+        return groups.stream()
+                .map(group ->
+                        group.members().stream().map(ClusterView.Member::node).toList())
+                .toList();
+    }
+
+    /// Whether a node with this reason refuses to start until its disk is restored or replaced.
+    public static boolean isDiskLost(String reason) {
+        return LOST_DISK_REMEDY.matcher(reason).find();
+    }
+
+    /// Whether the reason is an error with which the node refused to start.
+    public static boolean isStartFailure(String reason) {
+        return START_FAILURE.matcher(reason).find();
+    }
+
+    /// A node's reason without its name, the remedy for a lost disk, and the time of its next restart.
+    public static String cause(String reason) {
+        String cause = START_FAILURE.matcher(reason).replaceFirst("");
+        cause = LOST_DISK_REMEDY.matcher(cause).replaceFirst("");
+        return NEXT_RESTART.matcher(cause).replaceFirst("").replaceFirst("\\.$", "");
+    }
+
+    /// The nodes that need this step, in ascending order.
+    public List<Integer> nodes(Step step) {
+        return nodes.stream()
+                .filter(node -> DOWN.contains(node.state()) && step(node) == step)
+                .map(NodeState::id)
+                .toList();
+    }
+
+    /// What to do about the lost disks; empty if there are none.
+    public Optional<String> lostDiskRemedy() {
+        if (!nodes(Step.RECOVER).isEmpty()) {
+            return Optional.of(
+                    nodes.size() == 1
+                            ? "Bring the disk back. If it is lost, restore a backup, or stop the cluster and run"
+                                    + " `stationmaster recover`, which first shows what would be lost."
+                            : "Too many disks are lost to replace a node. Bring them back, or stop the cluster and run"
+                                    + " `stationmaster recover`, which first shows what would be lost.");
+        }
+        if (!nodes(Step.REPLACE).isEmpty()) {
+            return Optional.of(replace(nodes(Step.REPLACE)) + ".");
+        }
+        List<Integer> waiting = nodes(Step.REPLACE_AFTER_QUORUM);
+        return waiting.isEmpty()
+                ? Optional.empty()
+                : Optional.of(replace(waiting) + " once the other nodes have a quorum.");
+    }
+
+    private static String replace(List<Integer> ids) {
+        return (ids.size() == 1 ? "Bring the disk back, or replace " : "Bring the disks back, or replace ")
+                + ids.stream().map(id -> "node " + id).collect(Collectors.joining(" and "));
+    }
+
+    private Step step(NodeState node) {
+        if (!isDiskLost(node.reason())) {
+            return Step.START;
+        }
+        List<NodeState> intact =
+                nodes.stream().filter(other -> !isDiskLost(other.reason())).toList();
+        if (!haveQuorum(intact, node.id())) {
+            return Step.RECOVER;
+        }
+        List<NodeState> serving =
+                intact.stream().filter(other -> SERVING.contains(other.state())).toList();
+        return haveQuorum(serving, node.id()) ? Step.REPLACE : Step.REPLACE_AFTER_QUORUM;
+    }
+
+    /// Whether `voters` are a majority in each group of `member`.
+    private boolean haveQuorum(List<NodeState> voters, int member) {
+        return groups.stream()
+                .filter(members -> members.contains(member))
+                .allMatch(members -> voters.stream()
+                                .filter(voter -> members.contains(voter.id()))
+                                .count()
+                        > members.size() / 2);
+    }
+}
