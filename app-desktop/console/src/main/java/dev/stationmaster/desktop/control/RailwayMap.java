@@ -433,6 +433,10 @@ public final class RailwayMap extends CanvasControl {
 
     private void sequences(GraphicsContext graphics, Palette palette, Platform platform, double x, double y) {
         PlatformStrip.marks(graphics, palette, platform, x + 16, y + 33, columns.platform() - 32);
+        if (platform.isEmpty()) {
+            left(graphics, Fonts.text(11), palette.get("faint"), t("map.partition.empty"), x + 16, y + 53, 90);
+            return;
+        }
         left(
                 graphics,
                 Fonts.text(11),

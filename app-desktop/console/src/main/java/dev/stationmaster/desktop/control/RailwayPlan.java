@@ -41,6 +41,11 @@ public record RailwayPlan(
         public Platform {
             ticks = List.copyOf(ticks);
         }
+
+        /// The first sequence of an empty partition is that of its next message, or 0 if it never had one.
+        public boolean isEmpty() {
+            return firstSequence != null && lastSequence != null && (firstSequence > lastSequence || lastSequence == 0);
+        }
     }
 
     /// The place of a group on a platform: everything at or below `settled` is done, up to `delivered` is in hand.

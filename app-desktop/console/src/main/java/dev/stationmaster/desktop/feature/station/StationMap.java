@@ -168,7 +168,7 @@ final class StationMap {
         return producer.version().contains(".") ? lang + " " + producer.version() : lang;
     }
 
-    private static RailwayPlan.Platform platform(StationView.Partition partition, List<StationView.Group> groups) {
+    static RailwayPlan.Platform platform(StationView.Partition partition, List<StationView.Group> groups) {
         List<RailwayPlan.Tick> ticks = new ArrayList<>();
         for (StationView.PartitionGroup at : partition.groups()) {
             for (int i = 0; i < groups.size(); i++) {

@@ -58,12 +58,13 @@ final class StationTable {
                     Figures.rate(producer.perSecond())));
         }
         for (StationView.Partition partition : view.partitions()) {
+            boolean isEmpty = StationMap.platform(partition, List.of()).isEmpty();
             lines.add(new Line(
                     t("map.table.partition"),
                     t("map.partition", partition.partition()),
                     StationMap.leader(partition) + " · " + StationMap.copies(partition),
-                    t("map.table.from", Figures.count(partition.firstSeq())),
-                    t("map.table.to", Figures.count(partition.lastSeq())),
+                    isEmpty ? t("map.partition.empty") : t("map.table.from", Figures.count(partition.firstSeq())),
+                    isEmpty ? "" : t("map.table.to", Figures.count(partition.lastSeq())),
                     Figures.rate(partition.inPerSecond())));
         }
         for (StationView.Group group : view.groups()) {

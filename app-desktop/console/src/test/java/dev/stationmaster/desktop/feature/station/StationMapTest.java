@@ -55,6 +55,24 @@ class StationMapTest {
     }
 
     @Test
+    void anEmptyPartitionHasNoRangeOfSequences() {
+        List<StationView.Partition> partitions = List.of(
+                new StationView.Partition(1, 1, 1, 1, false, 82L, 81L, 0L, 0L, 0.0, List.of()),
+                new StationView.Partition(2, 1, 1, 1, false, 0L, 0L, 0L, 0L, 0.0, List.of()),
+                new StationView.Partition(3, 1, 1, 1, false, 81L, 81L, 1L, 9L, 0.0, List.of()),
+                new StationView.Partition(4, 0, 1, 0, false, null, null, null, null, null, List.of()));
+        StationView station = new StationView(
+                view.settings(), List.of(), partitions, List.of(), null, List.of(), view.history(), 0, List.of());
+
+        assertThat(StationMap.plan(station, PreviewLink.NOW).platforms())
+                .extracting(RailwayPlan.Platform::isEmpty)
+                .containsExactly(true, true, false, false);
+        assertThat(StationTable.facts(station, PreviewLink.NOW).rows().subList(1, 5))
+                .extracting(row -> (row.get(3) + " " + row.get(4)).strip())
+                .containsExactly("empty", "empty", "first 81 last 81", "first – last –");
+    }
+
+    @Test
     void whatNobodyTellsIsUnknownAndNotNothing() {
         StationView.Partition silent =
                 new StationView.Partition(1, 0, 3, 1, false, null, null, null, null, null, java.util.List.of());
