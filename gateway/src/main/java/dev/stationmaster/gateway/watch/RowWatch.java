@@ -14,6 +14,7 @@ import dev.stationmaster.metadata.OlderDatabase;
 import dev.stationmaster.metadata.Producer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +39,9 @@ public final class RowWatch implements AutoCloseable {
     /// A station with many dead letters is not spoken of all the time.
     private static final long QUIET_MILLIS = 60_000;
 
-    /// Where clients belong.
+    /// Where clients and dead letters belong.
     ///
-    /// @param group `""` for producers
+    /// @param group `""` for producers, and for messages that a schema rejected
     private record Place(String station, String group) {
         /// No name has a line break in it.
         String key() {
@@ -50,6 +51,10 @@ public final class RowWatch implements AutoCloseable {
         static Place of(String key) {
             int end = key.indexOf('\n');
             return new Place(key.substring(0, end), key.substring(end + 1));
+        }
+
+        About about() {
+            return group.isEmpty() ? About.station(station) : About.group(station, group);
         }
     }
 
@@ -61,10 +66,10 @@ public final class RowWatch implements AutoCloseable {
     private volatile OptionalLong deadLetters = OptionalLong.empty();
     private volatile ActiveClients active = ActiveClients.UNKNOWN;
 
-    /// Dead letters that are not told yet, and when some were told last, by station.
-    private final Map<String, Long> newLetters = new TreeMap<>();
+    /// Dead letters that are not told yet, and when some were told last, by station and group.
+    private final Map<Place, Long> newLetters = new TreeMap<>(Comparator.comparing(Place::key));
 
-    private final Map<String, Long> lettersTold = new HashMap<>();
+    private final Map<Place, Long> lettersTold = new HashMap<>();
 
     /// @param directory where it is kept what was seen
     public RowWatch(MetadataStores metadata, Events events, Path directory) {
@@ -177,7 +182,7 @@ public final class RowWatch implements AutoCloseable {
         List<String> gone = without(former, now);
         List<String> come = without(now, former);
         String to = place.group.isEmpty() ? place.station : "group " + place.group + " on " + place.station;
-        About about = place.group.isEmpty() ? About.station(place.station) : About.group(place.station, place.group);
+        About about = place.about();
         String what = place.group.isEmpty() ? "Producer" : "Member";
         if (!gone.isEmpty()) {
             found.add(new NewEvent(
@@ -203,25 +208,29 @@ public final class RowWatch implements AutoCloseable {
     }
 
     private void count(List<DeadLetter> letters, long known) {
-        letters.stream()
-                .filter(letter -> letter.id() > known)
-                .forEach(letter -> newLetters.merge(letter.station(), 1L, Long::sum));
+        for (DeadLetter letter : letters) {
+            if (letter.id() > known) {
+                List<String> groups = letter.groups().isEmpty() ? List.of("") : letter.groups();
+                groups.forEach(group -> newLetters.merge(new Place(letter.station(), group), 1L, Long::sum));
+            }
+        }
     }
 
     private void tellLetters(long atMillis, List<NewEvent> found) {
         newLetters.entrySet().removeIf(entry -> {
-            String station = entry.getKey();
+            Place place = entry.getKey();
             long count = entry.getValue();
-            if (Math.abs(atMillis - lettersTold.getOrDefault(station, 0L)) < QUIET_MILLIS) {
+            if (Math.abs(atMillis - lettersTold.getOrDefault(place, 0L)) < QUIET_MILLIS) {
                 return false;
             }
-            lettersTold.put(station, atMillis);
+            lettersTold.put(place, atMillis);
             found.add(new NewEvent(
                     atMillis,
                     EventKind.DEAD_LETTERS,
                     (count >= DEAD_LETTERS_MAX ? "At least " : "") + count
-                            + (count == 1 ? " new dead letter" : " new dead letters") + " in " + station,
-                    About.station(station)));
+                            + (count == 1 ? " new dead letter" : " new dead letters") + " in " + place.station
+                            + (place.group.isEmpty() ? "" : ", group " + place.group),
+                    place.about()));
             return true;
         });
     }

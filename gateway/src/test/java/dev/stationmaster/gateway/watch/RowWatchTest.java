@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.contract.EventKind;
 import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.events.Events;
 import dev.stationmaster.metadata.Client;
@@ -39,6 +40,10 @@ class RowWatchTest {
     }
 
     private void deadLetter(long sequence) {
+        deadLetter(sequence, "billing");
+    }
+
+    private void deadLetter(long sequence, String group) {
         metadata.deadLetters()
                 .add(new NewDeadLetter(
                         "orders",
@@ -46,7 +51,7 @@ class RowWatchTest {
                         1,
                         sequence,
                         DeadLetter.Kind.POISON,
-                        "billing",
+                        group,
                         "",
                         3,
                         "",
@@ -95,9 +100,19 @@ class RowWatchTest {
                             deadLetter(3);
                         },
                         () -> deadLetter(3)))
-                .containsExactly("2 new dead letters in orders");
+                .containsExactly("2 new dead letters in orders, group billing");
         deadLetter(4);
-        assertThat(texts(() -> {}, () -> {})).containsExactly("1 new dead letter in orders");
+        assertThat(texts(() -> {}, () -> {})).containsExactly("1 new dead letter in orders, group billing");
+    }
+
+    @Test
+    void eachGroupHasItsOwnDeadLetterEvents() {
+        texts(() -> {}, () -> deadLetter(1, "billing"), () -> deadLetter(2, "mailer"));
+
+        assertThat(Events.open(directory.resolve("events"), clock)
+                        .newest(100, event -> event.kind() == EventKind.DEAD_LETTERS))
+                .extracting(EventView::about)
+                .containsExactly(EventView.About.group("orders", "billing"), EventView.About.group("orders", "mailer"));
     }
 
     @Test
@@ -109,7 +124,8 @@ class RowWatchTest {
                         () -> deadLetter(3),
                         () -> clock += 60_000,
                         () -> {}))
-                .containsExactly("1 new dead letter in orders", "2 new dead letters in orders");
+                .containsExactly(
+                        "1 new dead letter in orders, group billing", "2 new dead letters in orders, group billing");
     }
 
     @Test
@@ -117,7 +133,7 @@ class RowWatchTest {
         texts(() -> deadLetter(1), () -> deadLetter(2));
         metadata = MetadataStores.inMemory();
 
-        assertThat(texts(() -> {}, () -> deadLetter(3))).containsExactly("1 new dead letter in orders");
+        assertThat(texts(() -> {}, () -> deadLetter(3))).containsExactly("1 new dead letter in orders, group billing");
         assertThat(OlderDatabase.reports(metadata.audit(), Instant.EPOCH))
                 .singleElement()
                 .asString()

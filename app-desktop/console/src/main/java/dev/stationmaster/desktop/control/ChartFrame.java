@@ -169,25 +169,25 @@ final class ChartFrame {
         }
     }
 
-    /// A label is drawn in full or not at all, the newest first. The crosshair shows every event.
+    /// A marker has one line, at its first event, and a bar above the plot up to its last. A label is drawn in full or
+    /// not at all, the newest first. The crosshair shows every event.
     private void drawEvents(GraphicsContext graphics, Palette palette) {
         graphics.setStroke(palette.get("faint"));
         style(graphics, palette, "muted", Fonts.text(10), TextAlignment.LEFT);
         double free = plot.getMaxX();
-        double previous = Double.NaN;
-        for (ChartData.Event event : data.events().reversed()) {
-            double x = snap(x(event.atMillis()));
-            if (x < plot.getMinX() || x == previous) {
-                continue;
-            }
-            previous = x;
+        List<ChartData.Event> visible = data.events().stream()
+                .filter(event -> snap(x(event.atMillis())) >= plot.getMinX())
+                .toList();
+        for (EventMarker marker : EventMarker.merge(visible, this::x).reversed()) {
+            double x = snap(x(marker.firstMillis()));
             double top = plot.getMinY();
             graphics.setLineDashes(2, 3);
             graphics.strokeLine(x, top, x, plot.getMaxY());
             graphics.setLineDashes();
             graphics.fillPolygon(new double[] {x - 3, x + 3, x}, new double[] {top - 4, top - 4, top}, 3);
+            graphics.fillRect(x, top - 4, snap(x(marker.lastMillis())) - x, 2);
             if (isTall && x <= free + 1) {
-                String label = VisibleText.line(data.timeText(event.atMillis()) + " · " + event.text());
+                String label = VisibleText.line(marker.label(data));
                 double labelWidth = Ellipsis.width(label, Fonts.text(10));
                 double left = Math.min(x - 3, free - labelWidth);
                 if (left >= plot.getMinX()) {

@@ -12,11 +12,20 @@ public final class PositionBar extends Pane {
     private final Region undelivered = part("bar-new");
     private final double acknowledgedEnd;
     private final double deliveredEnd;
+    private final double end;
 
+    /// A bar that the three parts fill.
     public PositionBar(long acknowledgedCount, long unacknowledgedCount, long undeliveredCount) {
-        double total = (double) Math.max(1, acknowledgedCount + unacknowledgedCount + undeliveredCount);
+        this(acknowledgedCount, unacknowledgedCount, undeliveredCount, 0);
+    }
+
+    /// @param scale the number of messages that fills the width, so that several bars can be compared
+    public PositionBar(long acknowledgedCount, long unacknowledgedCount, long undeliveredCount, long scale) {
+        long count = acknowledgedCount + unacknowledgedCount + undeliveredCount;
+        double total = (double) Math.max(1, Math.max(scale, count));
         acknowledgedEnd = acknowledgedCount / total;
         deliveredEnd = (acknowledgedCount + unacknowledgedCount) / total;
+        end = count / total;
         undelivered.setVisible(undeliveredCount > 0);
         getChildren().setAll(acknowledged, unacknowledged, undelivered);
         setMouseTransparent(true);
@@ -35,6 +44,6 @@ public final class PositionBar extends Pane {
         double second = Math.rint(getWidth() * deliveredEnd);
         acknowledged.resizeRelocate(0, y, first, THICKNESS);
         unacknowledged.resizeRelocate(first, y, second - first, THICKNESS);
-        undelivered.resizeRelocate(second, y, getWidth() - second, THICKNESS);
+        undelivered.resizeRelocate(second, y, Math.ceil(getWidth() * end) - second, THICKNESS);
     }
 }

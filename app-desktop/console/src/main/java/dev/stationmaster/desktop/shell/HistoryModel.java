@@ -5,12 +5,15 @@ import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.gateway.contract.EventKind;
+import dev.stationmaster.gateway.contract.EventView;
 import dev.stationmaster.gateway.contract.StationHistoryView;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +29,20 @@ public final class HistoryModel extends LiveModel<HistoryModel.Snapshot> {
 
         /// The events of the station, without those of other groups.
         public List<ChartData.Event> events(String group) {
+            return events(event ->
+                    event.about().group() == null || group.equals(event.about().group()));
+        }
+
+        /// The events of one group, and the changes of its station and partitions, such as a new leader.
+        public List<ChartData.Event> groupEvents(String group) {
+            return events(event -> group.equals(event.about().group())
+                    || event.about().raftGroup() != null
+                    || event.kind() == EventKind.STATION_CHANGED);
+        }
+
+        private List<ChartData.Event> events(Predicate<EventView> filter) {
             return view.events().stream()
-                    .filter(event -> event.about().group() == null
-                            || group.equals(event.about().group()))
+                    .filter(filter)
                     .map(event -> new ChartData.Event(event.atMillis(), event.text()))
                     .toList();
         }

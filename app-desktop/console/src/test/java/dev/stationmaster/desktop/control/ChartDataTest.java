@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ChartDataTest {
@@ -38,6 +39,20 @@ class ChartDataTest {
         assertThat(chart(Unit.MESSAGES, "lag", List.of(new Event(END + 700, "late")), 1.0)
                         .axis())
                 .isEqualTo(new TimeAxis(END - 300_000, END + 700));
+    }
+
+    @Test
+    void denseEventsShareOneMarker() {
+        List<Event> events = LongStream.of(10, 100, 116, 132, 148, 400)
+                .mapToObj(at -> new Event(at, "event " + at))
+                .toList();
+
+        List<EventMarker> markers = EventMarker.merge(events, at -> (double) at);
+
+        assertThat(markers).extracting(EventMarker::firstMillis).containsExactly(10L, 100L, 400L);
+        assertThat(markers.get(1).label(ChartData.NONE))
+                .startsWith("4 events from ")
+                .endsWith("latest: event 148");
     }
 
     @Test

@@ -196,7 +196,7 @@ public final class GroupScreen implements Screen {
     }
 
     private void tables() {
-        var bar = Tables.<PartitionRow>column(t("group.bar", PartitionRow.RECENT), 170, GroupScreen::bar);
+        var bar = Tables.<PartitionRow>column(t("group.bar"), 170, GroupScreen::bar);
         var redelivered = count(t("group.redelivered"), 80, GroupView.Partition::redelivered);
         var in = figure(t("group.in"), 60, partition -> Figures.rate(partition.inPerSecond()));
         var client = Tables.<GroupView.Member>text(t("group.client"), 120, row -> ClientText.of(row.client()), "muted");
@@ -256,17 +256,19 @@ public final class GroupScreen implements Screen {
     }
 
     private static void bar(TableCell<PartitionRow, PartitionRow> cell, PartitionRow row) {
-        if (row.figures() == null) {
+        GroupView.Partition figures = row.figures();
+        if (figures == null) {
             cell.setGraphic(Labels.text(t("group.partition.silent"), "tone-text-warn"));
             cell.setAccessibleText(t("group.partition.silent"));
             cell.setTooltip(null);
             return;
         }
-        PositionBar bar = new PositionBar(row.acknowledged(), row.unacknowledged(), row.undelivered());
+        PositionBar bar = new PositionBar(0, figures.inHand(), figures.undelivered(), row.scale());
         bar.prefWidthProperty().bind(cell.widthProperty().subtract(20));
         bar.setPrefHeight(Tables.ROW - 6);
         cell.setGraphic(bar);
-        cell.setAccessibleText(t("group.bar.counts", row.acknowledged(), row.unacknowledged(), row.undelivered()));
+        cell.setAccessibleText(
+                t("group.bar.counts", Figures.count(figures.inHand()), Figures.count(figures.undelivered())));
         if (cell.getTooltip() == null) {
             cell.setTooltip(new Tooltip());
         }

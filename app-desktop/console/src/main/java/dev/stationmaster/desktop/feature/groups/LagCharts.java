@@ -78,7 +78,7 @@ final class LagCharts {
         StationHistoryView.Lag parts = snapshot.parts(group);
         List<String> names = snapshot.view().groups().keySet().stream().sorted().toList();
         String color = Palette.groupToken(names.indexOf(group));
-        List<ChartData.Event> events = snapshot.events(group);
+        List<ChartData.Event> events = snapshot.groupEvents(group);
         Series lag = new Series(t("groups.lag"), color, snapshot.lag(group), Style.AREA);
         Series unacknowledged = new Series(t("group.chart.unacked"), color, parts.ackPending(), Style.PART);
         Series oldest = new Series(t("groups.oldest"), color, parts.oldestMillis(), Style.LINE);

@@ -78,7 +78,7 @@ final class StationCharts {
                 group.isEmpty() ? t("overview.lag") : t("overview.lag.of", group),
                 Unit.MESSAGES,
                 group.isEmpty() ? List.of() : List.of(total),
-                events,
+                snapshot.groupEvents(group),
                 snapshot.times()));
     }
 }

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.feature.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.stationmaster.desktop.control.PositionBar;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.gateway.contract.GroupView;
 import java.util.List;
@@ -10,29 +11,28 @@ import org.junit.jupiter.api.Test;
 
 class PartitionRowTest {
     @Test
-    void theBarsCountTheLastSixtyMessages() {
+    void allBarsHaveTheScaleOfTheLargestLag() {
         GroupView billing = new PreviewLink().group("orders", "billing");
-        List<GroupView.Partition> partitions = List.of(
-                new GroupView.Partition(1, 1, 44, 60, 427, 2, 367, 0, null, null),
-                new GroupView.Partition(3, 1, 980, 995, 1000, 15, 5, 0, null, null),
-                new GroupView.Partition(4, 1, 99, 1000, 1000, 1, 0, 1, null, null),
-                new GroupView.Partition(5, 1, 4, 6, 10, 2, 4, 0, null, null));
-        List<GroupView.InHand> stuck = List.of(new GroupView.InHand(4, 100, "b-1", 3, 0, false));
-        GroupView view =
-                new GroupView(billing.summary(), billing.settings(), partitions, List.of(), stuck, 0, List.of(2));
+        GroupView view = GroupView.builder(billing.summary(), billing.settings())
+                .partitions(List.of(
+                        new GroupView.Partition(1, 1, 256, 281, 573, 3, 292, 0, null, null),
+                        new GroupView.Partition(3, 1, 266, 271, 343, 1, 72, 0, null, null)))
+                .missing(List.of(2))
+                .build();
 
         assertThat(PartitionRow.of(view))
-                .extracting(
-                        PartitionRow::number,
-                        row -> row.figures() != null,
-                        PartitionRow::acknowledged,
-                        PartitionRow::unacknowledged,
-                        PartitionRow::undelivered)
-                .containsExactly(
-                        tuple(1, true, 0L, 0L, 60L),
-                        tuple(2, false, 0L, 0L, 0L),
-                        tuple(3, true, 40L, 15L, 5L),
-                        tuple(4, true, 60L, 0L, 0L),
-                        tuple(5, true, 4L, 2L, 4L));
+                .extracting(PartitionRow::number, row -> row.figures() != null, PartitionRow::scale)
+                .containsExactly(tuple(1, true, 295L), tuple(2, false, 295L), tuple(3, true, 295L));
+    }
+
+    @Test
+    void theLengthOfABarIsItsLag() {
+        PositionBar bar = new PositionBar(0, 1, 72, 295);
+        bar.resize(590, 20);
+        bar.layout();
+
+        assertThat(bar.getChildren())
+                .extracting(part -> part.getLayoutBounds().getWidth())
+                .containsExactly(0.0, 2.0, 144.0);
     }
 }
