@@ -121,6 +121,9 @@ class OrderTest {
             assertThat(finding.other()).isEqualTo(5);
         });
         assertThat(order.lanes().getFirst().marks()).hasSize(12);
+        assertThat(order.lanes().getFirst().marks())
+                .map(mark -> mark.settlement() == null ? -1 : mark.settlement().order())
+                .containsExactly(0, 1, 2, 4, 3, 5, 6, 7, 8, 9, 10, -1);
         assertThat(order.lanes().getFirst().marks().getLast().outcome()).isEqualTo(OrderView.Outcome.IN_HAND);
     }
 

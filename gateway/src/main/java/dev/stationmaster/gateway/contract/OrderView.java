@@ -60,7 +60,61 @@ public record OrderView(
     }
 
     /// One delivery.
-    public record Mark(long sequence, int deliveries, String member, long atMillis, Outcome outcome) {}
+    ///
+    /// @param settlement null unless the outcome is `SETTLED` or `GIVEN_UP`, and from an earlier release
+    public record Mark(
+            long sequence,
+            int deliveries,
+            String member,
+            long atMillis,
+            Outcome outcome,
+            @Nullable Settlement settlement) {
+
+        /// A delivery without a settlement. New code uses [#builder].
+        public Mark(long sequence, int deliveries, String member, long atMillis, Outcome outcome) {
+            this(sequence, deliveries, member, atMillis, outcome, null);
+        }
+
+        public static Builder builder(long sequence, int deliveries, String member, long atMillis) {
+            return new Builder(new Mark(sequence, deliveries, member, atMillis, Outcome.IN_HAND, null));
+        }
+
+        /// The delivery is unacknowledged unless an outcome is set.
+        public static final class Builder {
+            private final Mark delivery;
+            private Outcome outcome = Outcome.IN_HAND;
+            private @Nullable Settlement settlement;
+
+            private Builder(Mark delivery) {
+                this.delivery = delivery;
+            }
+
+            public Builder outcome(Outcome value) {
+                outcome = value;
+                return this;
+            }
+
+            public Builder settlement(@Nullable Settlement value) {
+                settlement = value;
+                return this;
+            }
+
+            public Mark build() {
+                return new Mark(
+                        delivery.sequence,
+                        delivery.deliveries,
+                        delivery.member,
+                        delivery.atMillis,
+                        outcome,
+                        settlement);
+            }
+        }
+    }
+
+    /// When a message was acknowledged or given up.
+    ///
+    /// @param order ascends with the settlements of one lane in one response, also within a millisecond
+    public record Settlement(long atMillis, int order) {}
 
     public enum Outcome {
         IN_HAND,

@@ -144,11 +144,12 @@ public final class OrderQuery {
     private static List<Mark> marks(List<Recording.Noted> events, MemberNames members) {
         List<Mark> marks = new ArrayList<>();
         Map<Long, Integer> open = new HashMap<>();
+        int order = 0;
         for (Recording.Noted event : events) {
             // A negative ack of the last allowed delivery is followed by EXHAUSTED, which decides the outcome.
             Integer before = event.kind() == Kind.NAKED ? open.get(event.sequence()) : open.remove(event.sequence());
             if (before != null) {
-                marks.set(before, with(marks.get(before), outcome(event.kind())));
+                marks.set(before, ended(marks.get(before), event, order++));
             }
             if (event.kind() == Kind.DELIVERED) {
                 open.put(event.sequence(), marks.size());
@@ -163,16 +164,16 @@ public final class OrderQuery {
         return marks;
     }
 
-    private static Outcome outcome(Kind next) {
-        return switch (next) {
+    private static Mark ended(Mark mark, Recording.Noted event, int order) {
+        Outcome outcome = switch (event.kind()) {
             case ACKED -> Outcome.SETTLED;
             case GIVEN_UP, EXHAUSTED -> Outcome.GIVEN_UP;
             case DELIVERED, NAKED, MOVED -> Outcome.AGAIN;
         };
-    }
-
-    private static Mark with(Mark mark, Outcome outcome) {
-        return new Mark(mark.sequence(), mark.deliveries(), mark.member(), mark.atMillis(), outcome);
+        return Mark.builder(mark.sequence(), mark.deliveries(), mark.member(), mark.atMillis())
+                .outcome(outcome)
+                .settlement(outcome == Outcome.AGAIN ? null : new OrderView.Settlement(event.atMillis(), order))
+                .build();
     }
 
     /// Whether any of these messages is in the partition. While its leader does not say, nobody is accused.

@@ -20,6 +20,8 @@ import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.OrderView;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -38,6 +40,7 @@ final class DeliveriesCard {
     private static final double KEY_FIELD_WIDTH = 130;
 
     private final OrderModel model;
+    private final BiConsumer<OrderView, Optional<KeyOrder>> onShown;
     private final LanesChart chart;
     private final MessagePreviews previews;
     private final ComboBox<Grouping> grouping = choice("order-grouping", "order.grouping", Grouping.values());
@@ -46,8 +49,10 @@ final class DeliveriesCard {
     private final Label title = Labels.text("", "card-title");
     private final Card card;
 
-    DeliveriesCard(Desk desk, Lifetime life, OrderModel model) {
+    /// @param onShown gets each view that is drawn, with the order within its keys if the lanes are by key
+    DeliveriesCard(Desk desk, Lifetime life, OrderModel model, BiConsumer<OrderView, Optional<KeyOrder>> onShown) {
         this.model = model;
+        this.onShown = onShown;
         chart = new LanesChart(life, desk.theme());
         previews = new MessagePreviews(model.station(), desk.session()::link, desk.runner(), chart::refreshCard);
         chart.setHandlers(
@@ -172,7 +177,11 @@ final class DeliveriesCard {
             keyField.getItems().setAll(snapshot.keys().fields());
             keyField.setValue(model.keyField());
         }
-        OrderLanes arranged = new OrderLanes(view, model.untilMillis());
+        Optional<KeyOrder> byKey = grouping.getValue() == Grouping.KEY
+                ? Optional.of(KeyOrder.of(view, snapshot.keys().values(), model.untilMillis()))
+                : Optional.empty();
+        OrderLanes arranged =
+                new OrderLanes(view, byKey.map(KeyOrder::findings).orElse(view.findings()), model.untilMillis());
         List<Lane> lanes = switch (grouping.getValue()) {
             case PARTITION -> arranged.byPartition();
             case MEMBER -> arranged.byMember();
@@ -188,5 +197,6 @@ final class DeliveriesCard {
                 Palette.groupToken(colorIndex),
                 view.guarantee() == Guarantee.BROKEN);
         updatePause();
+        onShown.accept(view, byKey);
     }
 }

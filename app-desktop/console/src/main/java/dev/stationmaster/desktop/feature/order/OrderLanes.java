@@ -30,9 +30,14 @@ final class OrderLanes {
 
     /// @param untilMillis the time of the newest delivery to include, 0 for all
     OrderLanes(OrderView view, long untilMillis) {
+        this(view, view.findings(), untilMillis);
+    }
+
+    /// @param marked the findings that the lanes show, instead of the view's
+    OrderLanes(OrderView view, List<OrderFinding> marked, long untilMillis) {
         this.view = view;
         this.untilMillis = untilMillis;
-        for (OrderFinding finding : view.findings()) {
+        for (OrderFinding finding : marked) {
             findings.computeIfAbsent(new MessagePlace(finding.partition(), finding.sequence()), _ -> new ArrayList<>())
                     .add(finding);
         }
@@ -152,8 +157,8 @@ final class OrderLanes {
             case LATE_REDELIVERY -> t("order.messages.late", one, other);
             case SETTLED_OUT_OF_ORDER -> t("order.messages.settled", one, other);
             case GAP_EXPLAINED, GAP_UNEXPLAINED -> t("order.messages.gap", one, other);
-            case KEY_HELD_TWICE, KEY_IN_TWO_PARTITIONS ->
-                t("order.messages.key", finding.key() == null ? "" : finding.key(), one, other);
+            case KEY_HELD_TWICE -> t("order.messages.held", one, other);
+            case KEY_IN_TWO_PARTITIONS -> t("order.messages.partitions", one, other);
         };
     }
 }

@@ -8,9 +8,7 @@ import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.StatePane;
-import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.control.VisibleText;
-import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
@@ -19,12 +17,11 @@ import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.TabScreen;
 import dev.stationmaster.desktop.traffic.OrderCheck;
 import dev.stationmaster.gateway.contract.Guarantee;
-import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
 import java.time.Clock;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -32,9 +29,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.TableCell;
-import javafx.scene.control.TableView;
-import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -60,7 +54,7 @@ final class OrderScreen implements TabScreen {
     private final ComboBox<String> groups = new ComboBox<>();
     private final Deed check;
     private final HBox tools;
-    private final TableView<OrderFinding> findings = Tables.table("order-findings");
+    private final FindingsCard findings;
     private final StatePane<OrderModel.Snapshot> root;
 
     /// @param placeOf the place of this screen for another group
@@ -76,7 +70,8 @@ final class OrderScreen implements TabScreen {
         this.model = model;
         this.placeOf = placeOf;
         this.clock = clock;
-        deliveries = new DeliveriesCard(desk, life, model);
+        findings = new FindingsCard(desk, life, model.station());
+        deliveries = new DeliveriesCard(desk, life, model, this::showOrder);
         check = Deed.of(Action.ORDER_CHECK, List.of(), () -> new CheckDialog(desk, nodes.getAsInt(), shape()).show());
         groups.setId("order-group");
         groups.setAccessibleText(t("order.group"));
@@ -86,8 +81,7 @@ final class OrderScreen implements TabScreen {
         Button run = desk.actions().button(check);
         run.setMinWidth(Region.USE_PREF_SIZE);
         tools = Labels.row(10, groups, run);
-        columns();
-        Card list = Card.titled(t("order.findings")).with(findings);
+        Card list = findings.node();
         VBox.setVgrow(deliveries.node(), Priority.ALWAYS);
         deliveries.node().setPrefHeight(250);
         list.setMinHeight(140);
@@ -183,80 +177,19 @@ final class OrderScreen implements TabScreen {
         return card;
     }
 
-    private void columns() {
-        findings.getColumns()
-                .setAll(List.of(
-                        Tables.text(t("order.when"), 90, row -> Figures.time(row.atMillis()), "mono"),
-                        Tables.text(t("group.partition"), 70, row -> String.valueOf(row.partition())),
-                        Tables.text(t("order.finding"), 160, row -> t("order.kind." + word(row.kind()))),
-                        Tables.text(t("order.messages"), 190, OrderLanes::messages, "mono"),
-                        Tables.text(t("group.member"), 150, OrderScreen::members),
-                        Tables.text(t("order.why"), 290, row -> t("order.why." + word(row.kind())), "muted"),
-                        Tables.column("", 60, this::drawLink)));
-        findings.getStyleClass().add("tight");
-        findings.setPlaceholder(Labels.text(t("order.none"), "faint"));
-        findings.setOnMouseClicked(event -> {
-            if (event.getClickCount() == 2) {
-                openJourney();
-            }
-        });
-        findings.setOnKeyPressed(event -> {
-            if (event.getCode() == KeyCode.ENTER) {
-                openJourney();
-            }
-        });
-    }
-
-    private void drawLink(TableCell<OrderFinding, OrderFinding> cell, OrderFinding finding) {
-        // The messages of an expected gap are deleted and were never delivered.
-        if (finding.kind() != OrderFinding.Kind.GAP_EXPLAINED) {
-            Button link = Labels.button("act-journey", t("journey.open"), () -> openJourney(finding), "link");
-            link.setFocusTraversable(false);
-            cell.setGraphic(link);
-        }
-    }
-
-    private void openJourney() {
-        OrderFinding chosen = findings.getSelectionModel().getSelectedItem();
-        if (chosen != null) {
-            openJourney(chosen);
-        }
-    }
-
-    private void openJourney(OrderFinding finding) {
-        desk.navigator().go(new Place.Journey(model.station(), finding.partition(), finding.sequence()));
-    }
-
-    private static String members(OrderFinding finding) {
-        return Stream.of(finding.member(), finding.otherMember())
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .reduce((one, other) -> one + ", " + other)
-                .orElse(Figures.UNKNOWN);
-    }
-
-    private static String word(Enum<?> kind) {
-        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private void showOrder(OrderView view, Optional<KeyOrder> byKey) {
+        Verdict verdict = byKey.filter(_ -> view.recording() != OrderView.Recording.OFF)
+                .map(Verdict::of)
+                .orElseGet(() -> Verdict.of(view, clock.millis()));
+        badge.setText(verdict.badge());
+        badge.getStyleClass().setAll("label", "pill", "pill-" + verdict.tone());
+        found.setText(verdict.findings() == 0 ? "" : t("order.found", verdict.findings()));
+        claim.setText(verdict.claim());
+        evidence.setText(verdict.evidence());
+        findings.show(byKey.map(KeyOrder::findings).orElse(view.findings()));
     }
 
     private void show(OrderView view) {
-        String word = word(view.guarantee());
-        badge.setText(t("order.badge." + word));
-        badge.getStyleClass().setAll("label", "pill", "pill-" + tone(view.guarantee()));
-        long count = view.counts().entrySet().stream()
-                .filter(entry -> entry.getKey() != OrderFinding.Kind.GAP_EXPLAINED)
-                .mapToLong(Map.Entry::getValue)
-                .sum();
-        found.setText(count == 0 ? "" : t("order.found", count));
-        boolean isOff = view.recording() == OrderView.Recording.OFF;
-        claim.setText(isOff ? t("order.claim.off") : t("order.claim." + word, view.members()));
-        evidence.setText(
-                view.sinceMillis() == null
-                        ? t("order.evidence.none")
-                        : t(
-                                "order.evidence",
-                                Figures.count(view.deliveries()),
-                                Figures.span(clock.millis() - view.sinceMillis())));
         advice.setText(t(view.guarantee() == Guarantee.STRICT ? "order.strict.is" : "order.strict.advice"));
         boolean isShared = !view.otherGroups().isEmpty();
         boolean isSpread = view.lanes().size() > 1;
@@ -274,15 +207,5 @@ final class OrderScreen implements TabScreen {
         }
         groups.setValue(model.group());
         groups.setVisible(true);
-        Tables.update(findings, OrderLanes.newestFirst(view.findings()), finding -> finding);
-    }
-
-    private static String tone(Guarantee guarantee) {
-        return switch (guarantee) {
-            case STRICT -> "ok";
-            case FIRST_DELIVERY -> "warn";
-            case BROKEN -> "bad";
-            case UNKNOWN -> "plain";
-        };
     }
 }

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.WindowTest;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import java.util.List;
+import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
@@ -41,6 +42,18 @@ class OrderScreensTest extends WindowTest {
     }
 
     @Test
+    void findingsAreFilteredByKind(FxRobot robot) {
+        go(robot, new Place.Order("orders", "billing"));
+        TableView<OrderFinding> findings = filled(robot, "#order-findings");
+        ComboBox<Optional<OrderFinding.Kind>> kind = robot.lookup("#order-kind").query();
+        robot.interact(() -> kind.setValue(Optional.of(OrderFinding.Kind.LATE_REDELIVERY)));
+        assertThat(findings.getItems())
+                .extracting(OrderFinding::kind)
+                .containsExactly(OrderFinding.Kind.LATE_REDELIVERY);
+        assertThat(text(robot, "#order-kind-count")).isEqualTo("1 of 2");
+    }
+
+    @Test
     void theStationsTabHasLanesByPartitionMemberOrKeyAndRunsACheck(FxRobot robot) {
         go(robot, new Place.Station("orders"));
         robot.clickOn("#tab-ordering");
@@ -62,6 +75,9 @@ class OrderScreensTest extends WindowTest {
         await().until(() -> field.getValue() != null);
         robot.interact(() -> field.setValue("currency"));
         await().until(() -> lanes.facts().rows().getFirst().getLast().equals("EUR · p1, p2, p3"));
+        assertThat(text(robot, "#order-badge")).isEqualTo("KEYS OUT OF ORDER");
+        TableView<OrderFinding> byKey = filled(robot, "#order-findings");
+        assertThat(byKey.getItems()).extracting(OrderFinding::key).containsOnly("EUR");
 
         robot.clickOn("#act-order-check");
         assertThat(text(robot, "#check-command"))

@@ -1,0 +1,62 @@
+package dev.stationmaster.desktop.feature.order;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.gateway.contract.OrderFinding;
+import dev.stationmaster.gateway.contract.OrderView;
+import java.util.Map;
+
+/// The texts that sum up the order of a consumer group, within partitions or within keys.
+///
+/// @param tone of the badge
+/// @param findings without expected gaps
+record Verdict(String badge, String tone, long findings, String claim, String evidence) {
+    static Verdict of(OrderView view, long nowMillis) {
+        String word = FindingsCard.word(view.guarantee());
+        String tone = switch (view.guarantee()) {
+            case STRICT -> "ok";
+            case FIRST_DELIVERY -> "warn";
+            case BROKEN -> "bad";
+            case UNKNOWN -> "plain";
+        };
+        long findings = view.counts().entrySet().stream()
+                .filter(entry -> entry.getKey() != OrderFinding.Kind.GAP_EXPLAINED)
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+        boolean isOff = view.recording() == OrderView.Recording.OFF;
+        return new Verdict(
+                t("order.badge." + word),
+                tone,
+                findings,
+                isOff ? t("order.claim.off") : t("order.claim." + word, view.members()),
+                view.sinceMillis() == null
+                        ? t("order.evidence.none")
+                        : t(
+                                "order.evidence",
+                                Figures.count(view.deliveries()),
+                                Figures.span(nowMillis - view.sinceMillis())));
+    }
+
+    static Verdict of(KeyOrder order) {
+        int findings = order.findings().size();
+        String checked = Figures.count(order.deliveries());
+        String evidence = order.unchecked() == 0
+                ? t("order.keys.evidence", checked)
+                : t("order.keys.evidence.some", checked, Figures.count(order.deliveries() + order.unchecked()));
+        if (order.hasSkippedMessages()) {
+            return new Verdict(t("order.badge.broken"), "bad", findings, t("order.claim.broken"), evidence);
+        }
+        if (findings > 0) {
+            String claim = t("order.keys.claim.out-of-order", order.keysOutOfOrder(), order.keys());
+            return new Verdict(t("order.keys.badge.out-of-order"), "warn", findings, claim, evidence);
+        }
+        // Order needs two messages of one key.
+        if (order.deliveries() == order.keys() || !order.hasAckOrder()) {
+            String claim = t(order.hasAckOrder() ? "order.keys.claim.unknown" : "order.keys.claim.no-acks");
+            return new Verdict(t("order.badge.unknown"), "plain", 0, claim, evidence);
+        }
+        return new Verdict(
+                t("order.keys.badge.in-order"), "ok", 0, t("order.keys.claim.in-order", order.keys()), evidence);
+    }
+}
