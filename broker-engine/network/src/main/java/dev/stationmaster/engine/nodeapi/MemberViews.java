@@ -2,7 +2,9 @@ package dev.stationmaster.engine.nodeapi;
 
 import dev.stationmaster.engine.contract.NodeHealth.Replica;
 import dev.stationmaster.engine.time.Ticker;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -21,6 +23,28 @@ final class MemberViews {
 
     MemberViews(Ticker ticker) {
         this.ticker = ticker;
+    }
+
+    /// The members that a quorum is counted over. A joining replica gets its vote only after it has caught up, so it is
+    /// left out until it is in sync. Without a leader, its vote may be the missing one, and all members are listed.
+    ///
+    /// @param replies by node; absent for one that did not respond
+    List<ObjectNode> describeAll(
+            String group,
+            List<Integer> members,
+            List<Integer> joining,
+            Map<Integer, JsonNode> replies,
+            @Nullable JsonNode best) {
+        boolean hasLeader =
+                best != null && best.path("leader").asInt() == best.path("node").asInt();
+        List<ObjectNode> described = new ArrayList<>();
+        for (int node : members) {
+            ObjectNode member = describe(group, node, replies.get(node), best);
+            if (!hasLeader || !joining.contains(node) || member.path("inSync").asBoolean()) {
+                described.add(member);
+            }
+        }
+        return described;
     }
 
     /// @param reply of the member's node; null if it did not respond

@@ -15,6 +15,7 @@ import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.meta.Directory;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.monitor.ResidentMemory;
+import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.time.Ticker;
 import java.util.ArrayList;
@@ -223,8 +224,7 @@ public final class NodeApi {
         }
         ArrayNode list = cluster.putArray("groups");
         groups.groups().forEach(group -> {
-            ObjectNode form =
-                    group(group.name(), groups.members(group), views.getOrDefault(group.name(), List.of()), replies);
+            ObjectNode form = group(group, views.getOrDefault(group.name(), List.of()), replies);
             if (group.name().equals("meta")) {
                 cluster.put("metaLeader", form.get("leader").asInt());
             }
@@ -235,7 +235,8 @@ public final class NodeApi {
     }
 
     /// The view of the node with the highest term that leads, else of the highest term.
-    private ObjectNode group(String name, List<Integer> members, List<JsonNode> views, Map<Integer, JsonNode> replies) {
+    private ObjectNode group(GroupId group, List<JsonNode> views, Map<Integer, JsonNode> replies) {
+        String name = group.name();
         ObjectNode form = JSON.createObjectNode();
         JsonNode best = views.stream()
                 .max(Comparator.<JsonNode>comparingLong(view -> view.get("term").asLong())
@@ -255,8 +256,9 @@ public final class NodeApi {
                         .mapToLong(view -> view.get("pauseMillis").asLong())
                         .max()
                         .orElse(0));
-        ArrayNode list = form.putArray("members");
-        members.forEach(node -> list.add(memberViews.describe(name, node, replies.get(node), best)));
+        form.putArray("members")
+                .addAll(memberViews.describeAll(
+                        name, groups.members(group), groups.joiningNodes(group), replies, best));
         return form;
     }
 

@@ -15,6 +15,7 @@ import dev.stationmaster.engine.replication.LogProblem;
 import dev.stationmaster.engine.replication.ReplicatedLog;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,6 +150,33 @@ class HealthMonitorTest {
         assertThat(members.describe("r3-1", 2, reply, ahead).toString())
                 .isEqualTo(json("{'node':2,'lag':1,'state':'follower','inSync':false,'replica':'behind'}")
                         .toString());
+    }
+
+    @Test
+    void aJoiningReplicaCountsForTheQuorumOnceItIsInSyncOrTheLeaderIsLost() {
+        JsonNode leads = json("{'node':1,'leader':1}");
+        List<Integer> joining = List.of(2, 3);
+        assertThat(counted(joining, leads, true, false, false)).containsExactly(1);
+        assertThat(counted(joining, leads, true, true, false)).containsExactly(1, 2);
+        assertThat(counted(List.of(), leads, true, false, false)).containsExactly(1, 2, 3);
+        assertThat(counted(joining, json("{'node':1,'leader':0}"), true, false, false))
+                .containsExactly(1, 2, 3);
+        assertThat(counted(joining, json("{'node':2,'leader':1}"), false, true, false))
+                .as("only a follower still names the leader")
+                .containsExactly(1, 2, 3);
+    }
+
+    private List<Integer> counted(List<Integer> joining, JsonNode best, boolean... inSync) {
+        Map<Integer, JsonNode> replies = new HashMap<>();
+        for (int node = 1; node <= inSync.length; node++) {
+            replies.put(node, json("""
+                    {'groups':[{'id':'meta'}],'health':{'replicas':[{'group':'meta','state':'%s','inSync':%b}]}}
+                    """.formatted(inSync[node - 1] ? "in-sync" : "behind", inSync[node - 1])));
+        }
+        return new MemberViews(() -> nanos)
+                .describeAll("meta", List.of(1, 2, 3), joining, replies, best).stream()
+                        .map(member -> member.get("node").asInt())
+                        .toList();
     }
 
     private static JsonNode json(String text) {

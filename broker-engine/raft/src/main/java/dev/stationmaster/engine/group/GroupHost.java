@@ -35,6 +35,11 @@ public interface GroupHost extends GroupClient, AutoCloseable {
     /// Whether this node's replica of the group is new and catches up, because the cluster is being scaled.
     boolean isJoining(GroupId group);
 
+    /// The nodes whose replica of the group is new in the current step of scaling.
+    default List<Integer> joiningNodes(GroupId group) {
+        return List.of();
+    }
+
     /// Groups of the whole cluster.
     List<GroupId> groups();
 

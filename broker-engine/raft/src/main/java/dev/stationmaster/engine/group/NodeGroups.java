@@ -205,8 +205,13 @@ public final class NodeGroups implements GroupHost {
 
     @Override
     public boolean isJoining(GroupId group) {
+        return joiningNodes(group).contains(config.node());
+    }
+
+    @Override
+    public List<Integer> joiningNodes(GroupId group) {
         HostedGroup known = groups.get(group);
-        return known != null && known.replicas().joining().contains(config.node());
+        return known == null ? List.of() : known.replicas().joining();
     }
 
     public GroupLayout layout() {
