@@ -48,26 +48,47 @@ const turn = (cause, cursors) => attempt(async () => {
   redraw();
 });
 
+/**
+ * Selects the dead letters that the page has counted, and none that arrived later.
+ * @param {{ station: string, cause: string, maxId: number, count: number }} cause
+ */
+const selection = cause => ({ station: cause.station, cause: cause.cause, maxId: cause.maxId, maxCount: cause.count });
+
 const again = (cause, letter, edits) => attempt(async () => {
-  let job = await post('jobs', {
+  const request = {
     kind: 'resend-dead-letters',
-    station: cause.station,
-    cause: cause.cause,
+    ...selection(cause),
     // Who was refused by a schema was with no group yet.
     toStation: letter.groups.length === 0 ? '.' : null,
     edits: edits.length === 0 ? null : edits,
-  });
+  };
+  const { awaitingAck, total } = await post('jobs', { ...request, dryRun: true });
+  if (!awaitingAck) {
+    tell(await resend({ ...request, skipResent: true }));
+    return;
+  }
+  const skip = html`<label><input type="checkbox" name="skip" checked>${t.letters.skipResent(total - awaitingAck)}</label>`;
+  ask(t.letters.duplicateTitle, html`<p>${t.letters.duplicateText(awaitingAck, total)}</p>${awaitingAck < total ? skip : nothing}`,
+    t.letters.duplicateAct, form => resend({ ...request, skipResent: form.has('skip') }));
+});
+
+/**
+ * @param {object} request
+ * @returns {Promise<string>} the result, for a notice
+ */
+async function resend(request) {
+  let job = await post('jobs', request);
   while (job.state === 'running') {
     tell(t.letters.sending(job.done, job.total));
     await new Promise(done => { setTimeout(done, JOB_PAUSE_MILLIS); });
     job = await get(`jobs/${job.id}`);
   }
-  tell(`${t.letters.sent(job.done)} ${job.failed ? t.letters.stayed(job.failed, job.note) : ''}`);
   open.key = '';
-});
+  return `${t.letters.sent(job.done)} ${job.failed ? t.letters.stayed(job.failed, job.note) : ''}`;
+}
 
 async function dropAll(cause) {
-  const { dropped, undo } = await post('deadletters/drop', { station: cause.station, cause: cause.cause });
+  const { dropped, undo } = await post('deadletters/drop', selection(cause));
   open.key = '';
   tell(t.letters.dropped(dropped), undo && { label: t.undo, todo: attempt(async () => {
     await post(`undo/${undo}`);
@@ -99,6 +120,7 @@ function letter(cause) {
       <span class="right">${t.letters.of(cursors.length, Math.max(cause.count, cursors.length))}
         ${cursors.length > 1 ? html`<button class="link" @click=${turn(cause, cursors.slice(0, -1))}>${t.letters.previous}</button>` : nothing}
         ${next ? html`<button class="link" @click=${turn(cause, [...cursors, next])}>${t.letters.next}</button>` : nothing}</span></h2>
+    ${one.resentMillis ? html`<p class="pad warn">${t.letters.awaitingAck(time(one.resentMillis))}</p>` : nothing}
     ${payload(one.payload, marks, open.fields)}
     ${Object.entries(one.headers).length === 0 ? nothing : html`<dl class="headers mono">${Object.entries(one.headers).map(([name, value]) =>
       html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`}

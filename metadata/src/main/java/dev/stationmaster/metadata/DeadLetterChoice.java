@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param group one that failed, `""` for any
 /// @param cause as [DeadLetterStore.Cause] has it, null for any: `""` is that of letters without a reason
 /// @param text part of the reason or of the payload (see [SearchText]), `""` for any
+/// @param maxId the highest ID; null for no limit
+/// @param resentOnly whether only those that were resent, and so await an acknowledgement
 public record DeadLetterChoice(
         Set<Long> ids,
         String station,
@@ -20,11 +22,24 @@ public record DeadLetterChoice(
         DeadLetter.@Nullable Kind kind,
         String group,
         @Nullable String cause,
-        String text) {
+        String text,
+        @Nullable Long maxId,
+        boolean resentOnly) {
     public static final DeadLetterChoice ALL = new DeadLetterChoice(Set.of(), "", 0, null, "", null, "");
 
     public DeadLetterChoice {
         ids = Set.copyOf(ids);
+    }
+
+    public DeadLetterChoice(
+            Set<Long> ids,
+            String station,
+            int partition,
+            DeadLetter.@Nullable Kind kind,
+            String group,
+            @Nullable String cause,
+            String text) {
+        this(ids, station, partition, kind, group, cause, text, null, false);
     }
 
     /// @param ids none for no letter at all
@@ -44,10 +59,91 @@ public record DeadLetterChoice(
     }
 
     public DeadLetterChoice ofKind(DeadLetter.Kind only) {
-        return new DeadLetterChoice(ids, station, partition, only, group, cause, text);
+        return toBuilder().kind(only).build();
     }
 
     public DeadLetterChoice ofPartition(int only) {
-        return new DeadLetterChoice(ids, station, only, kind, group, cause, text);
+        return toBuilder().partition(only).build();
+    }
+
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    public Builder toBuilder() {
+        return builder()
+                .ids(ids)
+                .station(station)
+                .partition(partition)
+                .kind(kind)
+                .group(group)
+                .cause(cause)
+                .text(text)
+                .maxId(maxId)
+                .resentOnly(resentOnly);
+    }
+
+    /// Builds a value of [DeadLetterChoice].
+    public static final class Builder {
+        private Set<Long> ids = Set.of();
+        private String station = "";
+        private int partition;
+        private DeadLetter.@Nullable Kind kind;
+        private String group = "";
+        private @Nullable String cause;
+        private String text = "";
+        private @Nullable Long maxId;
+        private boolean resentOnly;
+
+        private Builder() {}
+
+        public Builder ids(Set<Long> value) {
+            ids = value;
+            return this;
+        }
+
+        public Builder station(String value) {
+            station = value;
+            return this;
+        }
+
+        public Builder partition(int value) {
+            partition = value;
+            return this;
+        }
+
+        public Builder kind(DeadLetter.@Nullable Kind value) {
+            kind = value;
+            return this;
+        }
+
+        public Builder group(String value) {
+            group = value;
+            return this;
+        }
+
+        public Builder cause(@Nullable String value) {
+            cause = value;
+            return this;
+        }
+
+        public Builder text(String value) {
+            text = value;
+            return this;
+        }
+
+        public Builder maxId(@Nullable Long value) {
+            maxId = value;
+            return this;
+        }
+
+        public Builder resentOnly(boolean value) {
+            resentOnly = value;
+            return this;
+        }
+
+        public DeadLetterChoice build() {
+            return new DeadLetterChoice(ids, station, partition, kind, group, cause, text, maxId, resentOnly);
+        }
     }
 }

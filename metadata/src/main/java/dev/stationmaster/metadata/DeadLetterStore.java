@@ -193,6 +193,7 @@ public interface DeadLetterStore {
     /// @param newest id of the letter that failed last
     /// @param groups those that failed it, none for a schema's refusal
     /// @param deliveries of it
+    /// @param maxId the highest ID in the store when they were counted; null if unknown
     record Cause(
             String station,
             String cause,
@@ -200,9 +201,83 @@ public interface DeadLetterStore {
             long newest,
             List<String> groups,
             int deliveries,
-            Instant lastAt) {
+            Instant lastAt,
+            @Nullable Long maxId) {
         public Cause {
             groups = List.copyOf(groups);
+        }
+
+        public Cause(
+                String station,
+                String cause,
+                long count,
+                long newest,
+                List<String> groups,
+                int deliveries,
+                Instant lastAt) {
+            this(station, cause, count, newest, groups, deliveries, lastAt, null);
+        }
+
+        public static Builder builder() {
+            return new Builder();
+        }
+
+        /// Builds a value of [Cause].
+        public static final class Builder {
+            private String station = "";
+            private String cause = "";
+            private long count;
+            private long newest;
+            private List<String> groups = List.of();
+            private int deliveries;
+            private Instant lastAt = Instant.EPOCH;
+            private @Nullable Long maxId;
+
+            private Builder() {}
+
+            public Builder station(String value) {
+                station = value;
+                return this;
+            }
+
+            public Builder cause(String value) {
+                cause = value;
+                return this;
+            }
+
+            public Builder count(long value) {
+                count = value;
+                return this;
+            }
+
+            public Builder newest(long value) {
+                newest = value;
+                return this;
+            }
+
+            public Builder groups(List<String> value) {
+                groups = value;
+                return this;
+            }
+
+            public Builder deliveries(int value) {
+                deliveries = value;
+                return this;
+            }
+
+            public Builder lastAt(Instant value) {
+                lastAt = value;
+                return this;
+            }
+
+            public Builder maxId(@Nullable Long value) {
+                maxId = value;
+                return this;
+            }
+
+            public Cause build() {
+                return new Cause(station, cause, count, newest, groups, deliveries, lastAt, maxId);
+            }
         }
     }
 }

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,6 +51,33 @@ class DeadLetterStoreTest {
     @AfterEach
     void close() {
         stores.close();
+    }
+
+    @Test
+    void aCauseNamesTheIdThatExcludesLaterRowsAndResentRowsAreSelectable() {
+        LongFunction<NewDeadLetter> failure = sequence -> new NewDeadLetter(
+                "orders",
+                1,
+                1,
+                sequence,
+                DeadLetter.Kind.POISON,
+                "g",
+                "boom",
+                1,
+                "cam",
+                Map.of(),
+                new byte[1],
+                NOON,
+                NOON);
+        List<Long> counted = letters.addAll(List.of(failure.apply(1), failure.apply(2)));
+        Long maxId = letters.causes("orders").getFirst().maxId();
+        letters.add(failure.apply(3));
+        letters.resend(List.of(counted.getLast()), Instant.EPOCH, _ -> true);
+
+        assertThat(letters.ids(DeadLetterChoice.builder().maxId(maxId).build(), NOON, 0, 10))
+                .isEqualTo(counted);
+        assertThat(letters.ids(DeadLetterChoice.builder().resentOnly(true).build(), NOON, 0, 10))
+                .containsExactly(counted.getLast());
     }
 
     @Test

@@ -124,6 +124,7 @@ public record DeadLettersView(
     /// @param newest id of the one that failed last
     /// @param groups that failed the newest one
     /// @param deliveries of the newest one; null when not recorded
+    /// @param maxId limits a [LetterSelection] to those counted; null from a gateway of an earlier release
     public record Cause(
             String station,
             String cause,
@@ -132,11 +133,24 @@ public record DeadLettersView(
             long newest,
             List<String> groups,
             @Nullable Integer deliveries,
-            long lastMillis) {
+            long lastMillis,
+            @Nullable Long maxId) {
         public Cause {
             // A gateway of an earlier release may omit them.
             ids = List.copyOf(Objects.requireNonNullElse(ids, List.of()));
             groups = List.copyOf(groups);
+        }
+
+        public Cause(
+                String station,
+                String cause,
+                long count,
+                List<Long> ids,
+                long newest,
+                List<String> groups,
+                @Nullable Integer deliveries,
+                long lastMillis) {
+            this(station, cause, count, ids, newest, groups, deliveries, lastMillis, null);
         }
 
         /// A cause without `ids`.
@@ -149,6 +163,84 @@ public record DeadLettersView(
                 @Nullable Integer deliveries,
                 long lastMillis) {
             this(station, cause, count, List.of(), newest, groups, deliveries, lastMillis);
+        }
+
+        /// Selects the dead letters that were counted, and none that arrived later.
+        public LetterSelection selection() {
+            return LetterSelection.builder()
+                    .station(station)
+                    .cause(cause)
+                    .maxId(maxId)
+                    .maxCount(count)
+                    .build();
+        }
+
+        public static Builder builder() {
+            return new Builder();
+        }
+
+        /// Builds a value of [Cause].
+        public static final class Builder {
+            private String station = "";
+            private String cause = "";
+            private long count;
+            private List<Long> ids = List.of();
+            private long newest;
+            private List<String> groups = List.of();
+            private @Nullable Integer deliveries;
+            private long lastMillis;
+            private @Nullable Long maxId;
+
+            private Builder() {}
+
+            public Builder station(String value) {
+                station = value;
+                return this;
+            }
+
+            public Builder cause(String value) {
+                cause = value;
+                return this;
+            }
+
+            public Builder count(long value) {
+                count = value;
+                return this;
+            }
+
+            public Builder ids(List<Long> value) {
+                ids = value;
+                return this;
+            }
+
+            public Builder newest(long value) {
+                newest = value;
+                return this;
+            }
+
+            public Builder groups(List<String> value) {
+                groups = value;
+                return this;
+            }
+
+            public Builder deliveries(@Nullable Integer value) {
+                deliveries = value;
+                return this;
+            }
+
+            public Builder lastMillis(long value) {
+                lastMillis = value;
+                return this;
+            }
+
+            public Builder maxId(@Nullable Long value) {
+                maxId = value;
+                return this;
+            }
+
+            public Cause build() {
+                return new Cause(station, cause, count, ids, newest, groups, deliveries, lastMillis, maxId);
+            }
         }
     }
 

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param note what it waits for, or why it failed; `""` when there is nothing to say
 /// @param updatedMillis last step or change; of an ended one, its end
 /// @param placement only in the response to the dry run of a resend to a station
+/// @param awaitingAck only in the response to the dry run of a resend: how many of `total` were already resent and are
+///     not acknowledged yet
 public record JobView(
         long id,
         String kind,
@@ -29,7 +31,40 @@ public record JobView(
         String user,
         long createdMillis,
         long updatedMillis,
-        @Nullable ResendPlacement placement) {
+        @Nullable ResendPlacement placement,
+        @Nullable Long awaitingAck) {
+    public JobView(
+            long id,
+            String kind,
+            String station,
+            State state,
+            long total,
+            long done,
+            long skipped,
+            long failed,
+            int itemsPerSecond,
+            String note,
+            String user,
+            long createdMillis,
+            long updatedMillis,
+            @Nullable ResendPlacement placement) {
+        this(
+                id,
+                kind,
+                station,
+                state,
+                total,
+                done,
+                skipped,
+                failed,
+                itemsPerSecond,
+                note,
+                user,
+                createdMillis,
+                updatedMillis,
+                placement,
+                null);
+    }
 
     public JobView(
             long id,
@@ -81,5 +116,124 @@ public record JobView(
     /// Whether it gets on by itself.
     public boolean runs() {
         return state == State.RUNNING;
+    }
+
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /// Builds a value of [JobView].
+    public static final class Builder {
+        private long id;
+        private String kind = "";
+        private String station = "";
+        private State state = State.PLANNED;
+        private long total;
+        private long done;
+        private long skipped;
+        private long failed;
+        private int itemsPerSecond;
+        private String note = "";
+        private String user = "";
+        private long createdMillis;
+        private long updatedMillis;
+        private @Nullable ResendPlacement placement;
+        private @Nullable Long awaitingAck;
+
+        private Builder() {}
+
+        public Builder id(long value) {
+            id = value;
+            return this;
+        }
+
+        public Builder kind(String value) {
+            kind = value;
+            return this;
+        }
+
+        public Builder station(String value) {
+            station = value;
+            return this;
+        }
+
+        public Builder state(State value) {
+            state = value;
+            return this;
+        }
+
+        public Builder total(long value) {
+            total = value;
+            return this;
+        }
+
+        public Builder done(long value) {
+            done = value;
+            return this;
+        }
+
+        public Builder skipped(long value) {
+            skipped = value;
+            return this;
+        }
+
+        public Builder failed(long value) {
+            failed = value;
+            return this;
+        }
+
+        public Builder itemsPerSecond(int value) {
+            itemsPerSecond = value;
+            return this;
+        }
+
+        public Builder note(String value) {
+            note = value;
+            return this;
+        }
+
+        public Builder user(String value) {
+            user = value;
+            return this;
+        }
+
+        public Builder createdMillis(long value) {
+            createdMillis = value;
+            return this;
+        }
+
+        public Builder updatedMillis(long value) {
+            updatedMillis = value;
+            return this;
+        }
+
+        public Builder placement(@Nullable ResendPlacement value) {
+            placement = value;
+            return this;
+        }
+
+        public Builder awaitingAck(@Nullable Long value) {
+            awaitingAck = value;
+            return this;
+        }
+
+        public JobView build() {
+            return new JobView(
+                    id,
+                    kind,
+                    station,
+                    state,
+                    total,
+                    done,
+                    skipped,
+                    failed,
+                    itemsPerSecond,
+                    note,
+                    user,
+                    createdMillis,
+                    updatedMillis,
+                    placement,
+                    awaitingAck);
+        }
     }
 }

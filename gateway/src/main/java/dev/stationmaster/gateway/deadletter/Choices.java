@@ -26,11 +26,14 @@ final class Choices {
                     SearchText.LENGTH_MAX));
         }
         return DeadLetterChoice.of(
-                ids,
-                StationsReply.nameOf(text(selection.station())),
-                text(selection.group()),
-                selection.cause(),
-                text(selection.text()));
+                        ids,
+                        StationsReply.nameOf(text(selection.station())),
+                        text(selection.group()),
+                        selection.cause(),
+                        text(selection.text()))
+                .toBuilder()
+                .maxId(selection.maxId())
+                .build();
     }
 
     /// For calls that change something: whoever forgets to say which letters he means does not mean all.
@@ -45,7 +48,36 @@ final class Choices {
             throw Refusal.invalid(
                     String.format(Locale.ROOT, "Field 'ids' has %,d entries; the limit is %,d", ids, IDS_MAX));
         }
+        if (ids > 0 && selection.maxId() != null) {
+            throw Refusal.invalid("Fields 'ids' and 'maxId' cannot be combined");
+        }
+        requirePositive("maxId", selection.maxId());
+        requirePositive("maxCount", selection.maxCount());
         return of(selection);
+    }
+
+    private static void requirePositive(String field, @Nullable Long value) {
+        if (value != null && value < 1) {
+            throw Refusal.invalid("Field '" + field + "' must be at least 1, but is " + value);
+        }
+    }
+
+    /// `maxId` alone is not exact: brokers commit IDs out of order, and an undo restores lower ones.
+    ///
+    /// @param count how many dead letters the selection has now
+    /// @throws Refusal `REFUSED` if that is more than the caller has counted
+    static void requireMaxCount(LetterSelection selection, long count) {
+        Long maxCount = selection.maxCount();
+        if (maxCount != null && count > maxCount) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    "SM-SELECTION-CHANGED",
+                    String.format(
+                            Locale.ROOT,
+                            "The selection now has %,d dead letters instead of %,d. Nothing was changed; check them and try again",
+                            count,
+                            maxCount));
+        }
     }
 
     private static String text(@Nullable String text) {

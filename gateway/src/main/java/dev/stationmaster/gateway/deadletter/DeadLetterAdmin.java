@@ -126,7 +126,11 @@ public final class DeadLetterAdmin implements TakesBack {
         boolean isKept = which.equals(DeadLetterChoice.ofStation(which.station()));
         return isKept && !causes.isEmpty() && causes.size() < DeadLetterStore.CAUSES_MAX
                 ? causes.stream().mapToLong(DeadLettersView.Cause::count).sum()
-                : metadata.deadLetters().count(which, Instant.now().plus(Duration.ofDays(1)));
+                : count(which);
+    }
+
+    private long count(DeadLetterChoice which) {
+        return metadata.deadLetters().count(which, Instant.now().plus(Duration.ofDays(1)));
     }
 
     private static DeadLetterStore.@Nullable Place place(String after) {
@@ -181,15 +185,17 @@ public final class DeadLetterAdmin implements TakesBack {
     }
 
     private static DeadLettersView.Cause view(DeadLetterStore.Cause cause, List<Long> ids) {
-        return new DeadLettersView.Cause(
-                cause.station(),
-                cause.cause(),
-                cause.count(),
-                ids,
-                cause.newest(),
-                cause.groups(),
-                cause.deliveries() == 0 ? null : cause.deliveries(),
-                cause.lastAt().toEpochMilli());
+        return DeadLettersView.Cause.builder()
+                .station(cause.station())
+                .cause(cause.cause())
+                .count(cause.count())
+                .ids(ids)
+                .newest(cause.newest())
+                .groups(cause.groups())
+                .deliveries(cause.deliveries() == 0 ? null : cause.deliveries())
+                .lastMillis(cause.lastAt().toEpochMilli())
+                .maxId(cause.maxId())
+                .build();
     }
 
     private static DeadLettersView.DeadLetter view(DeadLetter row, Duration retention) {
@@ -280,7 +286,11 @@ public final class DeadLetterAdmin implements TakesBack {
 
     /// Takes dead letters away; for an hour they can be had again.
     public DeadLettersView.Dropped drop(LetterSelection which, String user) {
-        return drop(Choices.named(which), user);
+        DeadLetterChoice chosen = Choices.named(which);
+        if (which.maxCount() != null) {
+            Choices.requireMaxCount(which, count(chosen));
+        }
+        return drop(chosen, user);
     }
 
     /// Drops only those that belong to the station and are of this kind.

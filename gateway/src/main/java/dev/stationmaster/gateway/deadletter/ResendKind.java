@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.deadletter;
 
+import dev.stationmaster.desktop.link.LocalCluster.Plan;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
@@ -13,11 +14,15 @@ import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.Job;
+import dev.stationmaster.metadata.JobStore.Outcome;
+import dev.stationmaster.metadata.JobStore.Result;
+import dev.stationmaster.metadata.JobStore.Step;
 import dev.stationmaster.metadata.Producer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,12 +41,14 @@ public final class ResendKind implements JobKind {
     /// @param letters those that there were at `untilMillis`
     /// @param toStation `""` for the groups that failed
     /// @param keyFrom null for none, and in jobs of earlier releases
+    /// @param skipResent null in jobs of earlier releases
     private record Wish(
             LetterSelection letters,
             String toStation,
             List<String> edits,
             long untilMillis,
-            @Nullable String keyFrom) {}
+            @Nullable String keyFrom,
+            @Nullable Boolean skipResent) {}
 
     private final DeadLetterStore letters;
     private final BrokerLink link;
@@ -94,12 +101,20 @@ public final class ResendKind implements JobKind {
         long total = chosen.ids().isEmpty()
                 ? letters.count(fit(chosen, toStation), endOf(now.toEpochMilli()))
                 : chosen.ids().size();
-        byte[] wish =
-                Json.bytes(new Wish(request.selection(), toStation, edits, now.toEpochMilli(), request.keyFrom()));
-        ResendPlacement placement = Boolean.TRUE.equals(request.dryRun()) && !toStation.isEmpty()
-                ? new PlacementPreview(letters, parsedEdits).of(chosen, router)
-                : null;
-        return new Plan(chosen.station(), total, new String(wish, StandardCharsets.UTF_8), placement);
+        Choices.requireMaxCount(request.selection(), total);
+        byte[] wish = Json.bytes(new Wish(
+                request.selection(), toStation, edits, now.toEpochMilli(), request.keyFrom(), request.skipResent()));
+        boolean isDryRun = Boolean.TRUE.equals(request.dryRun());
+        ResendPlacement placement =
+                isDryRun && !toStation.isEmpty() ? new PlacementPreview(letters, parsedEdits).of(chosen, router) : null;
+        Long awaitingAck = isDryRun ? (Long) letters.count(resent(chosen), endOf(now.toEpochMilli())) : null;
+        return new Plan(chosen.station(), total, new String(wish, StandardCharsets.UTF_8), placement, awaitingAck);
+    }
+
+    /// A job with IDs works on all of them, whatever else is selected.
+    private static DeadLetterChoice resent(DeadLetterChoice chosen) {
+        return (chosen.ids().isEmpty() ? chosen : DeadLetterChoice.ofIds(chosen.ids()))
+                .toBuilder().resentOnly(true).build();
     }
 
     private ResendRouter router(String toStation, @Nullable String keyFrom) {
@@ -131,15 +146,35 @@ public final class ResendKind implements JobKind {
         List<Long> named = chosen.ids().stream().sorted().toList();
         Instant until = endOf(wish.untilMillis());
         List<PayloadEdit> edits = MendQuery.edits(wish.edits());
+        boolean skipsResent = Boolean.TRUE.equals(wish.skipResent());
+        // The brokers check `since` with the row locked, so two jobs that skip resent ones never both send.
+        Instant since = skipsResent ? Instant.EPOCH : job.createdAt().minus(SAME_MOMENT);
         LetterSender sender = wish.toStation().isEmpty()
-                ? new GroupSender(letters, link, edits, job.createdAt().minus(SAME_MOMENT))
+                ? new GroupSender(letters, link, edits, since)
                 : new StationSender(
                         letters, link, schemaCheck, () -> router(wish.toStation(), wish.keyFrom()), edits, job);
         return (position, itemsMax) -> {
             List<Long> next = named.isEmpty()
                     ? letters.ids(fit(chosen, wish.toStation()), until, position, itemsMax)
                     : named.stream().filter(id -> id > position).limit(itemsMax).toList();
-            return next.isEmpty() ? Optional.empty() : Optional.of(sender.send(next));
+            if (next.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(skipsResent ? sendUnlessResent(sender, next, until) : sender.send(next));
         };
+    }
+
+    private Step sendUnlessResent(LetterSender sender, List<Long> ids, Instant until) {
+        List<Long> resent = letters.ids(resent(DeadLetterChoice.ofIds(ids)), until, 0, ids.size());
+        List<Long> others = ids.stream().filter(id -> !resent.contains(id)).toList();
+        Step sent = others.isEmpty() ? new Step(ids.getLast(), List.of(), "") : sender.send(others);
+        List<Outcome> outcomes = new ArrayList<>(sent.outcomes());
+        // A sender stops early when the brokers become unavailable.
+        long position = others.stream().anyMatch(id -> id > sent.position()) ? sent.position() : ids.getLast();
+        resent.stream()
+                .filter(id -> id <= position)
+                .forEach(
+                        id -> outcomes.add(new Outcome(id, Result.SKIPPED, "Already resent and not acknowledged yet")));
+        return new Step(position, outcomes, sent.note());
     }
 }

@@ -26,11 +26,17 @@ public interface JobKind {
     /// @param station the one that it works on, `""` for several
     /// @param request what the work needs to know, as a text that only this kind reads
     /// @param placement for the dry run of a resend to a station
+    /// @param awaitingAck for the dry run of a resend
     record Plan(
             String station,
             long total,
             String request,
-            @Nullable ResendPlacement placement) {
+            @Nullable ResendPlacement placement,
+            @Nullable Long awaitingAck) {
+        public Plan(String station, long total, String request, @Nullable ResendPlacement placement) {
+            this(station, total, request, placement, null);
+        }
+
         public Plan(String station, long total, String request) {
             this(station, total, request, null);
         }

@@ -55,21 +55,17 @@ public final class Jobs implements AutoCloseable {
         JobKind.Plan plan = kind.plan(request);
         if (Boolean.TRUE.equals(request.dryRun())) {
             long now = System.currentTimeMillis();
-            return new JobView(
-                    0,
-                    kind.name(),
-                    plan.station(),
-                    JobView.State.PLANNED,
-                    plan.total(),
-                    0,
-                    0,
-                    0,
-                    rate,
-                    "",
-                    user,
-                    now,
-                    now,
-                    plan.placement());
+            return JobView.builder()
+                    .kind(kind.name())
+                    .station(plan.station())
+                    .total(plan.total())
+                    .itemsPerSecond(rate)
+                    .user(user)
+                    .createdMillis(now)
+                    .updatedMillis(now)
+                    .placement(plan.placement())
+                    .awaitingAck(plan.awaitingAck())
+                    .build();
         }
         Job job = store.create(
                 new JobStore.NewJob(kind.name(), plan.station(), plan.request(), rate, plan.total(), user));

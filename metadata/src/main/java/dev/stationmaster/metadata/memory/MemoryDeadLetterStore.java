@@ -4,6 +4,7 @@ import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetter.Delivery;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.DeadLetterStore;
+import dev.stationmaster.metadata.DeadLetterStore.Cause;
 import dev.stationmaster.metadata.NewDeadLetter;
 import dev.stationmaster.metadata.SearchText;
 import java.nio.charset.StandardCharsets;
@@ -98,6 +99,8 @@ final class MemoryDeadLetterStore implements DeadLetterStore {
                 && (which.kind() == null || which.kind() == row.kind())
                 && (which.group().isEmpty() || row.groups().contains(which.group()))
                 && (cause == null || cause.equals(cause(row)))
+                && (which.maxId() == null || row.id() <= which.maxId())
+                && (!which.resentOnly() || row.resent().at() != null)
                 && (which.text().isEmpty() || has(row, which.text()));
     }
 
@@ -173,15 +176,17 @@ final class MemoryDeadLetterStore implements DeadLetterStore {
                 .toList();
     }
 
-    private static Cause cause(DeadLetter newest, long count) {
-        return new Cause(
-                newest.station(),
-                cause(newest),
-                count,
-                newest.id(),
-                newest.groups(),
-                newest.deliveries(),
-                newest.lastAt());
+    private Cause cause(DeadLetter newest, long count) {
+        return Cause.builder()
+                .station(newest.station())
+                .cause(cause(newest))
+                .count(count)
+                .newest(newest.id())
+                .groups(newest.groups())
+                .deliveries(newest.deliveries())
+                .lastAt(newest.lastAt())
+                .maxId(newestId())
+                .build();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.stationmaster.metadata.postgres;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.DeadLetterStore;
+import dev.stationmaster.metadata.DeadLetterStore.Cause;
 import dev.stationmaster.metadata.NewDeadLetter;
 import dev.stationmaster.metadata.SearchText;
 import java.nio.charset.StandardCharsets;
@@ -136,6 +137,8 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                 + (which.partition() == 0 ? "" : " and d.partition = :partition")
                 + (which.kind() == null ? "" : " and d.kind = :kind")
                 + (which.cause() == null ? "" : " and d.cause = :cause")
+                + (which.maxId() == null ? "" : " and d.id <= :maxId")
+                + (which.resentOnly() ? " and d.resent_at is not null" : "")
                 + (which.group().isEmpty()
                         ? ""
                         : " and exists (select from dead_letter_groups f"
@@ -173,6 +176,9 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
         }
         if (which.kind() != null) {
             statement.bind("kind", word(which.kind()));
+        }
+        if (which.maxId() != null) {
+            statement.bind("maxId", which.maxId());
         }
         if (which.cause() != null) {
             statement.bind("cause", Database.storable(which.cause()));
@@ -240,6 +246,7 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
     public List<Cause> causes(String station) {
         return database.call(handle -> handle.createQuery("""
                         select c.station, c.cause, c.letters, d.id, d.deliveries, d.last_at,
+                            (select max(id) from dead_letters) as max_id,
                             array(select g.group_name from dead_letter_groups g where g.dead_letter_id = d.id
                                 order by g.group_name) as groups
                         from (select station, cause, sum(change) as letters from dead_letter_counts
@@ -252,14 +259,16 @@ final class PostgresDeadLetterStore implements DeadLetterStore {
                         order by c.letters desc, c.station, c.cause""")
                 .bind("causes", CAUSES_MAX)
                 .bind("station", station)
-                .map((row, context) -> new Cause(
-                        row.getString("station"),
-                        row.getString("cause"),
-                        row.getLong("letters"),
-                        row.getLong("id"),
-                        groups(row),
-                        row.getInt("deliveries"),
-                        row.getTimestamp("last_at").toInstant()))
+                .map((row, context) -> Cause.builder()
+                        .station(row.getString("station"))
+                        .cause(row.getString("cause"))
+                        .count(row.getLong("letters"))
+                        .newest(row.getLong("id"))
+                        .groups(groups(row))
+                        .deliveries(row.getInt("deliveries"))
+                        .lastAt(row.getTimestamp("last_at").toInstant())
+                        .maxId(row.getLong("max_id"))
+                        .build())
                 .list());
     }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -59,12 +60,24 @@ final class DeadLetterCommand extends CommandGroup {
         }
 
         /// @throws ClusterException when nothing says which
-        LetterSelection named(@Nullable List<Long> ids) {
+        LetterSelection named(@Nullable List<Long> ids, Limit limit) {
             if ((ids == null || ids.isEmpty()) == (station == null)) {
                 throw ClusterException.wrongUsage("Specify either dead letter IDs or --station");
             }
-            return selection(ids);
+            if (limit.maxId != null && station == null) {
+                throw ClusterException.wrongUsage("--max-id requires --station");
+            }
+            return selection(ids).toBuilder().maxId(limit.maxId).build();
         }
+    }
+
+    /// Leaves out the dead letters that arrived after a listing.
+    static final class Limit {
+        @Option(
+                names = "--max-id",
+                paramLabel = "ID",
+                description = "With --station: leave out dead letters with a higher ID, which arrived later.")
+        private @Nullable Long maxId;
     }
 
     @Command(name = "ls", mixinStandardHelpOptions = true, description = "List dead letters, newest first.")
@@ -88,6 +101,7 @@ final class DeadLetterCommand extends CommandGroup {
                 printCauses(view, Output.stdout());
             } else {
                 print(view, which.text == null, Output.stdout());
+                printAwaitingAck(view);
             }
         }
         return 0;
@@ -141,6 +155,7 @@ final class DeadLetterCommand extends CommandGroup {
                     @Nullable
                     List<Long> ids,
             @Mixin Which which,
+            @Mixin Limit limit,
             @Option(
                             names = "--to-station",
                             paramLabel = "NAME",
@@ -163,6 +178,10 @@ final class DeadLetterCommand extends CommandGroup {
                                     "With --to-station: the payload field, or headers.NAME, that holds the partition key of dead letters whose partition is unknown.")
                     @Nullable
                     String keyFrom,
+            @Option(
+                            names = "--skip-resent",
+                            description = "Skip dead letters that were already resent and are not acknowledged yet.")
+                    boolean skipResent,
             @Option(names = "--rate", paramLabel = "N", description = "Maximum number of messages per second.")
                     @Nullable
                     Integer rate,
@@ -174,24 +193,53 @@ final class DeadLetterCommand extends CommandGroup {
         if (keyFrom != null && toStation == null) {
             throw ClusterException.wrongUsage("--key-from requires --to-station");
         }
-        JobRequest request = JobRequest.resend(which.named(ids), toStation, rate, dryRun)
+        JobRequest request = JobRequest.resend(which.named(ids, limit), toStation, rate, dryRun)
                 .edited(edits == null ? List.of() : edits)
-                .withKeyFrom(keyFrom);
+                .withKeyFrom(keyFrom)
+                .toBuilder()
+                .skipResent(skipResent)
+                .build();
         try (ApiClient api = remote.connect()) {
-            if (toStation != null && !dryRun) {
-                PlacementWords.warnings(api.send(JobEndpoints.START.call().body(request.asDryRun())))
-                        .forEach(Output.stderr()::printNotice);
-            }
-            JsonNode started = api.json(JobEndpoints.START.call().body(request));
-            JobView job = CommandLineMain.JSON.treeToValue(started, JobView.class);
+            JsonNode planned = plan(api, request);
+            JobView plan = CommandLineMain.JSON.treeToValue(planned, JobView.class);
+            long awaitingAck = Objects.requireNonNullElse(plan.awaitingAck(), 0L);
+            List<String> duplicates = awaitingAck == 0
+                    ? List.of()
+                    : List.of(awaitingAckText(awaitingAck)
+                            + (skipResent
+                                    ? ": skipped."
+                                    : ": another resend delivers duplicates. Use --skip-resent to avoid that."));
             if (dryRun) {
-                List<String> lines = new ArrayList<>(List.of("Would resend " + count(job.total()) + "."));
-                lines.addAll(PlacementWords.describe(job));
-                remote.report(started, lines);
+                List<String> lines = new ArrayList<>(
+                        List.of("Would resend " + count(plan.total() - (skipResent ? awaitingAck : 0)) + "."));
+                lines.addAll(duplicates);
+                lines.addAll(PlacementWords.describe(plan));
+                remote.report(planned, lines);
                 return 0;
             }
+            duplicates.forEach(Output.stderr()::printNotice);
+            if (toStation != null) {
+                PlacementWords.warnings(plan).forEach(Output.stderr()::printNotice);
+            }
+            JobView job = api.send(JobEndpoints.START.call().body(request));
             return follow(api, job.id(), toStation != null, remote);
         }
+    }
+
+    /// The dry run of a request.
+    ///
+    /// @throws ClusterException if the gateway would ignore an option that narrows the request
+    private static JsonNode plan(ApiClient api, JobRequest request) {
+        JsonNode plan = api.json(JobEndpoints.START.call().body(request.asDryRun()));
+        if (!plan.hasNonNull("awaitingAck") && (request.maxId() != null || Boolean.TRUE.equals(request.skipResent()))) {
+            throw ClusterException.wrongUsage(
+                    "The cluster's release does not support --max-id and --skip-resent. Upgrade it, or specify IDs");
+        }
+        return plan;
+    }
+
+    private static String awaitingAckText(long deadLetters) {
+        return count(deadLetters) + " already resent and not acknowledged yet";
     }
 
     @Command(
@@ -320,10 +368,11 @@ final class DeadLetterCommand extends CommandGroup {
                     @Nullable
                     List<Long> ids,
             @Mixin Which which,
+            @Mixin Limit limit,
             @Option(names = "--yes", description = "Confirm dropping the dead letters.") boolean yes,
             @Option(names = "--dry-run", description = "Show how many would be dropped, without dropping them.")
                     boolean dryRun) {
-        LetterSelection selection = which.named(ids);
+        LetterSelection selection = which.named(ids, limit);
         if (!yes && !dryRun) {
             String meant = ids == null || ids.isEmpty() ? "the selected dead letters" : count(ids.size());
             throw ClusterException.wrongUsage("Add --yes to drop " + meant + ", or --dry-run to count them");
@@ -336,13 +385,14 @@ final class DeadLetterCommand extends CommandGroup {
             return 0;
         }
         try (ApiClient api = remote.connect()) {
-            if (dryRun) {
-                JobRequest home = JobRequest.resend(selection, JobRequest.HOME, null, true);
-                long total = api.json(JobEndpoints.START.call().body(home))
+            if (dryRun || limit.maxId != null) {
+                long total = plan(api, JobRequest.resend(selection, JobRequest.HOME, null, true))
                         .path("total")
                         .asLong();
-                remote.report(Map.of("wouldDrop", total), "Would drop " + count(total) + ".");
-                return 0;
+                if (dryRun) {
+                    remote.report(Map.of("wouldDrop", total), "Would drop " + count(total) + ".");
+                    return 0;
+                }
             }
             JsonNode reply = api.json(DeadLetterEndpoints.DROP.call().body(selection));
             long undo = reply.path("undo").asLong(0);
@@ -381,6 +431,17 @@ final class DeadLetterCommand extends CommandGroup {
                     "Dead letter retention set to " + TypedValues.formatDuration(TimeUnit.HOURS.toMillis(hours)) + ".");
         }
         return 0;
+    }
+
+    /// On standard error, so that scripts which read the table see no change.
+    private static void printAwaitingAck(DeadLettersView view) {
+        List<String> ids = view.deadLetters().stream()
+                .filter(letter -> letter.resent() > 0)
+                .map(letter -> String.valueOf(letter.id()))
+                .toList();
+        if (!ids.isEmpty()) {
+            Output.stderr().printNotice(awaitingAckText(ids.size()) + ": " + String.join(" ", ids));
+        }
     }
 
     private static void printCauses(DeadLettersView view, Output out) {
@@ -426,7 +487,7 @@ final class DeadLetterCommand extends CommandGroup {
                     out,
                     "Resent",
                     TypedValues.formatCount(letter.resent(), "time") + ", last at "
-                            + TypedValues.formatTime(letter.resentMillis()));
+                            + TypedValues.formatTime(letter.resentMillis()) + "; not acknowledged yet");
         }
         whole.deliveries()
                 .forEach(delivery -> field(

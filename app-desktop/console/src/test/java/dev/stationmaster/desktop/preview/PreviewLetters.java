@@ -90,6 +90,14 @@ final class PreviewLetters {
                 .filter(letter -> station.isEmpty() || station.equals(letter.station()))
                 .filter(letter -> which.cause() == null || letter.reason().equals(which.cause()))
                 .filter(letter -> letter.reason().contains(text))
+                .filter(letter -> which.maxId() == null || letter.id() <= which.maxId())
+                .toList();
+    }
+
+    List<Long> resentIds(LetterSelection which) {
+        return of(which).stream()
+                .filter(letter -> letter.resent() > 0)
+                .map(DeadLetter::id)
                 .toList();
     }
 
@@ -105,7 +113,7 @@ final class PreviewLetters {
                                 List.of(letter.station(), letter.reason()), key -> new ArrayList<>())
                         .add(letter));
         List<Cause> causes = byCause.values().stream()
-                .map(PreviewLetters::cause)
+                .map(this::cause)
                 .sorted(Comparator.comparingLong(Cause::count).reversed())
                 .collect(Collectors.toList());
         return new DeadLettersView(
@@ -116,16 +124,18 @@ final class PreviewLetters {
                 72);
     }
 
-    private static Cause cause(List<DeadLetter> letters) {
-        DeadLetter newest = letters.getFirst();
-        return new Cause(
-                newest.station(),
-                newest.reason(),
-                letters.size(),
-                newest.id(),
-                newest.groups(),
-                newest.deliveries(),
-                newest.lastMillis());
+    private Cause cause(List<DeadLetter> alike) {
+        DeadLetter newest = alike.getFirst();
+        return Cause.builder()
+                .station(newest.station())
+                .cause(newest.reason())
+                .count(alike.size())
+                .newest(newest.id())
+                .groups(newest.groups())
+                .deliveries(newest.deliveries())
+                .lastMillis(newest.lastMillis())
+                .maxId(letters.getLast().id())
+                .build();
     }
 
     DeadLettersView.Whole whole(long id) {

@@ -866,10 +866,13 @@ public class PreviewLink implements ConsoleLink {
 
     @Override
     public DeadLettersView.Resent resend(JobRequest request) {
-        LetterSelection which = request.selection();
-        answer("resend " + letters.ids(which) + " to " + request.toStation() + " edited " + request.edits()
+        List<Long> ids = new ArrayList<>(letters.ids(request.selection()));
+        if (Boolean.TRUE.equals(request.skipResent())) {
+            ids.removeAll(letters.resentIds(request.selection()));
+        }
+        answer("resend " + ids + " to " + request.toStation() + " edited " + request.edits()
                 + (request.keyFrom() == null ? "" : " by " + request.keyFrom()));
-        return new DeadLettersView.Resent(letters.ids(which).size(), List.of(), null);
+        return new DeadLettersView.Resent(ids.size(), List.of(), null);
     }
 
     @Override
@@ -879,8 +882,12 @@ public class PreviewLink implements ConsoleLink {
         int unknown = areKeysUnknown ? count - byKey : 0;
         ResendPlacement placement =
                 new ResendPlacement(count, count - byKey - unknown, byKey, 0, unknown, 0, Map.of(2, count));
-        return new JobView(
-                0, JobRequest.RESEND, "", JobView.State.PLANNED, count, 0, 0, 0, 0, "", "root", NOW, NOW, placement);
+        return JobView.builder()
+                .kind(JobRequest.RESEND)
+                .total(count)
+                .placement(placement)
+                .awaitingAck((long) letters.resentIds(request.selection()).size())
+                .build();
     }
 
     @Override

@@ -72,6 +72,58 @@ class DeadLettersWindowTest extends WindowTest {
         await().atMost(PATIENCE).until(() -> link.calls.contains("resend [1, 2] to . edited [] by region"));
     }
 
+    @Test
+    void fixAndResendSendsWhatItsButtonCountedWhileMoreArrive(FxRobot robot) {
+        look(robot);
+        select(robot, 0, 1);
+        robot.interact(() -> robot.lookup("#act-letters-fix").queryButton().fire());
+        await().atMost(PATIENCE)
+                .until(() -> robot.lookup("#mend-edits").tryQuery().isPresent());
+
+        Button act = robot.lookup("#dialog-act").queryButton();
+        link.isFailing = true;
+        await().atMost(PATIENCE).until(() -> {
+            robot.interact(() -> rooms.shell().tick());
+            return !act.isDisabled()
+                    && !text(robot, "#screen-dead-letters .card-title").endsWith(" 17 dead letters");
+        });
+        assertThat(act.getText()).isEqualTo("Fix and resend 12");
+
+        robot.interact(act::fire);
+
+        await().atMost(PATIENCE).until(() -> link.calls.stream().anyMatch(call -> call.startsWith("resend")));
+        assertThat(link.calls).anyMatch(call -> call.startsWith("resend [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] to ."));
+    }
+
+    @Test
+    void aResendAsksBeforeItSendsADuplicate(FxRobot robot) {
+        look(robot);
+        select(robot, 13, 14);
+        await().atMost(PATIENCE)
+                .until(() -> robot.lookup("#dead-awaiting-ack").tryQuery().isPresent());
+
+        for (String button : List.of("#dialog-cancel", "#dialog-skip-resent", "#dialog-act")) {
+            robot.interact(
+                    () -> robot.lookup("#act-letters-resend").queryButton().fire());
+            await().atMost(PATIENCE).until(() -> robot.lookup(button).tryQuery().isPresent());
+            assertThat(text(robot, "#dialog-consequence")).startsWith("1 of these 3 dead letters was already resent");
+            robot.interact(() -> robot.lookup(button).queryButton().fire());
+            if (!button.equals("#dialog-cancel")) {
+                await().atMost(PATIENCE)
+                        .until(() -> robot.lookup(
+                                        button.equals("#dialog-act")
+                                                ? "3 dead letters resent"
+                                                : "2 dead letters resent")
+                                .tryQuery()
+                                .isPresent());
+            }
+        }
+
+        assertThat(link.calls)
+                .filteredOn(call -> call.startsWith("resend"))
+                .containsExactly("resend [14, 15] to null edited []", "resend [13, 14, 15] to null edited []");
+    }
+
     /// The texts of a row by heading, including those of hidden columns.
     private static Map<String, String> cells(TableView<Row> table, int row) {
         Map<String, String> cells = new HashMap<>();

@@ -1,7 +1,14 @@
 package dev.stationmaster.desktop.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stationmaster.desktop.link.Credentials;
+import dev.stationmaster.desktop.link.HttpConsoleLink;
+import dev.stationmaster.gateway.contract.DeadLettersView;
+import dev.stationmaster.gateway.contract.JobRequest;
+import dev.stationmaster.gateway.contract.LetterSelection;
+import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.Job;
@@ -13,7 +20,9 @@ import io.nats.client.Connection;
 import io.nats.client.Dispatcher;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
+import io.nats.client.Subscription;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -121,6 +131,97 @@ class ResendTest {
             assertThat(places).hasSize(LETTERS);
             assertThat(stored(streams)).isEqualTo(LETTERS);
         }
+    }
+
+    @Test
+    void actionsOnACauseLeaveLaterDeadLettersAlone() throws Exception {
+        RunningCluster cluster = SharedClusters.singleNode();
+        try (MetadataStores stores = stores(cluster.data());
+                HttpConsoleLink link = link(cluster)) {
+            link.createStation(StationRequest.named("counted"));
+            List<Long> ids = makeLetters(stores.deadLetters(), "counted", "billing", 3);
+            DeadLettersView.Cause cause = link.deadLetters("counted").causes().getFirst();
+            Instant now = Instant.now();
+            long later = stores.deadLetters()
+                    .add(new NewDeadLetter(
+                            "counted",
+                            1,
+                            7,
+                            99,
+                            DeadLetter.Kind.POISON,
+                            "billing",
+                            "no such customer",
+                            3,
+                            "shop",
+                            Map.of(),
+                            new byte[1],
+                            now,
+                            now));
+
+            LetterSelection outgrown =
+                    cause.selection().toBuilder().maxId(later).build();
+            assertThatThrownBy(() -> link.drop(outgrown)).hasMessageContaining("has 4 dead letters instead of 3");
+            assertThatThrownBy(() -> link.resend(JobRequest.resend(outgrown))).hasMessageContaining("instead of 3");
+            assertThat(link.resend(JobRequest.resend(cause.selection())).noMember())
+                    .isEqualTo(ids);
+            DeadLettersView.Dropped dropped = link.drop(cause.selection());
+            assertThat(dropped.dropped()).isEqualTo(3);
+            link.undo(dropped.undo());
+            assertThat(dls(cluster, "resend --station counted --to-station . --max-id " + cause.maxId())
+                            .out())
+                    .contains("Resent 3 dead letters.");
+
+            assertThat(link.deadLetters("counted").deadLetters())
+                    .extracting(DeadLettersView.DeadLetter::id)
+                    .containsExactly(later);
+            link.removeStation("counted");
+        }
+    }
+
+    @Test
+    void aDeadLetterThatAwaitsItsAckIsReportedAndCanBeSkipped() throws Exception {
+        RunningCluster cluster = SharedClusters.singleNode();
+        try (MetadataStores stores = stores(cluster.data());
+                HttpConsoleLink link = link(cluster);
+                Connection member = RawClient.connect(List.of(cluster.clientPort(1)))) {
+            link.createStation(StationRequest.named("unacked"));
+            Subscription received = member.subscribe("$memphis_dls_unacked.billing");
+            member.flush(PATIENCE);
+            List<Long> ids = makeLetters(stores.deadLetters(), "unacked", "billing", 2);
+            stores.deadLetters()
+                    .setResent(Map.of(
+                            ids.getFirst(),
+                            new DeadLetter.Resent(1, Instant.now().minusSeconds(60))));
+            String notice = "1 dead letter already resent and not acknowledged yet";
+
+            assertThat(dls(cluster, "ls --station unacked").err()).contains(notice + ": " + ids.getFirst());
+            assertThat(dls(cluster, "resend --station unacked --skip-resent").out())
+                    .contains("Resent 1 dead letter.");
+            assertThat(dls(cluster, "resend --station unacked --skip-resent --to-station .")
+                            .out())
+                    .contains("Resent 0 dead letters.");
+            Product.Result duplicate = dls(cluster, "resend " + ids.getFirst());
+
+            assertThat(duplicate.err()).contains(notice, "--skip-resent");
+            assertThat(duplicate.exit()).isZero();
+            for (long id : ids.reversed()) {
+                assertThat(received.nextMessage(PATIENCE).getHeaders().getFirst("$memphis_pm_id"))
+                        .isEqualTo(String.valueOf(id));
+            }
+            link.removeStation("unacked");
+        }
+    }
+
+    private static HttpConsoleLink link(RunningCluster cluster) {
+        return new HttpConsoleLink(
+                new Credentials(URI.create(cluster.ready().get("api").asString()), "root", "memphis"));
+    }
+
+    private static Product.Result dls(RunningCluster cluster, String arguments) {
+        return Cli.run(Stream.concat(
+                        Stream.of(("dls " + arguments).split(" ")),
+                        Stream.of("--data", cluster.data().toString()))
+                .toArray(String[]::new));
     }
 
     private static long stored(JetStreamManagement streams) throws IOException, JetStreamApiException {

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -82,7 +83,7 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
         }
     }
 
-    /// What an action now means.
+    /// What an action now means. An action keeps the value from when it began, while the list goes on changing.
     ///
     /// @param hasGroup whether any has a group to go back to; a message refused by its schema never had one
     /// @param words the same on the command line
@@ -232,7 +233,14 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
             chosen.set(Chosen.none(t("dead.mixed")));
         }
         if (!letters.isEmpty()) {
-            inspect(letters.getFirst().id());
+            DeadLetter first = letters.getFirst();
+            DeadLettersView.Whole shown = inspected.get();
+            if (shown != null
+                    && shown.letter().id() == first.id()
+                    && shown.letter().resent() != first.resent()) {
+                inspecting = 0;
+            }
+            inspect(first.id());
         } else if (!causes.isEmpty()) {
             inspect(causes.getFirst().newest());
         }
@@ -252,12 +260,16 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
     }
 
     private static Chosen chosen(Cause cause) {
+        List<String> arguments = new ArrayList<>(List.of("--station=" + cause.station(), "--cause=" + cause.cause()));
+        if (cause.maxId() != null) {
+            arguments.add("--max-id=" + cause.maxId());
+        }
         return new Chosen(
-                CauseKey.of(cause).selection(),
+                cause.selection(),
                 cause.count(),
                 cause.station(),
                 !cause.groups().isEmpty(),
-                List.of("--station=" + cause.station(), "--cause=" + cause.cause()),
+                List.copyOf(arguments),
                 "");
     }
 
@@ -276,18 +288,19 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
                 }));
     }
 
-    /// Sends the chosen letters again.
-    ///
-    /// @param toStation `""` for the groups that failed them, and nobody else
-    /// @param edits of their payloads, as in [JobRequest]
-    public void resend(
-            String toStation, List<String> edits, Consumer<DeadLettersView.Resent> done, Consumer<Throwable> failed) {
-        Chosen now = chosen.get();
-        resend(
-                JobRequest.resend(now.which(), toStation.isEmpty() ? null : toStation, null, null)
-                        .edited(edits),
-                now.count(),
-                done,
+    /// Counts the dead letters of a request that were already resent and are not acknowledged yet.
+    void countAwaitingAck(JobRequest request, Consumer<Long> counted, Consumer<Throwable> failed) {
+        ConsoleLink cluster = link.get();
+        long listed = chosenLetters.stream()
+                .filter(letter -> letter.resent() > 0
+                        && request.ids() != null
+                        && request.ids().contains(letter.id()))
+                .count();
+        // A gateway of an earlier release does not count them.
+        once(
+                "count resent",
+                _ -> Objects.requireNonNullElse(cluster.previewResend(request).awaitingAck(), listed),
+                counted,
                 failed);
     }
 
@@ -301,24 +314,23 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
                     .onFailure(failed)
                     .onFinished(() -> {
                         isSending = false;
+                        inspecting = 0;
                         refresh();
                     }));
         }
     }
 
     /// Some of the chosen letters, to try edits on.
-    void samples(Consumer<List<DeadLetter>> found, Consumer<Throwable> failed) {
-        Chosen now = chosen.get();
+    void samples(Chosen now, Consumer<List<DeadLetter>> found, Consumer<Throwable> failed) {
         ConsoleLink cluster = link.get();
-        if (!chosenLetters.isEmpty()) {
+        if (!chosenLetters.isEmpty() && now.equals(chosen.get())) {
             found.accept(chosenLetters);
         } else if (now.count() > 0) {
             runner().run(BackgroundTask.quiet(
                             "samples of a cause",
                             progress -> cluster.deadLetters(now.which(), "", MendPreview.SAMPLES_MAX))
                     .onSuccess(page -> {
-                        if (now.which().equals(chosen.get().which())
-                                && !page.deadLetters().isEmpty()) {
+                        if (!page.deadLetters().isEmpty()) {
                             found.accept(page.deadLetters());
                         }
                     })
@@ -334,8 +346,7 @@ public final class DeadLettersModel extends LiveModel<DeadLettersModel.Board> {
     }
 
     /// Takes the chosen letters away. For an hour they can be had again.
-    public void drop(Consumer<DeadLettersView.Dropped> done, Consumer<Throwable> failed) {
-        Chosen now = chosen.get();
+    public void drop(Chosen now, Consumer<DeadLettersView.Dropped> done, Consumer<Throwable> failed) {
         ConsoleLink cluster = link.get();
         if (now.count() > 0) {
             once("drop", progress -> cluster.drop(now.which()), done, failed);

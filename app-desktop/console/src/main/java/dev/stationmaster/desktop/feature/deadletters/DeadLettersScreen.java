@@ -23,6 +23,7 @@ import dev.stationmaster.desktop.shell.Actions;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.gateway.contract.DeadLettersView;
+import dev.stationmaster.gateway.contract.JobRequest;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import java.time.Clock;
 import java.time.Duration;
@@ -79,8 +80,8 @@ public final class DeadLettersScreen implements Screen {
         compare = new ComparePane(
                 life,
                 new CompareModel(desk.session()::link, desk.runner(), Clock.systemUTC()),
-                this::mend,
-                this::sendMended);
+                edits -> mend(model.chosenProperty().get(), edits),
+                edits -> sendMended(model.chosenProperty().get(), edits));
         compare.mending().forEach(button -> desk.actions().leadingTo(Action.LETTERS_FIX, button));
         inspector = new LetterInspector(desk, compare);
         PageHead head = new PageHead(t("nav.dead-letters"), crumbs());
@@ -233,18 +234,19 @@ public final class DeadLettersScreen implements Screen {
                 now.count() > DeadLettersModel.UNDOABLE
                         ? t("dead.drop.ask", now.count())
                         : t("dead.drop.now", now.count()));
-        Deed sending = Deed.of(Action.LETTERS_RESEND, now.words(), this::resend).unless(noGroup);
+        Deed sending = Deed.of(Action.LETTERS_RESEND, now.words(), () -> resend(now, List.of()))
+                .unless(noGroup);
         resending.set(sending);
         List<String> home =
                 Stream.concat(now.words().stream(), Stream.of("--to-station=.")).toList();
         moving.set(Deed.of(
                         Action.LETTERS_MOVE,
                         home,
-                        () -> new MoveLetters(desk, life, model, List.of(), this::sentToStation).show())
+                        () -> new MoveLetters(desk, life, model, now, List.of(), this::sentToStation).show())
                 .unless(refusal));
-        fixing.set(Deed.of(Action.LETTERS_FIX, now.words(), () -> mend(compare.suggested()))
+        fixing.set(Deed.of(Action.LETTERS_FIX, now.words(), () -> mend(now, compare.suggested()))
                 .unless(refusal));
-        dropping.set(Deed.of(Action.LETTERS_DROP, now.words(), this::drop).unless(refusal));
+        dropping.set(Deed.of(Action.LETTERS_DROP, now.words(), () -> drop(now)).unless(refusal));
         inspector.command(
                 now.count() == 0 || !desk.actions().isOpen(Action.LETTERS_RESEND)
                         ? ""
@@ -255,27 +257,29 @@ public final class DeadLettersScreen implements Screen {
                 now.count());
     }
 
-    private void resend() {
-        model.resend("", List.of(), this::sent, desk.notices()::failed);
+    private void resend(Chosen letters, List<String> edits) {
+        new ResendConfirmation(desk, model, this::sent)
+                .resend(JobRequest.resend(letters.which()).edited(edits), letters.count());
     }
 
-    private void mend(List<PayloadEdit> edits) {
+    private void mend(Chosen letters, List<PayloadEdit> edits) {
         model.samples(
+                letters,
                 samples -> {
-                    long count = model.chosenProperty().get().count();
-                    MendModel mending = new MendModel(samples, count, edits, desk.session()::link, desk.runner());
-                    new MendDialog(desk, life, mending, this::sendMended).show();
+                    MendModel mending =
+                            new MendModel(samples, letters.count(), edits, desk.session()::link, desk.runner());
+                    new MendDialog(desk, life, mending, written -> sendMended(letters, written)).show();
                 },
                 desk.notices()::failed);
     }
 
     /// Back to the groups that failed; what no group had goes to its station.
-    private void sendMended(List<PayloadEdit> edits) {
+    private void sendMended(Chosen letters, List<PayloadEdit> edits) {
         List<String> lines = edits.stream().map(PayloadEdit::toString).toList();
-        if (model.chosenProperty().get().hasGroup()) {
-            model.resend("", lines, this::sent, desk.notices()::failed);
+        if (letters.hasGroup()) {
+            resend(letters, lines);
         } else {
-            new MoveLetters(desk, life, model, lines, this::sentToStation).sendOrShow();
+            new MoveLetters(desk, life, model, letters, lines, this::sentToStation).sendOrShow();
         }
     }
 
@@ -289,22 +293,23 @@ public final class DeadLettersScreen implements Screen {
         desk.notices().done(stay == 0 ? t("dead.resent", sent.sent()) : t("dead.resent.some", sent.sent(), stay));
     }
 
-    private void drop() {
-        long number = model.chosenProperty().get().count();
+    private void drop(Chosen letters) {
+        long number = letters.count();
         if (number > DeadLettersModel.UNDOABLE) {
             desk.dialogs()
                     .confirm(
                             t("dead.drop.title", number),
                             t("dead.drop.text"),
                             t("dead.drop.now", number),
-                            this::dropNow);
+                            () -> dropNow(letters));
         } else {
-            dropNow();
+            dropNow(letters);
         }
     }
 
-    private void dropNow() {
+    private void dropNow(Chosen letters) {
         model.drop(
+                letters,
                 done -> {
                     Long undo = done.undo();
                     if (undo == null) {

@@ -139,9 +139,9 @@ final class LetterColumns {
 
     /// Whether it was here before, or is on its way to its groups.
     private static Label again(DeadLetter letter) {
-        if (letter.lives() > 1) {
-            return Labels.text(t("dead.lives", letter.lives()), "tone-text-warn", "small");
+        if (letter.resent() > 0) {
+            return Labels.text(t("dead.underway"), "tone-text-accent", "small");
         }
-        return Labels.text(letter.resent() == 0 ? "" : t("dead.underway"), "muted", "small");
+        return Labels.text(letter.lives() > 1 ? t("dead.lives", letter.lives()) : "", "tone-text-warn", "small");
     }
 }

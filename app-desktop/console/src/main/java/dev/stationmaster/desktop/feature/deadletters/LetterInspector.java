@@ -13,6 +13,7 @@ import dev.stationmaster.desktop.shell.LinkedSchemas;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.DeadLettersView.DeadLetter;
 import java.util.Base64;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -27,6 +28,7 @@ final class LetterInspector {
     private final Card card = new Card();
     private final Label title = Labels.text("", "mono-medium");
     private final HBox head = Labels.row(10);
+    private final Label awaitingAck = Labels.paragraph("", "tone-text-accent");
     private final PayloadView payload;
     private final VBox reason = new VBox();
     private final VBox headers = new VBox();
@@ -55,6 +57,8 @@ final class LetterInspector {
         headers.getStyleClass().add("card-body");
         VBox.setVgrow(body, Priority.ALWAYS);
         command.setId("dead-command");
+        awaitingAck.setId("dead-awaiting-ack");
+        awaitingAck.setPadding(new Insets(8, 16, 8, 16));
         foot = new VBox(6, Labels.paragraph(t("dead.note"), "key-value"), command);
         foot.getStyleClass().add("card-foot");
         card.setId("inspector");
@@ -136,7 +140,8 @@ final class LetterInspector {
                                         t("dead.outcome." + delivery.outcome().replace(' ', '_'))))));
         Long resent = now.resentMillis();
         if (resent != null) {
-            reason.getChildren().add(pair(t("dead.resent.label"), t("dead.resent.since", now.resent(), at(resent))));
+            awaitingAck.setText(t("dead.resent.since", now.resent(), at(resent)));
+            card.getChildren().add(1, awaitingAck);
         }
         if (now.lives() > 1) {
             reason.getChildren()

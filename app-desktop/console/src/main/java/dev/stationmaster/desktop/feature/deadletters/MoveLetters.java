@@ -53,12 +53,13 @@ final class MoveLetters {
             Desk desk,
             Lifetime life,
             DeadLettersModel model,
+            Chosen letters,
             List<String> edits,
             Consumer<DeadLettersView.Resent> sent) {
         this.desk = desk;
         this.life = life;
         this.model = model;
-        this.letters = model.chosenProperty().get();
+        this.letters = letters;
         this.edits = edits;
         this.sent = sent;
         this.placement = new PlacementModel(desk.session()::link, desk.runner());
@@ -189,6 +190,6 @@ final class MoveLetters {
     }
 
     private void send() {
-        model.resend(request(), letters.count(), sent, desk.notices()::failed);
+        new ResendConfirmation(desk, model, sent).resend(request(), letters.count());
     }
 }

@@ -51,7 +51,7 @@ class DeadLettersModelTest {
         choose(row -> row.key().equals(DELIVERIES));
         assertThat(model.chosenProperty().get().count()).isEqualTo(3);
         assertThat(model.chosenProperty().get().hasGroup()).isTrue();
-        assertThat(model.chosenProperty().get().words()).containsExactly("--station=orders", "--cause=");
+        assertThat(model.chosenProperty().get().words()).containsExactly("--station=orders", "--cause=", "--max-id=17");
         assertThat(Objects.requireNonNull(model.inspectedProperty().get())
                         .letter()
                         .id())
@@ -63,7 +63,10 @@ class DeadLettersModelTest {
     void editsAreTriedOnSeveralLettersOfACauseThoughItIsClosed() {
         choose(row -> row.key().equals(DELIVERIES));
         List<Long> ids = new ArrayList<>();
-        model.samples(letters -> letters.forEach(letter -> ids.add(letter.id())), failure -> {});
+        model.samples(
+                model.chosenProperty().get(),
+                letters -> letters.forEach(letter -> ids.add(letter.id())),
+                failure -> {});
         assertThat(ids).containsExactly(13L, 14L, 15L);
     }
 
@@ -81,18 +84,23 @@ class DeadLettersModelTest {
     }
 
     @Test
-    void chosenLettersGoToTheirGroupsOrToAStation() {
-        choose(row -> row.key().equals(DELIVERIES));
-        model.resend("", List.of(), answer -> {}, failure -> {});
-        model.resend("archive", List.of("-trace"), answer -> {}, failure -> {});
-        assertThat(link.calls)
-                .contains("resend [13, 14, 15] to null edited []", "resend [13, 14, 15] to archive edited [-trace]");
+    void aDropLeavesTheDeadLettersThatArrivedAfterTheyWereCounted() {
+        choose(row -> row.key().equals(SCHEMA));
+        DeadLettersModel.Chosen counted = model.chosenProperty().get();
+        link.isFailing = true;
+        model.refresh();
+        choose(row -> row.key().equals(SCHEMA));
+        assertThat(model.chosenProperty().get().count()).isGreaterThan(12);
+
+        model.drop(counted, done -> {}, failure -> {});
+
+        assertThat(link.calls).contains("drop [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]");
     }
 
     @Test
     void droppedLettersComeBackByUndoWithTheSameIds() {
         choose(row -> row instanceof Row.LetterRow(var letter, var _) && letter.id() <= 3);
-        model.drop(done -> assertThat(done.undo()).isEqualTo(4), failure -> {});
+        model.drop(model.chosenProperty().get(), done -> assertThat(done.undo()).isEqualTo(4), failure -> {});
         assertThat(rows()).extracting(Row::key).doesNotContain(1L, 2L, 3L).contains(4L);
         model.undo(4, failure -> {});
         assertThat(rows()).extracting(Row::key).contains(1L, 2L, 3L, 4L);
