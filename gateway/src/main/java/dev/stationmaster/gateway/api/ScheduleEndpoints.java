@@ -46,5 +46,17 @@ public final class ScheduleEndpoints {
             .returns(DoneView.class)
             .errors(400, 404, 406);
 
+    public static final ApiEndpoint<Void, SchedulesView.Sent> SEND = ApiEndpoint.post(
+                    ONE + "/send",
+                    new Write(path("name")),
+                    AuditEvent.ofStation(
+                            "schedule-send",
+                            "Sent schedule {partition}/{sequence} of station {name} ahead of time",
+                            "name"))
+            .summary("Publish the message of a pending schedule now; a repeating schedule keeps its next time")
+            .parameters(PARTITION, SEQUENCE)
+            .returns(SchedulesView.Sent.class)
+            .errors(400, 404, 406);
+
     private ScheduleEndpoints() {}
 }

@@ -224,7 +224,7 @@ final class Sites {
                 .with(new PeekRoutes(new PeekQuery(brokers.internal(), stations, messages))::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
                 .with(new ScheduleRoutes(
-                        new SchedulesQuery(brokers.internal(), stations),
+                        new SchedulesQuery(brokers.internal(), stations, shelf),
                         new ScheduleAdmin(brokers.internal(), stations, shelf, removal))::addTo)
                 .with(
                         new DeadLetterRoutes(

@@ -1,7 +1,9 @@
 package dev.stationmaster.gateway.contract;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A page of the pending schedules of a station or NATS stream, ordered by their next time.
@@ -21,6 +23,8 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
     /// @param subject what it was published to, in a NATS stream; `""` in a station
     /// @param target where it publishes to, in a NATS stream; `""` in a station
     /// @param holdReason why it does not publish, such as a deleted author; `""` if it does
+    /// @param payload base64 of its first 512 bytes; null if unknown, and for a longer Protobuf or Avro payload
+    /// @param fields the payload decoded by the station's Protobuf or Avro schema; otherwise null
     public record Schedule(
             int partition,
             long sequence,
@@ -31,7 +35,9 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
             long payloadBytes,
             String subject,
             String target,
-            String holdReason) {
+            String holdReason,
+            @Nullable String payload,
+            @Nullable PayloadFields fields) {
         public Schedule {
             // Absent in the JSON of earlier releases.
             holdReason = Objects.requireNonNullElse(holdReason, "");
@@ -50,13 +56,66 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
             this(partition, sequence, schedule, timeZone, nextMillis, createdMillis, payloadBytes, subject, target, "");
         }
 
+        public Schedule(
+                int partition,
+                long sequence,
+                String schedule,
+                String timeZone,
+                @Nullable Long nextMillis,
+                long createdMillis,
+                long payloadBytes,
+                String subject,
+                String target,
+                String holdReason) {
+            this(
+                    partition,
+                    sequence,
+                    schedule,
+                    timeZone,
+                    nextMillis,
+                    createdMillis,
+                    payloadBytes,
+                    subject,
+                    target,
+                    holdReason,
+                    null,
+                    null);
+        }
+
+        /// Whether it publishes a single message.
+        public boolean publishesOnce() {
+            return schedule.startsWith("@at ");
+        }
+
+        /// The start of the payload as text, decoded if a schema applies; empty if unknown.
+        public Optional<String> preview() {
+            return Optional.ofNullable(payload)
+                    .map(head -> new String(PayloadFields.readable(head, fields), StandardCharsets.UTF_8));
+        }
+
+        public Schedule withPayload(@Nullable String head, @Nullable PayloadFields decoded) {
+            return new Schedule(
+                    partition,
+                    sequence,
+                    schedule,
+                    timeZone,
+                    nextMillis,
+                    createdMillis,
+                    payloadBytes,
+                    subject,
+                    target,
+                    holdReason,
+                    head,
+                    decoded);
+        }
+
         public MessagePlace place() {
             return new MessagePlace(partition, sequence);
         }
 
         /// The rule for display, such as `once`, `@every 60s` or `0 0 9 * * * (Europe/Berlin)`.
         public String describe() {
-            if (schedule.startsWith("@at ")) {
+            if (publishesOnce()) {
                 return "once";
             }
             return timeZone.isEmpty() ? schedule : schedule + " (" + timeZone + ")";
@@ -79,6 +138,8 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
             private String subject = "";
             private String target = "";
             private String holdReason = "";
+            private @Nullable String payload;
+            private @Nullable PayloadFields fields;
 
             private Builder() {}
 
@@ -132,6 +193,16 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
                 return this;
             }
 
+            public Builder payload(@Nullable String value) {
+                payload = value;
+                return this;
+            }
+
+            public Builder fields(@Nullable PayloadFields value) {
+                fields = value;
+                return this;
+            }
+
             public Schedule build() {
                 return new Schedule(
                         partition,
@@ -143,10 +214,18 @@ public record SchedulesView(List<Schedule> schedules, long total, List<Integer> 
                         payloadBytes,
                         subject,
                         target,
-                        holdReason);
+                        holdReason,
+                        payload,
+                        fields);
             }
         }
     }
+
+    /// The result of sending a schedule now.
+    ///
+    /// @param sequence of the published message
+    /// @param isPending whether the schedule remains, as a repeating one does
+    public record Sent(int partition, long sequence, boolean isPending) {}
 
     public SchedulesView {
         schedules = List.copyOf(schedules);

@@ -24,6 +24,7 @@ public final class ScheduleRoutes {
                         ScheduleEndpoints.OFFSET.countOf(request),
                         ScheduleEndpoints.LIMIT.countOf(request)));
         router.add(ScheduleEndpoints.GET, request -> admin.message(request.pathValue("name"), place(request)));
+        router.add(ScheduleEndpoints.SEND, request -> admin.sendNow(request.pathValue("name"), place(request)));
         router.add(ScheduleEndpoints.CANCEL, request -> {
             admin.cancel(request.pathValue("name"), place(request));
             return DoneView.OK;

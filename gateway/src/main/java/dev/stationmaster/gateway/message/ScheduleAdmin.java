@@ -1,18 +1,25 @@
 package dev.stationmaster.gateway.message;
 
+import dev.stationmaster.engine.contract.ScheduleSendRequest;
 import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.broker.TimingHeaders;
 import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.SchedulesView;
 import dev.stationmaster.gateway.station.StationAdmin;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads and cancels single pending schedules. Thread-safe.
+/// Reads, sends and cancels single pending schedules. Thread-safe.
 public final class ScheduleAdmin {
+    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(8);
+
     private final BrokerLink link;
     private final StationAdmin stations;
     private final MessageSchemas schemas;
@@ -40,6 +47,48 @@ public final class ScheduleAdmin {
         pending(station, place);
         if (removal.delete(station, List.of(place)).deleted() == 0) {
             throw unknown(station, place);
+        }
+    }
+
+    /// Publishes the schedule's message now. Not retried, because a repeating schedule would publish twice.
+    ///
+    /// @throws Refusal `UNKNOWN` unless a schedule is pending there; `REFUSED` if it is held
+    public SchedulesView.Sent sendNow(String name, MessagePlace place) {
+        StationsReply.Station station = stations.get(name);
+        String subject = ScheduleSendRequest.SUBJECTS
+                + PartitionReader.of(link, station, place.partition()).partition().stream();
+        String schedule = "Schedule " + place.written() + " of station " + station.name();
+        ScheduleSendRequest.Reply reply = requestSend(subject, place.sequence());
+        return switch (reply.result()) {
+            case SENT -> new SchedulesView.Sent(place.partition(), reply.sequence(), reply.isPending());
+            case NOT_PENDING -> throw unknown(station, place);
+            case UNKNOWN_STREAM -> throw Refusal.unknownStation(station.name());
+            case REFUSED ->
+                throw new Refusal(
+                        Refusal.Kind.REFUSED, "SM-SCHEDULE-NOT-SENT", schedule + " was not sent: " + reply.reason());
+            case UNKNOWN ->
+                throw new Refusal(
+                        Refusal.Kind.TIMEOUT,
+                        "SM-SCHEDULE-UNCONFIRMED",
+                        schedule
+                                + " may or may not have been sent: its leader did not confirm. Check the station's messages before you try again");
+            case NOT_ALLOWED, INVALID ->
+                throw new IllegalStateException("The broker returned " + reply.result() + " for " + schedule);
+        };
+    }
+
+    private ScheduleSendRequest.Reply requestSend(String subject, long sequence) {
+        try {
+            return Json.read(
+                    link.request(subject, Json.bytes(new ScheduleSendRequest(sequence)), SEND_TIMEOUT),
+                    ScheduleSendRequest.Reply.class);
+        } catch (BrokerException e) {
+            return switch (e.kind()) {
+                case TIMEOUT, LOST -> ScheduleSendRequest.Reply.without(ScheduleSendRequest.Result.UNKNOWN);
+                case NO_RESPONDERS ->
+                    ScheduleSendRequest.Reply.refused("the node's release does not support this; upgrade all nodes");
+                default -> throw e;
+            };
         }
     }
 

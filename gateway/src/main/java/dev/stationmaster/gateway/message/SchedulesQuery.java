@@ -8,12 +8,14 @@ import dev.stationmaster.gateway.contract.SchedulesView;
 import dev.stationmaster.gateway.station.StationAdmin;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Lists the pending schedules of a station, merged over its partitions by their next time. Thread-safe.
 public final class SchedulesQuery {
@@ -23,7 +25,16 @@ public final class SchedulesQuery {
     private final BrokerLink link;
     private final StationAdmin stations;
 
+    private final @Nullable MessageSchemas schemas;
+
+    /// @deprecated does not decode payloads; use the constructor with [MessageSchemas]
+    @Deprecated
     public SchedulesQuery(BrokerLink link, StationAdmin stations) {
+        this(link, stations, null);
+    }
+
+    public SchedulesQuery(BrokerLink link, StationAdmin stations, @Nullable MessageSchemas schemas) {
+        this.schemas = schemas;
         this.link = link;
         this.stations = stations;
     }
@@ -43,13 +54,34 @@ public final class SchedulesQuery {
             throw cursors.getFirst().failure().orElseThrow();
         }
         return new SchedulesView(
-                merge(cursors, offset, depth, StationsReply.isStream(station.name())),
+                decode(station, merge(cursors, offset, depth, StationsReply.isStream(station.name()))),
                 cursors.stream().mapToLong(ScheduleCursor::total).sum(),
                 cursors.stream()
                         .filter(cursor -> cursor.failure().isPresent())
                         .map(ScheduleCursor::partition)
                         .sorted()
                         .toList());
+    }
+
+    private List<SchedulesView.Schedule> decode(StationsReply.Station station, List<SchedulesView.Schedule> page) {
+        if (schemas == null) {
+            return page;
+        }
+        FieldReader reader = new FieldReader(schemas, station);
+        return page.stream().map(schedule -> decode(reader, schedule)).toList();
+    }
+
+    /// The start of a Protobuf or Avro payload is left out: it cannot be decoded, so its fields could not be masked.
+    private static SchedulesView.Schedule decode(FieldReader reader, SchedulesView.Schedule schedule) {
+        if (schedule.payload() == null) {
+            return schedule;
+        }
+        byte[] head = Base64.getDecoder().decode(schedule.payload());
+        return reader.of(TimeUnit.MILLISECONDS.toNanos(schedule.createdMillis()), head)
+                .map(fields -> head.length < schedule.payloadBytes()
+                        ? schedule.withPayload(null, null)
+                        : schedule.withPayload(schedule.payload(), fields))
+                .orElse(schedule);
     }
 
     private static void readFirstPages(List<ScheduleCursor> cursors) {
@@ -91,6 +123,7 @@ public final class SchedulesQuery {
                 .subject(isStream ? entry.subject() : "")
                 .target(isStream ? entry.target() : "")
                 .holdReason(entry.holdReason())
+                .payload(entry.payload())
                 .build();
     }
 }

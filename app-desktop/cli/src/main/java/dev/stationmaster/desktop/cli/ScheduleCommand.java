@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Lists, shows and cancels pending schedules.
+/// Lists, shows, sends and cancels pending schedules.
 @Command(
         name = "schedule",
         mixinStandardHelpOptions = true,
@@ -54,7 +54,9 @@ final class ScheduleCommand extends CommandGroup {
                             paramLabel = "N",
                             defaultValue = "100",
                             description = "Maximum number of schedules, 1 to 200 (default: 100).")
-                    int limit) {
+                    int limit,
+            @Option(names = "--payloads", description = "Show the start of each payload below its schedule.")
+                    boolean payloads) {
         TypedValues.requireRange("--offset", offset, 0, SchedulesView.DEPTH_MAX - 1);
         TypedValues.requireRange("--limit", limit, 1, SchedulesView.LIMIT_MAX);
         try (ApiClient api = remote.connect()) {
@@ -62,7 +64,7 @@ final class ScheduleCommand extends CommandGroup {
                     .call(station)
                     .query(ScheduleEndpoints.OFFSET, offset)
                     .query(ScheduleEndpoints.LIMIT, limit));
-            remote.report(view, lines(view, offset));
+            remote.report(view, lines(view, offset, payloads));
         }
         return 0;
     }
@@ -80,6 +82,25 @@ final class ScheduleCommand extends CommandGroup {
             } else {
                 Output.stdout().printPayloads(List.of(Base64.getDecoder().decode(message.payload())));
             }
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "send",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Publish the message of a pending schedule now.",
+                "A delayed message is not published again at its time. A repeating schedule publishes an extra message and keeps its next time."
+            })
+    int send(@Mixin Remote remote, @Mixin ScheduleOperands operands) {
+        try (ApiClient api = remote.connect()) {
+            SchedulesView.Sent sent = api.send(ScheduleEndpoints.SEND.call(
+                    operands.station, operands.place.partition(), operands.place.sequence()));
+            remote.report(
+                    sent,
+                    "Published message " + new MessagePlace(sent.partition(), sent.sequence()).written() + ". Schedule "
+                            + operands.place.written() + (sent.isPending() ? " keeps its next time." : " has ended."));
         }
         return 0;
     }
@@ -105,14 +126,22 @@ final class ScheduleCommand extends CommandGroup {
         return 0;
     }
 
-    static List<String> lines(SchedulesView view, int offset) {
+    static List<String> lines(SchedulesView view, int offset, boolean payloads) {
         List<String> lines = new ArrayList<>();
         if (!view.schedules().isEmpty()) {
             lines.add(ROW.formatted("ID", "NEXT", "CREATED", "BYTES", "SCHEDULE"));
         } else if (view.total() == 0 && view.missing().isEmpty()) {
             lines.add("No pending schedules.");
         }
-        view.schedules().forEach(schedule -> lines.add(row(schedule)));
+        for (SchedulesView.Schedule schedule : view.schedules()) {
+            lines.add(row(schedule));
+            if (payloads) {
+                lines.add("  "
+                        + schedule.preview()
+                                .map(text -> text.replaceAll("\\s+", " "))
+                                .orElse("(use 'schedule get')"));
+            }
+        }
         view.schedules().stream()
                 .filter(schedule -> !schedule.holdReason().isEmpty())
                 .forEach(schedule ->

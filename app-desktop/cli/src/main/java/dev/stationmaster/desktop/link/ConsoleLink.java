@@ -147,6 +147,9 @@ public interface ConsoleLink {
 
     void cancelSchedule(String station, MessagePlace place);
 
+    /// Publishes the message of a pending schedule now.
+    SchedulesView.Sent sendSchedule(String station, MessagePlace place);
+
     /// The next messages of an export.
     ExportView export(ExportSpan span);
 

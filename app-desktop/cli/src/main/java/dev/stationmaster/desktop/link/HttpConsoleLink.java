@@ -220,6 +220,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public SchedulesView.Sent sendSchedule(String station, MessagePlace place) {
+        return api.send(ScheduleEndpoints.SEND.call(station, place.partition(), place.sequence()));
+    }
+
+    @Override
     public void cancelSchedule(String station, MessagePlace place) {
         api.execute(ScheduleEndpoints.CANCEL.call(station, place.partition(), place.sequence()));
     }

@@ -17,7 +17,7 @@ class ScheduleCommandTest {
                 .holdReason("its author, user ann, does not exist")
                 .build();
 
-        List<String> lines = ScheduleCommand.lines(new SchedulesView(List.of(held), 1, List.of()), 0);
+        List<String> lines = ScheduleCommand.lines(new SchedulesView(List.of(held), 1, List.of()), 0, false);
 
         assertThat(lines.get(1)).matches("1/5 +held .*@daily");
         assertThat(lines.getLast()).isEqualTo("Schedule 1/5 is held: its author, user ann, does not exist");

@@ -51,6 +51,7 @@ public enum Action {
     MESSAGES_EXPORT(Glyph.DOWN_RIGHT, Guard.NONE, KeyCode.E, "export {0} {1*}"),
     MESSAGES_DELETE(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "delete {0} {2*} --yes"),
     SCHEDULE_CANCEL(Glyph.CROSS, Guard.CONFIRM, KeyCode.DELETE, "schedule cancel {0} {1} --yes"),
+    SCHEDULE_SEND(Glyph.UP_RIGHT, Guard.CONFIRM, null, "schedule send {0} {1}"),
     BACKUP(Glyph.DOWN_RIGHT, Guard.NONE, null, "backup {0}"),
     RESTORE(Glyph.UP_RIGHT, Guard.NONE, null, "restore {0}"),
     OPEN(Glyph.UP_RIGHT, Guard.NONE, null, "open {0}"),

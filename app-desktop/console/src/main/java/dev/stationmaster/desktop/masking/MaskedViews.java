@@ -9,6 +9,7 @@ import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.OrderFinding;
 import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadFields;
+import dev.stationmaster.gateway.contract.SchedulesView;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,8 @@ public final class MaskedViews {
                         view.ends(),
                         view.missing());
             case MessagesView.Message message -> message(message);
+            case SchedulesView view ->
+                new SchedulesView(view.schedules().stream().map(this::schedule).toList(), view.total(), view.missing());
             case JourneyView view ->
                 view.toBuilder().message(message(view.message())).build();
             case DeadLettersView view ->
@@ -96,6 +99,13 @@ public final class MaskedViews {
                 message.delivery(),
                 message.subject(),
                 fields(message.fields()));
+    }
+
+    private SchedulesView.Schedule schedule(SchedulesView.Schedule schedule) {
+        String head = schedule.payload();
+        return head == null
+                ? schedule
+                : schedule.withPayload(payload(head, schedule.fields()), fields(schedule.fields()));
     }
 
     private DeadLettersView.DeadLetter letter(DeadLettersView.DeadLetter letter, @Nullable PayloadFields fields) {

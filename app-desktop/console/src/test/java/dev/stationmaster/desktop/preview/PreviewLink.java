@@ -683,6 +683,12 @@ public class PreviewLink implements ConsoleLink {
     }
 
     @Override
+    public SchedulesView.Sent sendSchedule(String station, MessagePlace place) {
+        answer("send schedule " + station + " " + place.written());
+        return schedules.send(place);
+    }
+
+    @Override
     public void cancelSchedule(String station, MessagePlace place) {
         answer("cancel schedule " + station + " " + place.written());
         schedules.cancel(place);

@@ -23,7 +23,12 @@ public final class PreviewSchedules {
     public volatile List<Integer> missing = List.of();
 
     public static Schedule schedule(int partition, long sequence, String rule, String zone, @Nullable Long nextMillis) {
-        return new Schedule(partition, sequence, rule, zone, nextMillis, PreviewLink.NOW - 3_600_000, 41, "", "");
+        return new Schedule(partition, sequence, rule, zone, nextMillis, PreviewLink.NOW - 3_600_000, 41, "", "")
+                .withPayload(Base64.getEncoder().encodeToString(payload(sequence)), null);
+    }
+
+    private static byte[] payload(long sequence) {
+        return ("{\"order\":" + sequence + ",\"action\":\"remind\"}").getBytes(StandardCharsets.UTF_8);
     }
 
     SchedulesView page(int offset, int limit) {
@@ -32,8 +37,7 @@ public final class PreviewSchedules {
 
     Message message(MessagePlace place) {
         Schedule schedule = find(place);
-        byte[] payload =
-                ("{\"order\":" + place.sequence() + ",\"action\":\"remind\"}").getBytes(StandardCharsets.UTF_8);
+        byte[] payload = payload(place.sequence());
         return new Message(
                 place.partition(),
                 place.sequence(),
@@ -44,6 +48,14 @@ public final class PreviewSchedules {
                 Base64.getEncoder().encodeToString(payload),
                 false,
                 List.of());
+    }
+
+    SchedulesView.Sent send(MessagePlace place) {
+        Schedule schedule = find(place);
+        if (schedule.publishesOnce()) {
+            pending.remove(schedule);
+        }
+        return new SchedulesView.Sent(place.partition(), 12_500, !schedule.publishesOnce());
     }
 
     void cancel(MessagePlace place) {

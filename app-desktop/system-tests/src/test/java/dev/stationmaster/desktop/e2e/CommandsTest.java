@@ -48,6 +48,7 @@ class CommandsTest {
             Action.LETTERS_KEEP,
             Action.CONNECTION_CLOSE,
             Action.SCHEDULE_CANCEL,
+            Action.SCHEDULE_SEND,
             Action.CLUSTER_REBALANCE,
             Action.NODE_STEP_DOWN,
             Action.BACKUP,

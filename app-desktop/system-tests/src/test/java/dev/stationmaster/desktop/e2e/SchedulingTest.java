@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.link.Credentials;
 import dev.stationmaster.desktop.link.HttpConsoleLink;
 import dev.stationmaster.desktop.link.MessageQuery;
+import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.SchedulesView.Schedule;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,37 @@ class SchedulingTest {
 
         succeed("station purge plans --yes");
         assertThat(succeed("schedule ls plans")).isEqualTo("No pending schedules.");
+    }
+
+    @Test
+    void sendNowEndsADelayAndKeepsTheNextTimeOfAnInterval() {
+        succeed("station create early");
+        succeed("produce early once --delay 24h");
+        succeed("produce early daily --every 48h");
+        await().atMost(TIMEOUT).until(() -> schedules("early").stream().allMatch(one -> one.nextMillis() != null));
+        Schedule daily = schedules("early").getLast();
+        assertThat(succeed("schedule ls early --payloads")).containsSubsequence("1/1", "\n  once", "1/2", "\n  daily");
+
+        assertThat(succeed(Action.SCHEDULE_SEND
+                        .command(List.of("early", "1/1"), List.of())
+                        .replace("stationmaster ", "")))
+                .isEqualTo("Published message 1/3. Schedule 1/1 has ended.");
+        assertThat(succeed("schedule send early 1/2")).endsWith("keeps its next time.");
+        assertThat(run("schedule send early 1/1").err()).contains("no pending schedule 1/1");
+        assertThat(run("schedule send early 1/3").err()).contains("no pending schedule 1/3");
+
+        assertThat(payloads("early")).containsExactlyInAnyOrder("once", "daily");
+        assertThat(schedules("early")).containsExactly(daily);
+        succeed("produce early contested --delay 24h");
+        MessagePlace contested = schedules("early").getFirst().place();
+        List<CompletableFuture<Boolean>> requests = Stream.generate(() -> CompletableFuture.supplyAsync(
+                                () -> link.sendSchedule("early", contested), Thread::startVirtualThread)
+                        .handle((_, failure) -> failure == null))
+                .limit(8)
+                .toList();
+        assertThat(requests.stream().map(CompletableFuture::join)).containsOnlyOnce(true);
+        assertThat(payloads("early")).containsOnlyOnce("contested");
+        succeed("station rm early --yes");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.contract;
 
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// The response to a [ScheduleListRequest].
 ///
@@ -16,6 +17,7 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
     /// @param timeZone `""` for UTC
     /// @param nextNanos time of the next occurrence since 1970; 0 while it is being computed
     /// @param holdReason why it does not publish; `""` if it does
+    /// @param payload base64 of its first 512 bytes; null from a node of an earlier release, and if it is damaged
     public record Entry(
             long sequence,
             String subject,
@@ -25,7 +27,8 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
             long nextNanos,
             long createdNanos,
             long payloadBytes,
-            String holdReason) {
+            String holdReason,
+            @Nullable String payload) {
         public Entry {
             // Absent in the JSON of earlier releases.
             holdReason = Objects.requireNonNullElse(holdReason, "");
@@ -41,6 +44,29 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
                 long createdNanos,
                 long payloadBytes) {
             this(sequence, subject, target, schedule, timeZone, nextNanos, createdNanos, payloadBytes, "");
+        }
+
+        public Entry(
+                long sequence,
+                String subject,
+                String target,
+                String schedule,
+                String timeZone,
+                long nextNanos,
+                long createdNanos,
+                long payloadBytes,
+                String holdReason) {
+            this(
+                    sequence,
+                    subject,
+                    target,
+                    schedule,
+                    timeZone,
+                    nextNanos,
+                    createdNanos,
+                    payloadBytes,
+                    holdReason,
+                    null);
         }
 
         /// Starts with empty texts and zeros.
@@ -59,6 +85,7 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
             private long createdNanos;
             private long payloadBytes;
             private String holdReason = "";
+            private @Nullable String payload;
 
             private Builder() {}
 
@@ -107,6 +134,11 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
                 return this;
             }
 
+            public Builder payload(@Nullable String value) {
+                payload = value;
+                return this;
+            }
+
             public Entry build() {
                 return new Entry(
                         sequence,
@@ -117,7 +149,8 @@ public record ScheduleList(BrowsePage.Result result, long total, List<Entry> sch
                         nextNanos,
                         createdNanos,
                         payloadBytes,
-                        holdReason);
+                        holdReason,
+                        payload);
             }
         }
     }

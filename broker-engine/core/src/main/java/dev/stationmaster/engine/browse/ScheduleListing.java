@@ -14,6 +14,7 @@ import dev.stationmaster.engine.schedule.ScheduleHeaders;
 import dev.stationmaster.engine.storage.DamagedRecordException;
 import dev.stationmaster.engine.stream.DueQueue.Due;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -25,6 +26,8 @@ public record ScheduleListing(Partitions streams, Router router, ScheduleCheck c
 
     /// A page ends early after this much payload was validated, to keep the turn short.
     private static final int VALIDATED_BYTES_MAX = 256 * 1024;
+
+    private static final int PAYLOAD_HEAD_BYTES = 512;
 
     /// @deprecated lists no schedule as held; use the constructor with a [ScheduleCheck]
     @Deprecated
@@ -65,7 +68,7 @@ public record ScheduleListing(Partitions streams, Router router, ScheduleCheck c
         ScheduleList.Entry.Builder entry =
                 ScheduleList.Entry.builder().sequence(due.sequence()).nextNanos(due.timeNanos());
         try {
-            MessageHead head = stream.loadHead(due.sequence(), 0);
+            MessageHead head = stream.loadHead(due.sequence(), PAYLOAD_HEAD_BYTES);
             if (head == null) {
                 return entry.build();
             }
@@ -78,6 +81,7 @@ public record ScheduleListing(Partitions streams, Router router, ScheduleCheck c
                     .timeZone(headers.timeZone())
                     .createdNanos(message.timeNanos())
                     .payloadBytes(head.payloadBytes())
+                    .payload(Base64.getEncoder().encodeToString(message.payload()))
                     .build();
         } catch (DamagedRecordException _) {
             return entry.build();

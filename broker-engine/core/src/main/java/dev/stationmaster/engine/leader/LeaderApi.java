@@ -4,6 +4,7 @@ import dev.stationmaster.engine.browse.BrowseCalls;
 import dev.stationmaster.engine.browse.ScheduleListing;
 import dev.stationmaster.engine.contract.BrowseRequest;
 import dev.stationmaster.engine.contract.ScheduleListRequest;
+import dev.stationmaster.engine.contract.ScheduleSendRequest;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.PushDelivery;
 import dev.stationmaster.engine.delivery.StatusFrame;
@@ -42,6 +43,7 @@ final class LeaderApi {
     private static final List<String> OF_ONE_STREAM = List.of(
             BrowseRequest.SUBJECTS,
             ScheduleListRequest.SUBJECTS,
+            ScheduleSendRequest.SUBJECTS,
             ConsumerAdmin.SUBJECTS,
             LeaderSubjects.CREATED,
             LeaderSubjects.UPDATED,
@@ -90,6 +92,8 @@ final class LeaderApi {
         } else if (subject.startsWith(ScheduleListRequest.SUBJECTS)) {
             new ScheduleListing(leader.partitions(), leader.router(), cluster.scheduleCheck())
                     .handle(request.message());
+        } else if (subject.startsWith(ScheduleSendRequest.SUBJECTS)) {
+            new ScheduleSender(leader).handle(request.message());
         } else if (subject.startsWith(ConsumerAdmin.SUBJECTS)) {
             admin.handle(request.message());
         } else if (subject.startsWith(LeaderSubjects.PREFIX)) {

@@ -13,6 +13,7 @@ import dev.stationmaster.engine.stream.MessageExpiry.Marker;
 import dev.stationmaster.engine.stream.MessageTimers;
 import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamState;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,22 +123,28 @@ final class StreamAppender {
                 : outcome;
     }
 
+    /// The reply is the sequence of the last published occurrence as 8 bytes, or empty if there was none.
     Outcome fire(List<Firing> firings, long timeNanos) {
         maps.follow(partition.config());
         return partition.change(() -> {
             stream.expire(timeNanos);
+            long published = 0;
             for (Firing firing : firings) {
                 boolean isRestored = stream.timers().isSuspended() && firing.dueNanos() == MessageTimers.UNRESOLVED;
                 if ((isRestored || !partition.config().sealed())
                         && stream.timers().scheduleNanos(firing.sequence()) == firing.dueNanos()) {
-                    fire(firing, timeNanos);
+                    published = Math.max(published, fire(firing, timeNanos));
                 }
             }
-            return Outcome.Done.EMPTY;
+            return published == 0
+                    ? Outcome.Done.EMPTY
+                    : new Outcome.Done(
+                            ByteBuffer.allocate(Long.BYTES).putLong(published).array());
         });
     }
 
-    private void fire(Firing firing, long timeNanos) {
+    /// Returns the sequence of the occurrence, or 0 if none was stored.
+    private long fire(Firing firing, long timeNanos) {
         // A lost message has nothing to publish; the loss is reported.
         StoredMessage schedule = firing.dueNanos() == MessageTimers.UNRESOLVED || firing.isHeld()
                 ? null
@@ -148,12 +155,14 @@ final class StreamAppender {
         } else {
             stream.timers().reschedule(firing.sequence(), firing.nextNanos());
         }
-        if (occurrence != null) {
-            long lastOfSubject = lastOfSubject(occurrence.subject());
-            Outcome outcome = Partition.outcome(stream.appendOccurrence(
-                    occurrence.subject(), occurrence.headers(), occurrence.payload(), timeNanos));
-            report(outcome, lastOfSubject, occurrence, timeNanos);
+        if (occurrence == null) {
+            return 0;
         }
+        long lastOfSubject = lastOfSubject(occurrence.subject());
+        Outcome outcome = Partition.outcome(
+                stream.appendOccurrence(occurrence.subject(), occurrence.headers(), occurrence.payload(), timeNanos));
+        report(outcome, lastOfSubject, occurrence, timeNanos);
+        return outcome instanceof Outcome.Stored(long sequence) ? sequence : 0;
     }
 
     /// Null if the schedule has no valid target, which only one from a foreign archive can lack.

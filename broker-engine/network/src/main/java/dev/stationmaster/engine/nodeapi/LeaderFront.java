@@ -9,6 +9,7 @@ import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.contract.DeliveryEvents;
 import dev.stationmaster.engine.contract.ScheduleList;
 import dev.stationmaster.engine.contract.ScheduleListRequest;
+import dev.stationmaster.engine.contract.ScheduleSendRequest;
 import dev.stationmaster.engine.group.GroupClient;
 import dev.stationmaster.engine.group.GroupRequest;
 import dev.stationmaster.engine.message.Message;
@@ -27,6 +28,9 @@ public record LeaderFront(Router router, Directory directory, GroupClient groups
     public void start() {
         serve(BrowseRequest.SUBJECTS, why -> BrowsePage.without(BrowsePage.Result.valueOf(why.name())));
         serve(ScheduleListRequest.SUBJECTS, why -> ScheduleList.without(BrowsePage.Result.valueOf(why.name())));
+        serve(
+                ScheduleSendRequest.SUBJECTS,
+                why -> ScheduleSendRequest.Reply.without(ScheduleSendRequest.Result.valueOf(why.name())));
         serve(ConsumerDetails.SUBJECTS, ConsumerDetails.Reply::without);
         serve(ConsumerReset.SUBJECTS, ConsumerReset.Reply::without);
         serve(ConsumerPause.SUBJECTS, ConsumerPause.Reply::new);

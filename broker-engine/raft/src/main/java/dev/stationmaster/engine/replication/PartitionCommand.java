@@ -35,7 +35,7 @@ public sealed interface PartitionCommand {
     ///
     /// @param sequence of the message that holds the schedule
     /// @param dueNanos 0 to set the first time of a repeating schedule without publishing
-    /// @param nextNanos 0 to remove the schedule
+    /// @param nextNanos 0 to remove the schedule; `dueNanos` for an extra occurrence, which must not be repeated
     /// @param missed occurrences that are skipped
     /// @param isHeld whether the schedule only moves to `nextNanos`, without publishing; from feature level 6
     record Firing(long sequence, long dueNanos, long nextNanos, long missed, boolean isHeld) {

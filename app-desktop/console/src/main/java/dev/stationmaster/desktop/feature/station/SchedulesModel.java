@@ -55,6 +55,11 @@ final class SchedulesModel extends LiveModel<SchedulesModel.Page> {
                 .onFailure(onFailure));
     }
 
+    void send(MessagePlace place, Consumer<SchedulesView.Sent> onSent, Consumer<Exception> onFailure) {
+        ConsoleLink cluster = link.get();
+        once("send " + place.written(), _ -> cluster.sendSchedule(station, place), onSent, onFailure);
+    }
+
     void cancel(MessagePlace place, Runnable onDone, Consumer<Exception> onFailure) {
         ConsoleLink cluster = link.get();
         once(

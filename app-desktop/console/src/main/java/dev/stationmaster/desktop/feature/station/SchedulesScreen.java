@@ -10,6 +10,7 @@ import dev.stationmaster.desktop.control.Inspected;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.StatePane;
 import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
@@ -17,10 +18,13 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.TabScreen;
+import dev.stationmaster.gateway.contract.MessagePlace;
 import dev.stationmaster.gateway.contract.SchedulesView;
 import dev.stationmaster.gateway.contract.SchedulesView.Schedule;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -45,6 +49,7 @@ final class SchedulesScreen implements TabScreen {
     private final Button next;
     private final ScheduleInspector inspector;
     private final ObservableValue<@Nullable Deed> cancel;
+    private final ObservableValue<@Nullable Deed> send;
     private final Region root;
     private boolean isUpdating;
 
@@ -55,6 +60,7 @@ final class SchedulesScreen implements TabScreen {
         isStream = StationName.isStream(model.station());
         inspector = new ScheduleInspector(desk, model);
         cancel = table.getSelectionModel().selectedItemProperty().map(this::cancelAction);
+        send = table.getSelectionModel().selectedItemProperty().map(this::sendAction);
         previous = Labels.button("act-previous-page", t("schedules.previous"), () -> turn(-1), "link");
         next = Labels.button("act-next-page", t("schedules.next"), () -> turn(1), "link");
         addColumns();
@@ -85,7 +91,9 @@ final class SchedulesScreen implements TabScreen {
 
     @Override
     public List<Deed> deeds() {
-        return Stream.ofNullable(cancel.getValue()).toList();
+        return Stream.of(send.getValue(), cancel.getValue())
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Override
@@ -103,7 +111,8 @@ final class SchedulesScreen implements TabScreen {
                         Tables.text(
                                 t("schedules.column.id"), 90, row -> row.place().written(), "mono"),
                         Tables.text(t("schedules.column.next"), 150, SchedulesScreen::nextTime, "figure"),
-                        Tables.text(t("schedules.column.schedule"), 260, SchedulesScreen::rule, "mono"),
+                        Tables.text(t("schedules.column.schedule"), 150, SchedulesScreen::rule, "mono"),
+                        Tables.text(t("schedules.column.payload"), 220, SchedulesScreen::preview, "mono", "muted"),
                         size));
         if (isStream) {
             table.getColumns().add(3, Tables.text(t("schedules.column.target"), 140, Schedule::target, "mono"));
@@ -116,7 +125,8 @@ final class SchedulesScreen implements TabScreen {
     private Card card(Lifetime life) {
         summary.setId("schedules-summary");
         Button cancelButton = desk.actions().button(life, Action.SCHEDULE_CANCEL, cancel, "link");
-        List.of(cancelButton, previous, next).forEach(button -> button.setMinWidth(Region.USE_PREF_SIZE));
+        Button sendButton = desk.actions().button(life, Action.SCHEDULE_SEND, send, "link");
+        List.of(sendButton, cancelButton, previous, next).forEach(button -> button.setMinWidth(Region.USE_PREF_SIZE));
         List.of(previous, next).forEach(button -> button.managedProperty().bind(button.visibleProperty()));
         HBox foot = Labels.row(
                 12,
@@ -124,6 +134,7 @@ final class SchedulesScreen implements TabScreen {
                 previous,
                 next,
                 Labels.spring(),
+                desk.actions().leadingTo(Action.SCHEDULE_SEND, sendButton, model.station()),
                 desk.actions().leadingTo(Action.SCHEDULE_CANCEL, cancelButton, model.station()));
         foot.getStyleClass().add("table-foot");
         VBox.setVgrow(table, Priority.ALWAYS);
@@ -138,6 +149,20 @@ final class SchedulesScreen implements TabScreen {
                 t(isStream ? "schedules.none.stream" : "schedules.none.detail"),
                 canSchedule ? t("schedules.create") : "",
                 compose);
+    }
+
+    private Deed sendAction(Schedule row) {
+        String id = row.place().written();
+        Consumer<SchedulesView.Sent> onSent = sent -> {
+            table.requestFocus();
+            desk.notices().done(t("schedules.sent", id, new MessagePlace(sent.partition(), sent.sequence()).written()));
+        };
+        return Deed.of(
+                        Action.SCHEDULE_SEND,
+                        List.of(model.station(), id),
+                        () -> model.send(row.place(), onSent, desk.notices()::failed))
+                .saying(t(row.publishesOnce() ? "schedules.send.once" : "schedules.send.repeating", nextTime(row)))
+                .unless(row.holdReason().isEmpty() ? "" : t("schedules.held.reason", row.holdReason()));
     }
 
     private Deed cancelAction(Schedule row) {
@@ -196,6 +221,12 @@ final class SchedulesScreen implements TabScreen {
                 Figures.count(page.offset() + 1L),
                 Figures.count(last),
                 total);
+    }
+
+    private static String preview(Schedule row) {
+        return row.preview()
+                .map(text -> VisibleText.line(text.replaceAll("\\s+", " ")))
+                .orElse(Figures.UNKNOWN);
     }
 
     private static String rule(Schedule row) {

@@ -2,6 +2,8 @@ package dev.stationmaster.desktop.feature.station;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.desktop.masking.FieldMask;
+import dev.stationmaster.desktop.masking.MaskedViews;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.preview.PreviewSchedules;
@@ -64,6 +66,38 @@ class SchedulesScreenTest {
 
         assertThat(link.schedules.pending).extracting(Schedule::sequence).containsExactly(77L, 12_388L, 9_104L);
         assertThat(texts(SCREEN)).contains("3 pending schedules", "Select a schedule to view its message.");
+    }
+
+    @Test
+    void payloadsAreListedAndSendNowSaysWhatBecomesOfTheSchedule() throws Exception {
+        go(new Place.Scheduled("orders"));
+        assertThat(texts("#schedules")).contains("{\"order\":9104,\"action\":\"remind\"}");
+        keyboard.tabTo("schedules");
+        keyboard.press(KeyCode.END);
+        keyboard.activate("act-schedule-send");
+        assertThat(texts(".dialog")).anyMatch(text -> text.startsWith("An extra message is published now."));
+        keyboard.activate("dialog-cancel");
+
+        keyboard.tabTo("schedules");
+        keyboard.press(KeyCode.UP);
+        keyboard.activate("act-schedule-send");
+        assertThat(texts(".dialog")).anyMatch(text -> text.endsWith("and the schedule ends."));
+        keyboard.activate("dialog-act");
+
+        assertThat(link.calls)
+                .filteredOn(call -> call.startsWith("send"))
+                .containsExactly("send schedule orders 1/9104");
+        assertThat(texts(SCREEN)).contains("3 pending schedules");
+    }
+
+    @Test
+    void maskedFieldsAreMaskedInTheList() {
+        assertThat(MaskedViews.wrap(link, new FieldMask(List.of("action")))
+                        .schedules("orders", 0, 1)
+                        .schedules()
+                        .getFirst()
+                        .preview())
+                .contains("{\"order\":77,\"action\":\"" + FieldMask.MARK + "\"}");
     }
 
     @Test
