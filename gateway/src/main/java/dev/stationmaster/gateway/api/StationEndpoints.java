@@ -13,6 +13,8 @@ import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
+import dev.stationmaster.gateway.contract.StreamChange;
+import dev.stationmaster.gateway.contract.StreamLimits;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
 import dev.stationmaster.gateway.endpoint.Parameter;
@@ -101,6 +103,22 @@ public final class StationEndpoints {
             .summary("Preview which messages would be lost by purging or deleting a station")
             .parameters(ACTION)
             .returns(MessageLoss.class)
+            .errors(400, 404, 406);
+
+    public static final ApiEndpoint<Void, StreamLimits> GET_LIMITS = ApiEndpoint.get(
+                    "/api/console/stations/{name}/limits", new Read(path("name")))
+            .summary("Get the limits and replicas of a NATS stream, bucket or object store, named `stream:NAME`")
+            .returns(StreamLimits.class)
+            .errors(400, 404);
+
+    public static final ApiEndpoint<StreamChange, StreamChange.Done> UPDATE_LIMITS = ApiEndpoint.post(
+                    "/api/console/stations/{name}/limits",
+                    new Write(path("name")),
+                    AuditEvent.ofStation("stream-edit", "Updated the limits or replicas of {name}", "name")
+                            .unless("dryRun"))
+            .summary("Update the limits and replicas of a NATS stream, or preview which messages that would delete")
+            .accepts(StreamChange.class)
+            .returns(StreamChange.Done.class)
             .errors(400, 404, 406);
 
     private StationEndpoints() {}

@@ -80,6 +80,7 @@ import dev.stationmaster.gateway.management.SessionRoutes;
 import dev.stationmaster.gateway.management.SettingsRoutes;
 import dev.stationmaster.gateway.management.StationDefaultsRoutes;
 import dev.stationmaster.gateway.management.StationRoutes;
+import dev.stationmaster.gateway.management.StreamRoutes;
 import dev.stationmaster.gateway.management.TagRoutes;
 import dev.stationmaster.gateway.management.UserRoutes;
 import dev.stationmaster.gateway.message.ExportQuery;
@@ -105,6 +106,7 @@ import dev.stationmaster.gateway.station.StationEditor;
 import dev.stationmaster.gateway.station.StationHistoryQuery;
 import dev.stationmaster.gateway.station.StationQuery;
 import dev.stationmaster.gateway.station.StationsQuery;
+import dev.stationmaster.gateway.station.StreamEditor;
 import dev.stationmaster.gateway.undo.Undos;
 import dev.stationmaster.gateway.user.SignUp;
 import dev.stationmaster.gateway.user.UserAdmin;
@@ -221,6 +223,7 @@ final class Sites {
                 .with(stationRoutes(list, stations, deadLetters)::addTo)
                 .with(new StationDefaultsRoutes(new StationDefaultsAdmin(metadata.settings()))::addTo)
                 .with(new LossRoutes(new LossPreviews(stations), metadata.deadLetters())::addTo)
+                .with(new StreamRoutes(new StreamEditor(stations))::addTo)
                 .with(new PeekRoutes(new PeekQuery(brokers.internal(), stations, messages))::addTo)
                 .with(new MessageRoutes(messages, new ExportQuery(stations, browser), removal)::addTo)
                 .with(new ScheduleRoutes(

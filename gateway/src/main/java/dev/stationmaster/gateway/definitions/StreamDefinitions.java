@@ -125,7 +125,7 @@ final class StreamDefinitions {
         }
         if (messages > 0 && !removing.isEmpty()) {
             throw Refusal.invalid(String.join(", ", removing) + " could remove some of its " + messages
-                    + " messages; make that change with a NATS client");
+                    + " messages; make that change with 'station edit' or a NATS client");
         }
     }
 

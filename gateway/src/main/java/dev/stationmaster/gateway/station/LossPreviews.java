@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.StationChange;
+import dev.stationmaster.gateway.contract.StreamLimits.Limit;
 import dev.stationmaster.gateway.station.PartitionContents.Backlog;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.MetadataException;
@@ -87,6 +88,53 @@ public final class LossPreviews {
         MessageLoss loss = tally.total();
         return new RetentionEffect(
                 new StationChange.Removal(loss.deleted(), loss.isExact(), isByAge ? (Long) limit : null), loss);
+    }
+
+    /// What a NATS stream loses with new limits. Where several delete messages, their overlap is unknown.
+    ///
+    /// @param hasOwnTtls whether some messages may be exempt from the maximum age
+    MessageLoss ofLimits(StationsReply.Station stream, Map<Limit, Long> limits, boolean hasOwnTtls) {
+        PartitionContents stored =
+                PartitionContents.read(link, stream, stream.partitionList().getFirst());
+        long perSubject = limits.getOrDefault(Limit.MAX_MESSAGES_PER_SUBJECT, 0L);
+        long surplus = perSubject == 0 ? 0 : stored.surplusPerSubject(link, stream, perSubject);
+        Overdue.Cut cut = new Overdue.Cut(0, true, stored.firstSequence());
+        boolean isExact = true;
+        for (Map.Entry<Limit, Long> limit : limits.entrySet()) {
+            Overdue.Cut oldest = oldestBeyond(stream, stored, limit.getKey(), limit.getValue());
+            if (oldest != null && oldest.messages() > 0) {
+                isExact &= oldest.isExact() && (limit.getKey() == Limit.MAX_MESSAGES || (surplus == 0 && !hasOwnTtls));
+                cut = oldest.messages() > cut.messages() ? oldest : cut;
+            }
+        }
+        Overdue.Cut all = new Overdue.Cut(Math.max(surplus, cut.messages()), isExact, cut.keptFrom());
+        LossTally tally = new LossTally(stream.name());
+        tally.addDeleted(all.messages());
+        for (Backlog backlog : all.messages() == 0 ? List.<Backlog>of() : stored.backlogs(link, stream)) {
+            tally.addUnacknowledged(backlog.group(), cutOff(stored, backlog, all));
+            // A limit per subject also deletes from the middle of a backlog.
+            isExact &= surplus == 0 || backlog.messages() == 0;
+        }
+        if (!isExact) {
+            tally.markEstimated();
+        }
+        return tally.total();
+    }
+
+    /// Null unless the limit deletes the oldest messages.
+    private Overdue.@Nullable Cut oldestBeyond(
+            StationsReply.Station stream, PartitionContents stored, Limit limit, long value) {
+        Overdue overdue = new Overdue(link);
+        return value == 0
+                ? null
+                : switch (limit) {
+                    case MAX_AGE ->
+                        overdue.under(
+                                stream, stored, "message_age_sec", Math.max(0, System.currentTimeMillis() - value));
+                    case MAX_BYTES -> overdue.under(stream, stored, "bytes", value);
+                    case MAX_MESSAGES -> overdue.under(stream, stored, "messages", value);
+                    case MAX_MESSAGES_PER_SUBJECT, MAX_MESSAGE_BYTES -> null;
+                };
     }
 
     /// How much of a backlog is among the oldest messages.

@@ -51,6 +51,24 @@ record PartitionContents(
                 info.at("/config/retention").asString("").equals("interest"));
     }
 
+    /// How many messages are beyond the newest `limit` of their subject.
+    long surplusPerSubject(BrokerLink link, StationsReply.Station station, long limit) {
+        long surplus = 0;
+        int offset = 0;
+        while (true) {
+            JsonNode page =
+                    call(link, station, partition, "STREAM.INFO", Map.of("subjects_filter", ">", "offset", offset));
+            JsonNode subjects = page.at("/state/subjects");
+            surplus += subjects.valueStream()
+                    .mapToLong(count -> Math.max(0, count.asLong(0) - limit))
+                    .sum();
+            offset += subjects.size();
+            if (subjects.isEmpty() || offset >= page.path("total").asInt(0)) {
+                return surplus;
+            }
+        }
+    }
+
     /// Of all consumers, except the temporary ones that acknowledge nothing, such as watchers.
     List<Backlog> backlogs(BrokerLink link, StationsReply.Station station) {
         List<Backlog> backlogs = new ArrayList<>();

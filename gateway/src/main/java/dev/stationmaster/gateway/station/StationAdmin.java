@@ -192,7 +192,7 @@ public final class StationAdmin {
     public void update(StationsReply.Station station, StationChange change) {
         if (StationsReply.isStream(station.name())) {
             throw Refusal.invalid(station.internalName()
-                    + " is a JetStream stream, not a station; update its settings with a NATS client");
+                    + " is a JetStream stream, not a station; only its limits and replicas can be changed here");
         }
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
         body.put("name", station.name());

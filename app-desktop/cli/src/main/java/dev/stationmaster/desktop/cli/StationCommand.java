@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.LossText;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.gateway.api.StationEndpoints;
@@ -173,25 +174,33 @@ final class StationCommand extends CommandGroup {
             name = "edit",
             mixinStandardHelpOptions = true,
             description = {
-                "Change the settings of a station, or show them if no option is given.",
+                "Change the settings of a station or NATS stream, or show them if no option is given.",
                 "The name, partitions and storage type cannot be changed."
             })
     int edit(
             @Mixin Remote remote,
             @Parameters(paramLabel = "NAME", description = "Station name.") String name,
             @Mixin StationEdit edit,
+            @Mixin StreamEdit streamEdit,
             @Option(names = "--yes", description = "Confirm a change that deletes messages.") boolean yes,
             @Option(
                             names = "--dry-run",
                             description = "Show what would be deleted or moved, without changing anything.")
                     boolean dryRun) {
         StationChange change = edit.change();
+        if (streamEdit.hasLimits()) {
+            streamEdit.run(remote, name, change, yes, dryRun);
+            return 0;
+        }
         try (ApiClient api = remote.connect()) {
             if (change.changesNothing()) {
                 JsonNode settings = api.json(StationEndpoints.GET.call(name)).path("settings");
-                remote.report(
-                        settings,
+                List<String> lines = new ArrayList<>(
                         StationEdit.words(CommandLineMain.JSON.treeToValue(settings, StationView.Settings.class)));
+                if (StationName.isStream(name)) {
+                    StreamEdit.addLimits(api, name, settings.asObject(), lines);
+                }
+                remote.report(settings, lines);
                 return 0;
             }
             if (dryRun || (!yes && change.retentionValue() != null)) {

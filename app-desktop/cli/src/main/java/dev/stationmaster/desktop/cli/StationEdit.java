@@ -105,7 +105,7 @@ final class StationEdit {
                 field("Tags", String.join(", ", settings.tags())));
     }
 
-    private static String field(String label, String value) {
+    static String field(String label, String value) {
         return String.format("%-21s%s", label + ":", value.isEmpty() ? "<none>" : value);
     }
 }

@@ -43,6 +43,8 @@ import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
+import dev.stationmaster.gateway.contract.StreamChange;
+import dev.stationmaster.gateway.contract.StreamLimits;
 import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
@@ -123,6 +125,11 @@ public interface ConsoleLink {
 
     /// Changes a station, or says what that would remove.
     StationChange.Done changeStation(String name, StationChange change);
+
+    /// @param name `stream:NAME`
+    StreamLimits streamLimits(String name);
+
+    StreamChange.Done changeStream(String name, StreamChange change);
 
     void removeStation(String name);
 

@@ -54,6 +54,8 @@ import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
+import dev.stationmaster.gateway.contract.StreamChange;
+import dev.stationmaster.gateway.contract.StreamLimits;
 import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.contract.UsersView;
@@ -168,6 +170,16 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public StationChange.Done changeStation(String name, StationChange change) {
         return api.send(StationEndpoints.UPDATE.call(name).body(change));
+    }
+
+    @Override
+    public StreamLimits streamLimits(String name) {
+        return api.send(StationEndpoints.GET_LIMITS.call(name));
+    }
+
+    @Override
+    public StreamChange.Done changeStream(String name, StreamChange change) {
+        return api.send(StationEndpoints.UPDATE_LIMITS.call(name).body(change));
     }
 
     @Override

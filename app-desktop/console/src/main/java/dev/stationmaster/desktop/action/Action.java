@@ -33,6 +33,7 @@ public enum Action {
     DOCTOR_FIX(Glyph.CHECK, Guard.NONE, null, "doctor {0} --fix"),
     STATION_CREATE(Glyph.PLUS, Guard.NONE, KeyCode.N, "station create {0}"),
     STATION_EDIT(Glyph.SETTINGS, Guard.NONE, null, "station edit {0} {1*}"),
+    STREAM_EDIT(Glyph.SETTINGS, Guard.NONE, null, "station edit {0} {1*}"),
     STATION_PURGE(Glyph.CROSS, Guard.TYPE_NAME, null, "station purge {0} --yes"),
     STATION_REMOVE(Glyph.CROSS, Guard.TYPE_NAME, KeyCode.DELETE, "station rm {0} --yes"),
     GROUP_RESET(Glyph.LIVE, Guard.UNDO, null, "group reset {1} {2*} --station {0}"),

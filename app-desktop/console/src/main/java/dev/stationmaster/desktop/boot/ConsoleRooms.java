@@ -321,9 +321,11 @@ public final class ConsoleRooms {
                         new JourneyModel(station, partition, sequence, desk.session()::link, desk.runner(), clock));
             case Place.DeadLetters(var station) -> deadLetters(station, life);
             case Place.Schemas(var name) -> schemas(name, life);
-            case Place.Buckets() -> new BucketScreens(desk, clock).list(life);
-            case Place.KeyValue(var bucket) -> new BucketScreens(desk, clock).keyValue(bucket, life);
-            case Place.ObjectStore(var store) -> new BucketScreens(desk, clock).objectStore(store, life);
+            case Place.Buckets() -> new BucketScreens(desk, clock).list(life, stationDeeds::edit);
+            case Place.KeyValue(var bucket) ->
+                new BucketScreens(desk, clock).keyValue(bucket, life, stationDeeds::edit);
+            case Place.ObjectStore(var store) ->
+                new BucketScreens(desk, clock).objectStore(store, life, stationDeeds::edit);
             case Place.Activity() ->
                 new ActivityScreen(desk, life, new ActivityModel(desk.session()::link, desk.runner(), clock));
             case Place.Logs logs -> logs(logs, life);

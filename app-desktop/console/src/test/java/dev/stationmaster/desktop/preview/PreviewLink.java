@@ -62,6 +62,8 @@ import dev.stationmaster.gateway.contract.StationRequest;
 import dev.stationmaster.gateway.contract.StationSchema;
 import dev.stationmaster.gateway.contract.StationView;
 import dev.stationmaster.gateway.contract.StationsView;
+import dev.stationmaster.gateway.contract.StreamChange;
+import dev.stationmaster.gateway.contract.StreamLimits;
 import dev.stationmaster.gateway.contract.UndoneView;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
@@ -509,6 +511,24 @@ public class PreviewLink implements ConsoleLink {
     public void createStation(StationRequest request) {
         answer("create " + request.name());
         creations.add(request);
+    }
+
+    @Override
+    public StreamLimits streamLimits(String name) {
+        answer("limits " + name);
+        return new StreamLimits(name, 0, 1L << 30, 0, 10, 0, 1, 120_000, true, false);
+    }
+
+    /// A history below 10 deletes revisions.
+    @Override
+    public StreamChange.Done changeStream(String name, StreamChange change) {
+        boolean isDryRun = Boolean.TRUE.equals(change.dryRun());
+        answer((isDryRun ? "try " : "change ") + name + " " + change.limits() + " replicas " + change.replicas());
+        long deleted = change.limits().getOrDefault(StreamLimits.Limit.MAX_MESSAGES_PER_SUBJECT, 10L) < 10 ? 42 : 0;
+        return new StreamChange.Done(
+                streamLimits(name),
+                isDryRun ? new MessageLoss(name, deleted, true, 0, 0L, List.of(), 0) : null,
+                List.of());
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.i18n;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.engine.contract.StoredKind;
 import dev.stationmaster.gateway.contract.GroupReset;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import java.util.ArrayList;
@@ -36,6 +37,16 @@ public final class LossText {
             lines.add(t("loss.dead-letters.unknown"));
         } else {
             addIfAny(lines, "loss.dead-letters", deadLetters);
+        }
+        return lines;
+    }
+
+    /// What new limits cost a NATS stream, and what a message is in a bucket.
+    public static List<String> ofLimits(MessageLoss loss) {
+        List<String> lines = new ArrayList<>(lines(loss));
+        StoredKind kind = StoredKind.ofName(loss.station());
+        if (loss.deleted() > 0 && kind != StoredKind.STREAM) {
+            lines.add(t(kind == StoredKind.BUCKET ? "loss.revisions" : "loss.chunks"));
         }
         return lines;
     }

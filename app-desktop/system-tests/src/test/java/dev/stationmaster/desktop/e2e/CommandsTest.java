@@ -47,6 +47,7 @@ class CommandsTest {
             Action.OBJECT_DELETE,
             Action.LETTERS_KEEP,
             Action.CONNECTION_CLOSE,
+            Action.STREAM_EDIT,
             Action.SCHEDULE_CANCEL,
             Action.SCHEDULE_SEND,
             Action.CLUSTER_REBALANCE,

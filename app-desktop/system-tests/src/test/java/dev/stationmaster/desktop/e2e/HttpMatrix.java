@@ -25,6 +25,7 @@ final class HttpMatrix {
     private static final List<Map.Entry<String, String>> PARTS = List.of(
             Map.entry("stations/{name}/schedules", "stations/$scheduled/schedules"),
             Map.entry("schedules/{partition}/{sequence}", "schedules/1/2"),
+            Map.entry("stations/{name}/limits", "stations/stream:KV_$bucket/limits"),
             Map.entry("stations/{name}", "stations/$station"),
             Map.entry("schemas/{name}", "schemas/$schema"),
             Map.entry("users/{name}", "users/$user"),

@@ -194,9 +194,8 @@ final class MatrixScene {
         state.put(
                 "messages", ask("$JS.API.STREAM.INFO." + name + "$1", Map.of()).at("/state/messages"));
         for (BucketKind kind : BucketKind.values()) {
-            state.put(
-                    kind.word(),
-                    ask("$JS.API.STREAM.INFO." + kind.stream(name), Map.of()).at("/state/last_seq"));
+            JsonNode info = ask("$JS.API.STREAM.INFO." + kind.stream(name), Map.of());
+            state.put(kind.word(), List.of(info.at("/state/last_seq"), info.at("/config/max_bytes")));
         }
         JsonNode group = ask("$JS.API.CONSUMER.INFO." + name + "$1.billing", Map.of());
         state.put("group", List.of(group.path("config"), group.path("num_pending")));

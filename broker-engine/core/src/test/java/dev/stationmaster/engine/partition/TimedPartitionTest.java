@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.replication.CommandCodec;
+import dev.stationmaster.engine.replication.Outcome;
 import dev.stationmaster.engine.replication.PartitionCommand;
 import dev.stationmaster.engine.replication.PartitionCommand.Firing;
 import dev.stationmaster.engine.schedule.Schedule;
@@ -106,6 +107,23 @@ class TimedPartitionTest {
         assertThat(partition.nextDueNanos()).isEqualTo(6 * SECOND);
         partition.expire(1000 * SECOND);
         assertThat(LongStream.rangeClosed(1, 5).filter(partition::has)).containsExactly(1L, 2L, 4L);
+        partition.close();
+    }
+
+    /// Sending now and becoming due propose the same firing.
+    @Test
+    void ofTwoFiringsOfADelayedMessageOnlyTheFirstPublishesAndReportsIt() {
+        Partition partition = Partition.create(1, StreamConfig.of("s$1", List.of("s$1.>")), SECOND, directory);
+        append(partition, "s$1.scheduled", "Nats-Schedule", "@at 1970-01-01T00:01:00Z");
+        List<Firing> firing = List.of(new Firing(1, 60 * SECOND, Schedule.NONE, 0));
+
+        Outcome.Done early = (Outcome.Done) appender(partition).fire(firing, 59 * SECOND);
+        Outcome.Done due = (Outcome.Done) appender(partition).fire(firing, 60 * SECOND);
+
+        assertThat(ByteBuffer.wrap(early.reply()).getLong()).isEqualTo(2);
+        assertThat(due.reply()).isEmpty();
+        assertThat(partition.lastSequence()).isEqualTo(2);
+        assertThat(partition.timers().scheduleCount()).isZero();
         partition.close();
     }
 

@@ -26,6 +26,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 
 /// The controls that the screens of this feature share.
 final class BucketControls {
@@ -75,7 +76,7 @@ final class BucketControls {
     }
 
     /// The title of a bucket's screen, with its figures.
-    static PageHead head(Desk desk, Lifetime life, BucketPageModel<?> model) {
+    static PageHead head(Desk desk, Lifetime life, BucketPageModel<?> model, Deed editLimits) {
         PageHead head = new PageHead(
                 model.bucket(),
                 List.of(
@@ -86,7 +87,9 @@ final class BucketControls {
         readOnly.setVisible(false);
         readOnly.managedProperty().bind(readOnly.visibleProperty());
         Label figures = Labels.text("", "muted");
-        head.beside(readOnly, figures);
+        Button edit = desk.actions().button(editLimits, "link");
+        edit.setMinWidth(Region.USE_PREF_SIZE);
+        head.beside(readOnly, figures, edit);
         life.follow(
                 model.stateProperty(),
                 state -> state.best().ifPresent(snapshot -> {

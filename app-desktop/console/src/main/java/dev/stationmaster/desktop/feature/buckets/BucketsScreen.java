@@ -31,11 +31,13 @@ import javafx.scene.layout.VBox;
 /// All key-value buckets and object stores.
 final class BucketsScreen extends ModelScreen<BucketsModel> {
     private final BucketActions actions;
+    private final Function<Bucket, Deed> editLimits;
     private final TableView<Bucket> table = Tables.table("buckets-table");
     private final TextField filter = BucketControls.filter(t("buckets.filter"));
 
-    BucketsScreen(Desk desk, Lifetime life, BucketsModel model) {
+    BucketsScreen(Desk desk, Lifetime life, BucketsModel model, Function<String, Deed> edit) {
         super("buckets", model);
+        this.editLimits = bucket -> edit.apply(bucket.kind().station(bucket.name()));
         this.actions = new BucketActions(desk, model);
         PageHead head = new PageHead(t("nav.buckets"), List.of(new PageHead.Crumb(t("nav.buckets"), () -> {})));
         head.actions(
@@ -45,6 +47,11 @@ final class BucketsScreen extends ModelScreen<BucketsModel> {
                                 Action.BUCKET_REMOVE,
                                 table.getSelectionModel().selectedItemProperty().map(actions::remove),
                                 "danger"),
+                desk.actions()
+                        .button(
+                                life,
+                                Action.STREAM_EDIT,
+                                table.getSelectionModel().selectedItemProperty().map(editLimits)),
                 desk.actions().button(actions.create(BucketKind.OBJECT_STORE)),
                 desk.actions().button(actions.create(BucketKind.KEY_VALUE), "main"));
         addColumns();
@@ -102,7 +109,7 @@ final class BucketsScreen extends ModelScreen<BucketsModel> {
     public List<Deed> deeds() {
         return Stream.concat(
                         Stream.ofNullable(table.getSelectionModel().getSelectedItem())
-                                .map(actions::remove),
+                                .flatMap(bucket -> Stream.of(editLimits.apply(bucket), actions.remove(bucket))),
                         Stream.of(BucketKind.values()).map(actions::create))
                 .toList();
     }

@@ -40,6 +40,7 @@ final class KeyValueScreen implements Screen {
     private final KeyWatchModel watch;
     private final KeyHistoryModel history;
     private final KeyActions actions;
+    private final Deed editLimits;
     private final TableView<KeyRevision> keysTable = Tables.table("kv-keys");
     private final TableView<KeyRevision> changesTable = Tables.table("kv-changes");
     private final TextField filter = BucketControls.filter(t("kv.filter"));
@@ -49,7 +50,9 @@ final class KeyValueScreen implements Screen {
     /// An update moves the selection before it restores it.
     private boolean isUpdating;
 
-    KeyValueScreen(Desk desk, Lifetime life, KeysModel keys, KeyWatchModel watch, KeyHistoryModel history) {
+    KeyValueScreen(
+            Desk desk, Lifetime life, KeysModel keys, KeyWatchModel watch, KeyHistoryModel history, Deed editLimits) {
+        this.editLimits = editLimits;
         this.keys = keys;
         this.watch = watch;
         this.history = history;
@@ -85,7 +88,7 @@ final class KeyValueScreen implements Screen {
     private PageHead head(Desk desk, Lifetime life) {
         ObservableValue<List<KeyRevision>> revisions = history.stateProperty()
                 .map(state -> state.best().filter(all -> !all.isEmpty()).orElse(null));
-        PageHead head = BucketControls.head(desk, life, keys);
+        PageHead head = BucketControls.head(desk, life, keys, editLimits);
         head.actions(
                 desk.actions().button(life, Action.KEY_PURGE, revisions.map(actions::purge), "danger"),
                 desk.actions()
@@ -203,12 +206,13 @@ final class KeyValueScreen implements Screen {
     public List<Deed> deeds() {
         List<KeyRevision> revisions = history.state().best().orElse(List.of());
         return revisions.isEmpty()
-                ? List.of(actions.create())
+                ? List.of(actions.create(), editLimits)
                 : List.of(
                         actions.edit(revisions.getFirst()),
                         actions.delete(revisions.getFirst()),
                         actions.purge(revisions),
-                        actions.create());
+                        actions.create(),
+                        editLimits);
     }
 
     @Override

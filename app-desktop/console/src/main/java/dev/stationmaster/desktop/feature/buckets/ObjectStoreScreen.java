@@ -28,14 +28,16 @@ import javafx.scene.layout.VBox;
 /// The objects of one store.
 final class ObjectStoreScreen extends ModelScreen<ObjectsModel> {
     private final ObjectActions actions;
+    private final Deed editLimits;
     private final TableView<StoredObject> table = Tables.table("objects-table");
     private final TextField filter = BucketControls.filter(t("buckets.filter"));
 
-    ObjectStoreScreen(Desk desk, Lifetime life, ObjectsModel model) {
+    ObjectStoreScreen(Desk desk, Lifetime life, ObjectsModel model, Deed editLimits) {
         super("object-store", model);
+        this.editLimits = editLimits;
         this.actions = new ObjectActions(desk, model);
         ObservableValue<StoredObject> selected = table.getSelectionModel().selectedItemProperty();
-        PageHead head = BucketControls.head(desk, life, model);
+        PageHead head = BucketControls.head(desk, life, model, editLimits);
         head.actions(
                 desk.actions().button(life, Action.OBJECT_DELETE, selected.map(actions::delete), "danger"),
                 desk.actions().button(life, Action.OBJECT_DOWNLOAD, selected.map(actions::download)),
@@ -98,8 +100,8 @@ final class ObjectStoreScreen extends ModelScreen<ObjectsModel> {
     public List<Deed> deeds() {
         StoredObject object = table.getSelectionModel().getSelectedItem();
         return object == null
-                ? List.of(actions.upload())
-                : List.of(actions.download(object), actions.delete(object), actions.upload());
+                ? List.of(actions.upload(), editLimits)
+                : List.of(actions.download(object), actions.delete(object), actions.upload(), editLimits);
     }
 
     @Override

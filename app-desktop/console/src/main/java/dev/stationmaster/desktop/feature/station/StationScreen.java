@@ -173,8 +173,7 @@ public final class StationScreen implements Screen {
 
     @Override
     public List<Deed> deeds() {
-        return Stream.concat(isStream ? Stream.of(send) : Stream.of(send, edit), deeds.get().stream())
-                .toList();
+        return Stream.concat(Stream.of(send, edit), deeds.get().stream()).toList();
     }
 
     @Override

@@ -43,6 +43,24 @@ final class AmountField {
         number.setText(String.valueOf(amount / best.size));
     }
 
+    /// Shows a limit, where an empty field means none.
+    ///
+    /// @param amount 0 for none
+    /// @param usual the unit that is offered for an empty field
+    void showLimit(long amount, List<Unit> units, Unit usual) {
+        show(amount, units);
+        number.setPromptText(t("stream.unlimited"));
+        if (amount == 0) {
+            number.clear();
+            unit.setValue(usual);
+        }
+    }
+
+    /// As [#amount], and 0 for an empty field.
+    long limit() {
+        return number.getText().isBlank() ? 0 : amount();
+    }
+
     /// Milliseconds, messages or bytes.
     ///
     /// @throws InvalidInputException with what is wrong, for the user

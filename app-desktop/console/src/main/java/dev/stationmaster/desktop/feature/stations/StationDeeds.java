@@ -35,6 +35,9 @@ public final class StationDeeds {
     }
 
     private Deed edit(String name, ToLongFunction<StationView.Settings> retentionValue) {
+        if (StationName.isStream(name)) {
+            return ChangeStream.action(desk, model, name);
+        }
         Runnable open = () -> model.settings(
                 name,
                 settings -> ChangeStation.open(
@@ -51,8 +54,7 @@ public final class StationDeeds {
                                                         name,
                                                         done.moves().size()))),
                 desk.notices()::failed);
-        return Deed.of(Action.STATION_EDIT, List.of(name), open)
-                .unless(StationName.isStream(name) ? t("stations.stream.settings") : "");
+        return Deed.of(Action.STATION_EDIT, List.of(name), open);
     }
 
     Deed purge(Row row) {
