@@ -3,6 +3,7 @@ package dev.stationmaster.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.api.CompatSchemaEndpoints;
 import dev.stationmaster.gateway.api.CompatStationEndpoints;
@@ -131,6 +132,7 @@ class EndpointsTest {
         }
         assertThat(filtered)
                 .contains(
+                        AttentionEndpoints.LIST,
                         ClusterEndpoints.GET,
                         StationEndpoints.LIST,
                         GroupEndpoints.LIST,

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.BackupEndpoints;
 import dev.stationmaster.gateway.api.CompatStationEndpoints;
 import dev.stationmaster.gateway.api.CompatUserEndpoints;
@@ -72,6 +73,7 @@ class EveryChangeIsToldTest {
                 ConnectionEndpoints.DISCONNECT,
                 "{\"node\":1,\"id\":7,\"user\":\"ann\",\"address\":\"10.0.0.5:4711\"}",
                 "Disconnected 10.0.0.5:4711 of user 'ann' from node 1");
+        example(AttentionEndpoints.DISMISS, "{\"kind\":\"refused-clients\"}", "Dismissed the refused-clients warning");
         example(ScaleEndpoints.REBALANCE, "{}", "Started rebalancing the cluster");
         example("POST /api/console/stations", "/api/console/stations", "{\"name\":\"New\"}", "Created station New");
         example(

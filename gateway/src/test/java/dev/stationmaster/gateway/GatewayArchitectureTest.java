@@ -78,6 +78,7 @@ class GatewayArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
+                        ROOT + ".attention..",
                         ROOT + ".auth..",
                         ROOT + ".bucket..",
                         ROOT + ".produce..",

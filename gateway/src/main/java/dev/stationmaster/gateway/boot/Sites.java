@@ -5,6 +5,13 @@ import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.NodeAddresses;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.api.DashboardEndpoints;
+import dev.stationmaster.gateway.attention.AttentionList;
+import dev.stationmaster.gateway.attention.Check;
+import dev.stationmaster.gateway.attention.DeadLetterCheck;
+import dev.stationmaster.gateway.attention.GroupCheck;
+import dev.stationmaster.gateway.attention.RefusedClientCheck;
+import dev.stationmaster.gateway.attention.RejectionCheck;
+import dev.stationmaster.gateway.attention.ReplicaCheck;
 import dev.stationmaster.gateway.audit.AuditTrail;
 import dev.stationmaster.gateway.auth.AdminTokens;
 import dev.stationmaster.gateway.auth.KnownUsers;
@@ -35,6 +42,7 @@ import dev.stationmaster.gateway.connection.ConnectionsQuery;
 import dev.stationmaster.gateway.connection.ConnzReader;
 import dev.stationmaster.gateway.connection.RoleIndex;
 import dev.stationmaster.gateway.connection.SdkClientNames;
+import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.deadletter.DeadLetterAdmin;
 import dev.stationmaster.gateway.deadletter.MendQuery;
@@ -47,6 +55,7 @@ import dev.stationmaster.gateway.group.JourneyQuery;
 import dev.stationmaster.gateway.group.OrderQuery;
 import dev.stationmaster.gateway.jobs.Jobs;
 import dev.stationmaster.gateway.logs.SystemLogs;
+import dev.stationmaster.gateway.management.AttentionRoutes;
 import dev.stationmaster.gateway.management.BackupRoutes;
 import dev.stationmaster.gateway.management.BucketRoutes;
 import dev.stationmaster.gateway.management.Caller;
@@ -244,6 +253,7 @@ final class Sites {
                 .with(schemaRoutes(stations, browser)::addTo)
                 .with(new CompatSchemaRoutes(metadata, schemaAdmin, schemaForms, stations, stationSchemas)::addTo)
                 .with(new NotificationRoutes(watching.notifier())::addTo)
+                .with(attentionRoutes(groups, deadLetters, connz, clock)::addTo)
                 .with(dashboard::addTo)
                 .showing(DashboardEndpoints.GET_FALLBACK_PAGE, dashboard::page)
                 .with(new CompatMessageRoutes(messages, removal)::addTo)
@@ -257,6 +267,19 @@ final class Sites {
                 .with(new SettingsRoutes(settings, new CompanyLogo(metadata.settings()))::addTo)
                 .with(new IntegrationRoutes(watching.notifier().slack())::addTo)
                 .withOpenApi(VERSION);
+    }
+
+    private AttentionRoutes attentionRoutes(
+            GroupsQuery groups, DeadLetterAdmin deadLetters, ConnzReader connz, Clock clock) {
+        ClosedConnectionsQuery closed = new ClosedConnectionsQuery(connz::readClosed);
+        List<Check> checks = List.of(
+                new GroupCheck(rights -> groups.view(Optional.empty(), GroupsQuery.LIMIT_MAX, rights)),
+                new RejectionCheck(brokers.internal()),
+                new RefusedClientCheck(
+                        () -> closed.list(ClosedConnectionsView.Outcome.REFUSED, "", Integer.MAX_VALUE), clock),
+                new DeadLetterCheck(deadLetters::counts, metadata.deadLetters(), clock),
+                new ReplicaCheck(brokers.internal()));
+        return new AttentionRoutes(new AttentionList(watch::look, checks, metadata.settings(), clock));
     }
 
     private BackupRoutes backupRoutes(UserAdmin users, AuditTrail audit, Clock clock) {

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.ingest;
 
 import dev.stationmaster.engine.contract.ProducersReply.Producer;
+import dev.stationmaster.engine.contract.RejectionsReply;
 import dev.stationmaster.engine.deadletter.RejectionCounter;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
@@ -32,11 +33,13 @@ public final class Publishers implements RejectionCounter {
     private final Ticker ticker;
     private final Map<Key, Pace> paces = new ConcurrentHashMap<>();
     private final Map<String, LongAdder> rejectedTotals = new ConcurrentHashMap<>();
+    private final RecentRejections recentRejections;
 
     private record Key(long streamId, ClientIdentity client, String producer, boolean isRejected) {}
 
     public Publishers(Ticker ticker) {
         this.ticker = ticker;
+        this.recentRejections = new RecentRejections(ticker);
     }
 
     /// What counts the messages of a publisher, null where there are too many to count.
@@ -70,6 +73,7 @@ public final class Publishers implements RejectionCounter {
         if (pace != null) {
             pace.count(ticker.nanos());
         }
+        recentRejections.count(PartitionNames.external(partition.station()), producer);
         if (rejectedTotals.size() >= COUNT_MAX && !rejectedTotals.containsKey(partition.station())) {
             // Bounds the entries of deleted stations. To a scraper this is a counter reset.
             rejectedTotals.clear();
@@ -77,6 +81,11 @@ public final class Publishers implements RejectionCounter {
         rejectedTotals
                 .computeIfAbsent(partition.station(), _ -> new LongAdder())
                 .increment();
+    }
+
+    /// The stations for which this node rejected a message in the last few minutes.
+    public List<RejectionsReply.Station> recentRejections() {
+        return recentRejections.list();
     }
 
     /// Messages that schemas rejected since this node started, by station name. Includes deleted stations.

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.engine.contract.ProducersReply;
 import dev.stationmaster.engine.contract.ProducersReply.Producer;
 import dev.stationmaster.engine.contract.ProducersRequest;
+import dev.stationmaster.engine.contract.RejectionsReply;
 import dev.stationmaster.engine.contract.StationsRequest;
 import dev.stationmaster.engine.group.GroupHost;
 import dev.stationmaster.engine.group.GroupStatus;
@@ -35,8 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Answers `$SM.API.CLUSTER`, `$SM.API.STATIONS` and `$SM.API.PRODUCERS` on every node, for the product's own
-/// connections and for root.
+/// Answers `$SM.API.CLUSTER`, `$SM.API.STATIONS`, `$SM.API.PRODUCERS` and `$SM.API.REJECTIONS` on every node, for the
+/// product's own connections and for root.
 /// Thread-safe; nothing blocks.
 ///
 /// A node's own part is asked for by a core request on `$SM.NODE.<number>`, so any node can put the whole together; a
@@ -44,6 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class NodeApi {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String PRODUCERS = ".PRODUCERS";
+    private static final String REJECTIONS = ".REJECTIONS";
 
     /// Listed for each replica; the report is requested every second.
     private static final int LOST_MESSAGES_MAX = 10;
@@ -92,11 +94,13 @@ public final class NodeApi {
                 (request, from) -> answer(request, from, () -> CompletableFuture.completedFuture(stations(request))));
         router.serve(
                 ProducersRequest.SUBJECT, (request, from) -> answer(request, from, () -> producers(request.payload())));
+        router.serve(RejectionsReply.SUBJECT, (request, from) -> answer(request, from, this::rejections));
         DigestApi digests = new DigestApi(directory, groups);
         router.serve(
                 DigestApi.SUBJECT, (request, from) -> answer(request, from, () -> digests.digest(request.payload())));
         members.serve("", nothing -> own());
         members.serve(PRODUCERS, this::ownProducers);
+        members.serve(REJECTIONS, _ -> JSON.valueToTree(new RejectionsReply(publishers.recentRejections(), List.of())));
         members.start();
     }
 
@@ -274,6 +278,27 @@ public final class NodeApi {
                             "error",
                             "the request must be a JSON object with the optional fields 'name', 'after' and 'limit'");
         }
+    }
+
+    private CompletableFuture<JsonNode> rejections() {
+        List<NodeConfig.Member> asked = groups.nodes();
+        return members.ask(asked, REJECTIONS, new byte[0]).thenApply(answers -> rejections(asked, answers));
+    }
+
+    private static JsonNode rejections(List<NodeConfig.Member> asked, List<@Nullable JsonNode> answers) {
+        Map<String, RejectionsReply.Station> stations = new TreeMap<>();
+        List<Integer> missing = new ArrayList<>();
+        for (int at = 0; at < answers.size(); at++) {
+            JsonNode answer = answers.get(at);
+            if (answer == null) {
+                missing.add(asked.get(at).node());
+            } else {
+                JSON.treeToValue(answer, RejectionsReply.class)
+                        .stations()
+                        .forEach(station -> stations.merge(station.name(), station, RejectionsReply.Station::merge));
+            }
+        }
+        return JSON.valueToTree(new RejectionsReply(List.copyOf(stations.values()), missing));
     }
 
     private CompletableFuture<JsonNode> producers(byte[] request) {

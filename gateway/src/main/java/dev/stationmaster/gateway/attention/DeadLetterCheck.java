@@ -1,0 +1,96 @@
+package dev.stationmaster.gateway.attention;
+
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.AttentionView.Item;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.metadata.DeadLetterStore;
+import dev.stationmaster.metadata.MetadataException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/// Finds the stations with a dead letter from the last day.
+public final class DeadLetterCheck implements Check {
+    private static final Duration NEW_FOR = Duration.ofDays(1);
+
+    /// A station's latest dead letter is read when its count changes, and this often in case one replaced another.
+    private static final Duration REREAD_AFTER = Duration.ofSeconds(15);
+
+    private record Latest(long count, Instant at, String reason, Instant readAt) {}
+
+    private final Supplier<Optional<Map<String, Long>>> counts;
+    private final DeadLetterStore store;
+    private final Clock clock;
+    private final Map<String, Latest> latestByStation = new ConcurrentHashMap<>();
+
+    /// @param counts returns the number of dead letters by station; empty while the database is unavailable
+    public DeadLetterCheck(Supplier<Optional<Map<String, Long>>> counts, DeadLetterStore store, Clock clock) {
+        this.counts = counts;
+        this.store = store;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return AttentionView.CHECK_DEAD_LETTERS;
+    }
+
+    @Override
+    public Result run(Picture picture, Rights rights) {
+        try {
+            return counts.get()
+                    .map(byStation -> new Result(items(byStation, rights), true))
+                    .orElse(Result.UNKNOWN);
+        } catch (MetadataException _) {
+            return Result.UNKNOWN;
+        }
+    }
+
+    private List<Item> items(Map<String, Long> byStation, Rights rights) {
+        latestByStation.keySet().retainAll(byStation.keySet());
+        Instant now = clock.instant();
+        List<Item> items = new ArrayList<>();
+        byStation.forEach((station, count) -> {
+            if (rights.mayRead(station)) {
+                latest(station, count, now)
+                        .filter(latest -> latest.at.isAfter(now.minus(NEW_FOR)))
+                        .ifPresent(latest -> items.add(item(station, latest, rights)));
+            }
+        });
+        items.sort(Comparator.comparingLong(Item::count).reversed().thenComparing(Item::station));
+        return items;
+    }
+
+    private Optional<Latest> latest(String station, long count, Instant now) {
+        Latest known = latestByStation.get(station);
+        if (known != null
+                && known.count == count
+                && Duration.between(known.readAt, now).abs().compareTo(REREAD_AFTER) < 0) {
+            return Optional.of(known);
+        }
+        Optional<Latest> read = store.list(DeadLetterStore.Filter.ofStation(station, 1, 0)).stream()
+                .findFirst()
+                .map(letter -> new Latest(count, letter.lastAt(), ItemText.shorten(letter.reason()), now));
+        read.ifPresent(latest -> latestByStation.put(station, latest));
+        return read;
+    }
+
+    private static Item item(String station, Latest latest, Rights rights) {
+        String text = "Station " + station + " has " + ItemText.count(latest.count, "dead letter") + ".";
+        return Item.builder(AttentionView.DEAD_LETTERS, AttentionView.WARNING, text)
+                .station(station)
+                .count(latest.count)
+                .latestMillis(latest.at.toEpochMilli())
+                .reason(latest.reason)
+                .dismissible(rights.mayWrite(station))
+                .build();
+    }
+}

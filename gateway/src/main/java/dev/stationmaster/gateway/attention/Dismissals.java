@@ -1,0 +1,58 @@
+package dev.stationmaster.gateway.attention;
+
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.AttentionView.Item;
+import dev.stationmaster.metadata.MetadataException;
+import dev.stationmaster.metadata.SettingsStore;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/// The dismissed items, in the database so that all users and gateways share them. Each is stored with the time of its
+/// latest occurrence, and a later one shows the item again. Thread-safe.
+final class Dismissals {
+    private static final String PREFIX = "attention_dismissed.";
+
+    /// Longer than any occurrence is listed, except for stations with one replica.
+    private static final Duration KEPT_FOR = Duration.ofDays(7);
+
+    private final SettingsStore store;
+    private final Clock clock;
+
+    Dismissals(SettingsStore store, Clock clock) {
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /// Tests whether an item is dismissed. While the database is unavailable, none is.
+    Predicate<Item> read() {
+        try {
+            Map<String, String> settings = store.all();
+            return item -> item.latestMillis() != null
+                    && item.latestMillis() <= parseMillis(settings.getOrDefault(key(item), ""));
+        } catch (MetadataException _) {
+            return _ -> false;
+        }
+    }
+
+    void add(Item item) {
+        long oldestMillis = clock.millis() - KEPT_FOR.toMillis();
+        store.all().forEach((key, value) -> {
+            if (key.startsWith(PREFIX)
+                    && !key.startsWith(PREFIX + AttentionView.SINGLE_REPLICA)
+                    && parseMillis(value) < oldestMillis) {
+                store.remove(key);
+            }
+        });
+        store.put(key(item), String.valueOf(item.latestMillis()));
+    }
+
+    private static String key(Item item) {
+        return PREFIX + item.kind() + "." + item.station();
+    }
+
+    private static long parseMillis(String value) {
+        return value.matches("\\d{1,18}") ? Long.parseLong(value) : Long.MIN_VALUE;
+    }
+}
