@@ -66,7 +66,7 @@ class EndpointsTest {
                     .add(new NewDeadLetter(
                             station,
                             1,
-                            7,
+                            station.equals(HIDDEN) ? 7 : 8,
                             1,
                             DeadLetter.Kind.POISON,
                             VISIBLE,

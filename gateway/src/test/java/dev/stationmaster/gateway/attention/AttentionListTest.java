@@ -1,0 +1,327 @@
+package dev.stationmaster.gateway.attention;
+
+import static dev.stationmaster.gateway.contract.AttentionView.DEAD_LETTERS;
+import static dev.stationmaster.gateway.contract.AttentionView.EXPIRING_BACKLOG;
+import static dev.stationmaster.gateway.contract.AttentionView.LAGGING_GROUP;
+import static dev.stationmaster.gateway.contract.AttentionView.REFUSED_CLIENTS;
+import static dev.stationmaster.gateway.contract.AttentionView.REMOVED_UNREAD;
+import static dev.stationmaster.gateway.contract.AttentionView.SCHEMA_REJECTIONS;
+import static dev.stationmaster.gateway.contract.AttentionView.SINGLE_REPLICA;
+import static dev.stationmaster.gateway.contract.AttentionView.STUCK_GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.RejectionsReply;
+import dev.stationmaster.engine.contract.StationsReply;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.broker.BrokerException;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.AttentionView.Dismissal;
+import dev.stationmaster.gateway.contract.AttentionView.Item;
+import dev.stationmaster.gateway.contract.ClosedConnectionsView;
+import dev.stationmaster.gateway.contract.Diagnosis;
+import dev.stationmaster.gateway.contract.Diagnosis.Kind;
+import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.gateway.contract.RemovalCounts;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.contract.Role;
+import dev.stationmaster.gateway.contract.UnreadExpiry;
+import dev.stationmaster.gateway.contract.UnreadRemovals;
+import dev.stationmaster.gateway.contract.UserKind;
+import dev.stationmaster.gateway.watch.ClusterReply;
+import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.gateway.watch.Sample;
+import dev.stationmaster.gateway.watch.StationFigures;
+import dev.stationmaster.metadata.DeadLetter;
+import dev.stationmaster.metadata.DeadLetterChoice;
+import dev.stationmaster.metadata.MetadataStores;
+import dev.stationmaster.metadata.NewDeadLetter;
+import java.lang.reflect.Proxy;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class AttentionListTest {
+    private static final Instant START = Instant.parse("2026-03-02T12:00:00Z");
+    private static final Rights READS_ORDERS =
+            new Rights("ann", UserKind.MANAGEMENT, new Role(List.of("orders"), List.of(), List.of(), List.of()));
+
+    private final MetadataStores metadata = MetadataStores.inMemory();
+    private final List<StationFigures> stations = new ArrayList<>();
+    private final List<GroupsView.Row> groups = new ArrayList<>();
+    private final List<ClosedConnectionsView.Row> refused = new ArrayList<>();
+    private final Map<String, Object> replies = new HashMap<>();
+    private Instant now = START;
+    private int nodes = 3;
+    private long sequence;
+    private List<Integer> silentNodes = List.of();
+    private Duration pictureAge = Duration.ofHours(-1);
+    private boolean isDatabaseUp = true;
+
+    @Test
+    void problemsOfEveryKindAreListedWorstFirst() {
+        seedEveryKind();
+
+        AttentionView view = list().view(3, Rights.ROOT);
+
+        assertThat(view.items())
+                .extracting(item -> item.kind() + ": " + item.text())
+                .containsExactly(
+                        "expiring-backlog: Group archive on payments is about to lose 900 unread messages.",
+                        "removed-unread: Group audit on payments lost 1 unread message.",
+                        "schema-rejections: Schema payment rejected 1,200 messages for payments.",
+                        "stuck-group: Group billing on orders is stuck with a lag of 40 messages.",
+                        "refused-clients: The nodes refused 7 client connections.",
+                        "dead-letters: Station orders has 1 dead letter.",
+                        "lagging-group: Group fraud on payments is behind by 5,000 messages.",
+                        "single-replica: The failure of one node can stop 1 station with one replica: clicks.");
+        assertThat(view.items().getLast().nodes()).containsExactly(2);
+        assertThat(view.groupCount()).isEqualTo(4);
+        assertThat(view.unchecked()).isEmpty();
+    }
+
+    @Test
+    void hundredsOfProblemsOfOneKindDoNotHideAnother() {
+        IntStream.rangeClosed(1, 300).forEach(n -> group("station-" + n, "billing", n, Diagnosis.of(Kind.NO_MEMBER)));
+        deadLetter("orders", "timeout");
+
+        AttentionView view = list().view(3, Rights.ROOT);
+
+        assertThat(view.items())
+                .extracting(Item::station)
+                .containsExactly("station-300", "station-299", "station-298", "orders");
+        assertThat(IntStream.range(0, 4).map(view::moreAfter)).containsExactly(0, 0, 297, 0);
+        assertThat(view.total()).isEqualTo(301);
+        assertThat(view.groupCount()).isEqualTo(300);
+    }
+
+    @Test
+    void aSingleNodeWithHealthyGroupsNeedsNoAttention() {
+        nodes = 1;
+        station("orders", 1, "", "file");
+        group("orders", "billing", 500, Diagnosis.of(Kind.CATCHING_UP));
+        group("orders", "paused-without-lag", 0, Diagnosis.of(Kind.PAUSED));
+
+        assertThat(list().view(3, Rights.ROOT)).isEqualTo(new AttentionView(List.of(), Map.of(), List.of()));
+    }
+
+    @Test
+    void aTemporaryQueueIsNotExpectedToSurviveItsNode() {
+        station("amq.gen-1", 1, "", "memory");
+        station("cache", 1, "", "memory");
+        replies.put(AmqpRequests.TEMPORARY, new AmqpRequests.Stations(List.of("amq.gen-1")));
+
+        assertThat(list().view(3, Rights.ROOT).items()).flatMap(Item::stations).containsExactly("cache");
+    }
+
+    @Test
+    void aUserWithARoleSeesOnlyReadableStationsAndNoConnections() {
+        seedEveryKind();
+        deadLetter("payments", "declined");
+
+        AttentionView view = list().view(3, READS_ORDERS);
+
+        assertThat(view.items()).extracting(Item::kind).containsExactly(STUCK_GROUP, DEAD_LETTERS);
+        assertThat(view.toString()).doesNotContain("payments", "clicks");
+        assertThat(view.unchecked()).isEmpty();
+        assertThatThrownBy(() -> list().dismiss(new Dismissal(DEAD_LETTERS, "orders"), READS_ORDERS))
+                .hasMessageContaining("ann is not allowed");
+    }
+
+    @Test
+    void problemsEndWhenTheyStopOrAreHandled() {
+        seedEveryKind();
+        deadLetter("emails", "bounced");
+        groups.clear();
+        stations.clear();
+        station("payments", 3, "", "file");
+        metadata.deadLetters().remove(DeadLetterChoice.ofStation("emails"));
+
+        now = START.plus(Duration.ofMinutes(6));
+        assertThat(list().view(3, Rights.ROOT).items())
+                .extracting(Item::text)
+                .containsExactly("Station orders has 1 dead letter.");
+
+        now = START.plus(Duration.ofHours(25));
+        assertThat(kinds()).isEmpty();
+    }
+
+    @Test
+    void aDismissedProblemReturnsWhenItOccursAgain() {
+        seedEveryKind();
+        list().dismiss(new Dismissal(DEAD_LETTERS, "Orders"), Rights.ROOT);
+        list().dismiss(new Dismissal(SCHEMA_REJECTIONS, "payments"), Rights.ROOT);
+        list().dismiss(new Dismissal(REFUSED_CLIENTS, null), Rights.ROOT);
+        list().dismiss(new Dismissal(SINGLE_REPLICA, ""), Rights.ROOT);
+        assertThat(kinds()).containsExactly(EXPIRING_BACKLOG, REMOVED_UNREAD, STUCK_GROUP, LAGGING_GROUP);
+
+        now = START.plusSeconds(1);
+        deadLetter("orders", "timeout");
+        station("views", 1, "", "file");
+        assertThat(kinds()).contains(DEAD_LETTERS, SINGLE_REPLICA).doesNotContain(SCHEMA_REJECTIONS, REFUSED_CLIENTS);
+
+        assertThatThrownBy(() -> list().dismiss(new Dismissal(STUCK_GROUP, "orders"), Rights.ROOT))
+                .hasMessageContaining("Invalid kind 'stuck-group' (expected one of: schema-rejections, ");
+    }
+
+    @Test
+    void whatCouldNotBeCheckedIsNamed() {
+        seedEveryKind();
+        silentNodes = List.of(3);
+        // As from a node of an earlier release.
+        replies.remove(RejectionsReply.SUBJECT);
+        assertThat(list().view(3, Rights.ROOT).unchecked()).containsExactly("groups", "schemas", "connections");
+        assertThat(kinds()).contains(STUCK_GROUP, REFUSED_CLIENTS);
+
+        refused.clear();
+        isDatabaseUp = false;
+        pictureAge = Duration.ofMinutes(1);
+        assertThat(list().view(3, Rights.ROOT)).isEqualTo(AttentionView.UNKNOWN);
+    }
+
+    @Test
+    void aLongReasonIsCutToTheStartOfItsFirstLine() {
+        deadLetter("orders", "😀".repeat(500) + "\n\tat Main.main");
+
+        assertThat(list().view(3, Rights.ROOT).items().getFirst().reason()).isEqualTo("😀".repeat(160) + "…");
+    }
+
+    private void seedEveryKind() {
+        long millis = now.toEpochMilli();
+        station("orders", 3, "", "file");
+        station("payments", 3, "payment", "file");
+        station("clicks", 1, "", "file");
+        group("payments", "fraud", 5000, Diagnosis.of(Kind.FALLING_BEHIND));
+        group("orders", "billing", 40, Diagnosis.of(Kind.NO_PULL));
+        group(
+                "payments",
+                "archive",
+                900,
+                Diagnosis.of(Kind.NO_MEMBER).withExpiry(new UnreadExpiry(900, millis + 60_000, "messages", 1000)));
+        group(
+                "payments",
+                "audit",
+                0,
+                Diagnosis.of(Kind.REMOVED_UNREAD)
+                        .withRemovals(new UnreadRemovals(new RemovalCounts(1, 0, 0, 0, 0, 0, 0), millis, true)));
+        replies.put(
+                RejectionsReply.SUBJECT,
+                new RejectionsReply(
+                        List.of(
+                                new RejectionsReply.Station("payments", 1200, millis, "checkout"),
+                                new RejectionsReply.Station("deleted", 5, millis, "checkout")),
+                        List.of()));
+        refused.add(new ClosedConnectionsView.Row(
+                1, true, "wrong-password", "Wrong password", "nats", "shop", "", "", "10.0.0.5", 7, millis, millis));
+        deadLetter("orders", "timeout");
+    }
+
+    private void station(String name, int replicas, String schema, String storage) {
+        StationsReply.Partition partition = new StationsReply.Partition(1, name, "1", "r" + replicas + "-2");
+        stations.add(StationFigures.unmeasured(new StationsReply.Station(
+                name,
+                name,
+                "root",
+                now.toString(),
+                "messages",
+                1000,
+                storage,
+                replicas,
+                0,
+                true,
+                true,
+                "",
+                schema,
+                true,
+                List.of(partition),
+                List.of())));
+    }
+
+    private void group(String station, String name, long lag, Diagnosis diagnosis) {
+        groups.add(new GroupsView.Row(
+                station, name, 0, lag, lag, 0, null, null, null, null, null, 0L, diagnosis, List.of()));
+    }
+
+    private void deadLetter(String station, String reason) {
+        metadata.deadLetters()
+                .add(new NewDeadLetter(
+                        station,
+                        1,
+                        7,
+                        ++sequence,
+                        DeadLetter.Kind.POISON,
+                        "billing",
+                        reason,
+                        2,
+                        "shop",
+                        Map.of(),
+                        new byte[0],
+                        now,
+                        now));
+    }
+
+    private List<String> kinds() {
+        return list().view(3, Rights.ROOT).items().stream().map(Item::kind).toList();
+    }
+
+    /// A new one has nothing cached, like another gateway on the same database.
+    private AttentionList list() {
+        Clock clock = Clock.fixed(now, ZoneOffset.UTC);
+        List<Check> checks = List.of(
+                new GroupCheck(this::groups),
+                new RejectionCheck(link()),
+                new RefusedClientCheck(() -> new ClosedConnectionsView(refused, refused.size(), silentNodes), clock),
+                new DeadLetterCheck(
+                        () -> Optional.of(metadata.deadLetters().countByStation())
+                                .filter(_ -> isDatabaseUp),
+                        metadata.deadLetters(),
+                        clock),
+                new ReplicaCheck(link()));
+        return new AttentionList(this::picture, checks, metadata.settings(), clock);
+    }
+
+    private GroupsView groups(Rights rights) {
+        List<GroupsView.Row> rows =
+                groups.stream().filter(row -> rights.mayRead(row.station())).toList();
+        return new GroupsView(rows, rows.size(), 0, 0, 0, 0, silentNodes.isEmpty() ? List.of() : List.of("clicks"));
+    }
+
+    private BrokerLink link() {
+        return (BrokerLink) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {BrokerLink.class},
+                (_, _, arguments) -> Json.bytes(Optional.ofNullable(replies.get((String) arguments[0]))
+                        .orElseThrow(() -> new BrokerException(BrokerException.Kind.NO_RESPONDERS, "no responders"))));
+    }
+
+    private Picture picture() {
+        Map<String, Object> reply = Map.of(
+                "nodes",
+                        IntStream.rangeClosed(1, nodes)
+                                .mapToObj(id -> Map.of("id", id, "up", true))
+                                .toList(),
+                "groups", List.of(Map.of("id", "r1-2", "members", List.of(Map.of("node", 2)))));
+        Optional<ClusterReply> cluster = Optional.of(Json.read(Json.bytes(reply), ClusterReply.class));
+        List<StationsReply.Station> facts =
+                stations.stream().map(StationFigures::facts).toList();
+        return new Picture(
+                new Sample(0, 0, cluster, Optional.of(facts), Map.of(), Map.of(), List.of()),
+                cluster,
+                System.nanoTime() - pictureAge.toNanos(),
+                stations,
+                List.of(),
+                Map.of(),
+                stations.stream().collect(Collectors.toMap(StationFigures::name, station -> station)));
+    }
+}
