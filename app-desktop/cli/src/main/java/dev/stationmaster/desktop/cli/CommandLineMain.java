@@ -36,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
             RecoverCommand.class,
             DatabaseCommand.class,
             StatusCommand.class,
+            DismissCommand.class,
             LogsCommand.class,
             DoctorCommand.class,
             DiagnosticsCommand.class,

@@ -3,30 +3,55 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.DataDirectory;
 import dev.stationmaster.desktop.cluster.HealthProbe;
 import dev.stationmaster.desktop.cluster.LocalSupervisor;
+import dev.stationmaster.desktop.i18n.AttentionText;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.desktop.task.Problem;
 import dev.stationmaster.gateway.SupervisorClient;
+import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.SupervisorStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Shows what runs and whether it is healthy.
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Show the state and health of a cluster. Exits with 1 if it is not running.")
+        description =
+                "Show the state and health of a cluster, and the problems that need attention. Exits with 1 if it is not running.")
 final class StatusCommand implements Callable<Integer> {
     private static final int LABEL_WIDTH = 10;
 
+    /// The state of the processes is needed most when the gateway hangs.
+    private static final Duration ATTENTION_TIMEOUT = Duration.ofSeconds(5);
+
+    /// The problems that need attention, for JSON and as text.
+    private record Attention(AttentionView view, List<String> lines) {
+        static Attention unknown(String code, String message) {
+            return new Attention(AttentionView.UNKNOWN, List.of(AttentionText.unavailable(code, message)));
+        }
+    }
+
     @Mixin
     private final Remote remote = new Remote();
+
+    @Option(names = "--health-only", description = "Leave out the problems that need attention, which is faster.")
+    private boolean healthOnly;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -46,24 +71,59 @@ final class StatusCommand implements Callable<Integer> {
             }
             lines.addAll(ProtocolLines.of(
                     cluster.nodes().stream().map(ClusterView.Node::protocols).toList(), "", LABEL_WIDTH));
-            remote.report(cluster, lines);
+            if (!remote.json()) {
+                lines.forEach(Output.stdout()::println);
+            }
+            finish(cluster, cluster.nodes().size(), () -> api.send(AttentionEndpoints.LIST.call()));
             return 0;
         }
     }
 
-    private int showLocal(DataDirectory data) {
+    private int showLocal(DataDirectory data) throws InterruptedException {
         Optional<SupervisorStatus> status =
                 LocalSupervisor.find(data).map(SupervisorClient::status).map(HealthProbe::assess);
         if (status.isEmpty()) {
             remote.report(Map.of("running", false), "No cluster is running in " + data + ".");
             return 1;
         }
-        if (remote.json()) {
-            Output.stdout().printJson(status.get());
-        } else {
+        if (!remote.json()) {
             print(status.get(), Output.stdout());
         }
+        finish(status.get(), status.get().nodes().size(), () -> {
+            try (ApiClient api = remote.connect()) {
+                return api.send(AttentionEndpoints.LIST.call());
+            }
+        });
         return 0;
+    }
+
+    /// Prints the problems below the state, or the state as JSON with the problems in a field of its own.
+    private void finish(Object state, int nodes, Callable<AttentionView> request) throws InterruptedException {
+        ObjectNode json = CommandLineMain.JSON.valueToTree(state);
+        List<String> lines = new ArrayList<>();
+        if (!healthOnly) {
+            Attention attention = attention(request, new AttentionOutput(remote, nodes));
+            json.putPOJO("attention", attention.view());
+            lines.add("");
+            lines.addAll(attention.lines());
+        }
+        remote.report(json, lines);
+    }
+
+    private Attention attention(Callable<AttentionView> request, AttentionOutput output) throws InterruptedException {
+        FutureTask<AttentionView> task = new FutureTask<>(request);
+        Thread.ofVirtual().name("attention").start(task);
+        try {
+            AttentionView view = task.get(ATTENTION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return new Attention(view, output.lines(view, System.currentTimeMillis()));
+        } catch (ExecutionException e) {
+            Problem problem = Problem.of(Objects.requireNonNullElse(e.getCause(), e));
+            return Attention.unknown(problem.code(), problem.message());
+        } catch (TimeoutException _) {
+            return Attention.unknown("", "the gateway did not respond within " + time(ATTENTION_TIMEOUT.toMillis()));
+        } finally {
+            task.cancel(true);
+        }
     }
 
     private void print(SupervisorStatus status, Output out) {

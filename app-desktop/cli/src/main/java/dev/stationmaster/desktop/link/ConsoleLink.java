@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.link;
 
 import dev.stationmaster.gateway.contract.ActivityView;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.DeadLettersView;
@@ -98,6 +99,11 @@ public interface ConsoleLink {
 
     /// The same without Raft groups, partitions and events, which grow with the cluster.
     ClusterView briefCluster();
+
+    /// The problems that need attention: the first few of each kind.
+    AttentionView attention();
+
+    void dismiss(AttentionView.Dismissal dismissal);
 
     /// Tells the newest events, the newest first: at once, and again whenever something happens. Goes on until
     /// its thread is interrupted, also while the cluster does not answer.

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.link;
 
+import dev.stationmaster.gateway.api.AttentionEndpoints;
 import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.api.DeadLetterEndpoints;
 import dev.stationmaster.gateway.api.GroupEndpoints;
@@ -12,6 +13,7 @@ import dev.stationmaster.gateway.api.SchemaEndpoints;
 import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.api.UserEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.DeadLettersView;
@@ -105,6 +107,16 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     @Override
     public ClusterView briefCluster() {
         return api.send(ClusterEndpoints.GET.call().query(ClusterEndpoints.DETAIL, "brief"));
+    }
+
+    @Override
+    public AttentionView attention() {
+        return api.send(AttentionEndpoints.LIST.call());
+    }
+
+    @Override
+    public void dismiss(AttentionView.Dismissal dismissal) {
+        api.execute(AttentionEndpoints.DISMISS.call().body(dismissal));
     }
 
     @Override

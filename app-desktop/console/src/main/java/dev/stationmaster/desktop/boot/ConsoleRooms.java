@@ -7,6 +7,8 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.drill.LocalDrills;
 import dev.stationmaster.desktop.feature.activity.ActivityModel;
 import dev.stationmaster.desktop.feature.activity.ActivityScreen;
+import dev.stationmaster.desktop.feature.attention.AttentionCard;
+import dev.stationmaster.desktop.feature.attention.Remedies;
 import dev.stationmaster.desktop.feature.backup.BackupCommands;
 import dev.stationmaster.desktop.feature.buckets.BucketScreens;
 import dev.stationmaster.desktop.feature.cluster.ClusterModel;
@@ -68,6 +70,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preferences.ClusterPreferences;
 import dev.stationmaster.desktop.preferences.Preferences;
 import dev.stationmaster.desktop.remote.KnownCluster;
+import dev.stationmaster.desktop.shell.AttentionModel;
 import dev.stationmaster.desktop.shell.ClusterEvent;
 import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.DeadLetterCalls;
@@ -100,6 +103,7 @@ public final class ConsoleRooms {
     private final Desk desk;
     private final Clock clock;
     private final ShellModel shellModel;
+    private final AttentionModel attention;
     private final EventsModel events;
     private final StationsModel stations;
     private final StationDeeds stationDeeds;
@@ -133,6 +137,7 @@ public final class ConsoleRooms {
                 runner,
                 preferences);
         this.shellModel = new ShellModel(session, runner, clock);
+        this.attention = new AttentionModel(session, runner, clock);
         this.events = new EventsModel(session, shellModel, runner, desk.notices()::failed);
         new DeadLetterCalls(desk.notices()::isInFront, this::callToLetters).follow(events.events());
         this.stations = new StationsModel(session::link, runner, clock);
@@ -154,7 +159,7 @@ public final class ConsoleRooms {
                         this::offerSample,
                         desk.notices()::failed),
                 this::sendFirst);
-        this.shell = new ShellView(desk, shellModel, this::screen, stations::names, this::notifying);
+        this.shell = new ShellView(desk, shellModel, attention, this::screen, stations::names, this::notifying);
         this.network = new NetworkModel(local, runner, this::onNetworkChanged);
         shell.addEventHandler(ClusterEvent.EDIT_NETWORK, _ -> NetworkDialog.open(desk, network, localData()));
     }
@@ -385,7 +390,11 @@ public final class ConsoleRooms {
 
     private Screen cluster(Lifetime life) {
         List<ClusterPageExtension> extensions = new ArrayList<>();
-        extensions.add(new ScaleControls(desk, life, new ScaleModel(desk.session()::link, desk.runner(), clock)));
+        ScaleControls scaling =
+                new ScaleControls(desk, life, new ScaleModel(desk.session()::link, desk.runner(), clock));
+        extensions.add(scaling);
+        Remedies remedies = new Remedies(desk, stationDeeds::keepLonger, scaling::raiseReplicas);
+        extensions.add(new AttentionCard(desk, life, attention, remedies, clock));
         extensions.add(new BackupCommands(desk));
         return new ClusterScreen(
                 desk,

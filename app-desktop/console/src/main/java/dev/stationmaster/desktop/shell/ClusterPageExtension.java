@@ -15,6 +15,11 @@ public interface ClusterPageExtension {
         return List.of();
     }
 
+    /// Cards above the nodes. Called once.
+    default List<Node> cards() {
+        return List.of();
+    }
+
     /// The models to refresh while the page is visible.
     default List<LiveModel<?>> live() {
         return List.of();

@@ -79,7 +79,7 @@ public final class ShellModel extends LiveModel<ClusterView> {
     }
 
     /// False while the gateway does not respond, so that the view is the last one known.
-    public static boolean isCurrent(ViewState<ClusterView> state) {
+    public static boolean isCurrent(ViewState<?> state) {
         return !(state instanceof ViewState.Stale || state instanceof ViewState.Failed);
     }
 

@@ -45,6 +45,7 @@ public final class ShellView extends StackPane {
 
     private final Desk desk;
     private final ShellModel model;
+    private final AttentionModel attention;
     private final RightsModel rights;
     private final ScreenFactory screens;
     private final StackPane middle = new StackPane() {
@@ -66,12 +67,14 @@ public final class ShellView extends StackPane {
     public ShellView(
             Desk desk,
             ShellModel model,
+            AttentionModel attention,
             ScreenFactory screens,
             Supplier<List<String>> stationNames,
             Function<Lifetime, Deed> everywhere) {
         this.desk = desk;
         this.everywhere = everywhere;
         this.model = model;
+        this.attention = attention;
         this.rights = new RightsModel(desk.session(), desk.runner());
         this.screens = screens;
         PaletteCommands commands =
@@ -84,7 +87,7 @@ public final class ShellView extends StackPane {
         // In the order of Tab.
         BorderPane frame = new BorderPane();
         frame.setTop(new VBox(new TitleBar(desk, model, palette::open), new RemoteStripe(desk.session(), model)));
-        frame.setLeft(new OverflowPane(new SideBar(desk, model)));
+        frame.setLeft(new OverflowPane(new SideBar(desk, model, attention)));
         frame.setCenter(center);
         frame.setBottom(new StatusBar(desk, model, this::openTasks));
         desk.notices().node().setMaxSize(420, USE_PREF_SIZE);
@@ -111,6 +114,7 @@ public final class ShellView extends StackPane {
             refreshFigures();
             if (beats++ % BEATS_FOR_RIGHTS == 0) {
                 rights.refresh();
+                attention.refresh();
             }
         } else if (screen != null
                 && screen.worksOffline()
@@ -133,6 +137,7 @@ public final class ShellView extends StackPane {
         if (desk.session().connected()) {
             refreshFigures();
             rights.refresh();
+            attention.refresh();
         }
     }
 

@@ -3,9 +3,12 @@ package dev.stationmaster.desktop.shell;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.gateway.contract.AttentionView;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -19,8 +22,9 @@ final class SideBar extends VBox {
 
     private final Map<Place.Entry, Button> entries = new EnumMap<>(Place.Entry.class);
     private final Label dead = Labels.text("", "count-bad");
+    private final Label groups = Labels.text("", "count-warn");
 
-    SideBar(Desk desk, ShellModel model) {
+    SideBar(Desk desk, ShellModel model, AttentionModel attention) {
         getStyleClass().add("side-bar");
         dead.setVisible(false);
         for (Place.Entry entry : Place.Entry.values()) {
@@ -30,6 +34,8 @@ final class SideBar extends VBox {
             HBox content = Labels.row(11, new Icon(entry.glyph(), 15), name);
             if (entry == Place.Entry.DEAD_LETTERS) {
                 content.getChildren().add(dead);
+            } else if (entry == Place.Entry.GROUPS) {
+                content.getChildren().add(groups);
             }
             Button button = new Button();
             button.setGraphic(content);
@@ -58,5 +64,16 @@ final class SideBar extends VBox {
             dead.setVisible(letters.orElse(0L) > 0);
             dead.setText(Figures.count(letters.orElse(0L)));
         });
+        attention
+                .stateProperty()
+                .subscribe(_ -> showGroups(
+                        attention.current().map(AttentionView::groupCount).orElse(0)));
+    }
+
+    private void showGroups(int count) {
+        groups.setVisible(count > 0);
+        groups.setText(Figures.count(count));
+        Objects.requireNonNull(entries.get(Place.Entry.GROUPS))
+                .setAccessibleHelp(count > 0 ? Texts.t("attention.groups", count) : "");
     }
 }

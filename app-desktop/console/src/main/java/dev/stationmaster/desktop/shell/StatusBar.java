@@ -18,12 +18,11 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 
 /// The foot of the window: whole or not, rates, lag, dead letters, running tasks, ports. Its figures are links, which
 /// stay the same while their numbers change: one of them may have the focus.
 final class StatusBar extends HBox {
-    private static final String NO_PORTS = "";
-
     private final Desk desk;
     private final HBox none = Labels.row(5);
     private final Button nodes = link("status-nodes", new Place.Cluster());
@@ -38,16 +37,18 @@ final class StatusBar extends HBox {
     private final Label deadFigure = Labels.text("", "tone-text-bad");
     private final HBox figures = Labels.row(18, nodes, in, out, lag, dead);
     private final HBox tasks = Labels.row(18);
-    private final Label ports = Labels.text(NO_PORTS, "mono", "status-ports");
+    private final PortList ports;
 
     StatusBar(Desk desk, ShellModel model, Runnable openTasks) {
         this.desk = desk;
+        ports = new PortList(port -> desk.actions().copy(port));
+        HBox.setHgrow(ports, Priority.ALWAYS);
         getStyleClass().add("status-bar");
         in.setGraphic(figure("status.in", inFigure, "/s"));
         out.setGraphic(figure("status.out", outFigure, "/s"));
         lag.setGraphic(figure("status.lag", lagFigure, ""));
         dead.setGraphic(deadFigure);
-        getChildren().addAll(none, figures, Labels.spring(), tasks, ports);
+        getChildren().addAll(none, figures, tasks, ports);
         model.stateProperty().subscribe(this::show);
         model.letters().subscribe(letters -> {
             see(dead, letters.map(count -> count > 0).orElse(true));
@@ -65,7 +66,7 @@ final class StatusBar extends HBox {
         see(figures, isKnown);
         if (!isKnown) {
             none.getChildren().setAll(mark(Glyph.RING, "faint", withoutFigures(state)));
-            ports.setText(NO_PORTS);
+            ports.show(List.of());
             return;
         }
         state.best().ifPresent(view -> figures(view, ShellModel.health(state), ShellModel.trouble(state)));
@@ -98,7 +99,7 @@ final class StatusBar extends HBox {
         inFigure.setText(floor + Figures.rate(totals.inPerSecond()));
         outFigure.setText(floor + Figures.rate(totals.outPerSecond()));
         lagFigure.setText(Figures.count(totals.lag()));
-        ports.setText(health.equals("unknown") ? NO_PORTS : String.join(" ", OpenPorts.of(view)));
+        ports.show(health.equals("unknown") ? List.of() : OpenPorts.of(view));
     }
 
     private static void see(Node node, boolean isSeen) {

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.contract.NodeHealth;
 import dev.stationmaster.engine.contract.filter.Candidate;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
 import dev.stationmaster.gateway.contract.ActivityView;
+import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.ClusterView;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.DeadLettersView;
@@ -84,6 +85,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -123,6 +125,8 @@ public class PreviewLink implements ConsoleLink {
     public int nodes = 3;
     public volatile GroupsView groups = PreviewGroups.groups();
 
+    public volatile Supplier<AttentionView> attention = () -> PreviewAttention.NONE;
+
     /// Who is told elsewhere.
     public volatile NotificationsView notifications = new NotificationsView(
             List.of(
@@ -154,6 +158,17 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public TroubleshootingLink troubleshooting(Optional<Path> dataDirectory) {
         return troubleshooting;
+    }
+
+    @Override
+    public AttentionView attention() {
+        answer("attention");
+        return attention.get();
+    }
+
+    @Override
+    public void dismiss(AttentionView.Dismissal dismissal) {
+        answer("dismiss " + dismissal.kind() + " " + dismissal.station());
     }
 
     @Override

@@ -17,13 +17,15 @@ class OpenPortsTest {
         ((ObjectNode) json.at("/nodes/1")).put("state", "healthy").put("client", "localhost:1002");
         ((ObjectNode) json.at("/services/1")).putArray("ports").add(1003);
         assertThat(OpenPorts.of(Json.mapper().treeToValue(json, ClusterView.class)))
-                .contains("1001", "1003")
-                .doesNotContain("1002");
+                .extracting(OpenPorts.Port::text)
+                .contains("clients 1001", "database 1003")
+                .doesNotContain("clients 1002");
 
         ((ObjectNode) json.at("/nodes/0")).put("state", "killed");
         ((ObjectNode) json.at("/services/1")).put("state", "down");
         assertThat(OpenPorts.of(Json.mapper().treeToValue(json, ClusterView.class)))
-                .contains("1002")
-                .doesNotContain("1001", "1003");
+                .extracting(OpenPorts.Port::text)
+                .contains("clients 1002")
+                .doesNotContain("clients 1001", "database 1003");
     }
 }

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.LongNames;
+import dev.stationmaster.desktop.preview.PreviewAttention;
 import dev.stationmaster.desktop.preview.PreviewBuckets;
 import dev.stationmaster.desktop.preview.PreviewDrills;
 import dev.stationmaster.desktop.preview.PreviewLink;
@@ -57,6 +58,7 @@ class TruncatedTextTest {
     void noTextIsTruncatedWithoutATooltipAndNoFigureAtAll(@TempDir Path folder) throws Exception {
         PreviewLink link = new PreviewLink();
         link.wounded = true;
+        link.attention = PreviewAttention::six;
         try (OffscreenConsole opened = new OffscreenConsole(LongNames.of(link), folder)) {
             console = opened;
             console.desk().session().setDataDirectory(PreviewDrills.dataDirectory(folder));

@@ -180,7 +180,7 @@ final class RunningCluster implements AutoCloseable {
     }
 
     JsonNode status() {
-        Product.Result result = run("status");
+        Product.Result result = run("status", "--health-only");
         assertThat(result.exit()).as("status: %s%s", result.out(), result.err()).isZero();
         return result.json();
     }

@@ -22,6 +22,7 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.ClusterPageExtension;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.shell.OpenPorts;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.shell.ShellModel;
 import dev.stationmaster.gateway.contract.ClientProtocol;
@@ -119,6 +120,7 @@ public final class ClusterScreen implements Screen {
         if (desk.session().local() && desk.actions().isOpen(Action.SAMPLE_START)) {
             content.getChildren().add(1, steps.node());
         }
+        extensions.forEach(extension -> content.getChildren().addAll(1, extension.cards()));
         VBox.setVgrow(content.getChildren().getLast(), Priority.ALWAYS);
         page = new PlainScroll(content);
         page.setFitToHeight(true);
@@ -308,7 +310,7 @@ public final class ClusterScreen implements Screen {
         String serving = current ? "healthy" : "unknown";
         services.getChildren().setAll(Labels.text(t("cluster.services"), "caption"));
         for (ClusterView.Service service : view.services()) {
-            service(service.name(), current ? service.state() : "unknown", ports(service.ports()));
+            service(service.name(), current ? service.state() : "unknown", ports(service));
         }
         view.nodes().stream().filter(NodeCard::serves).findFirst().ifPresent(node -> {
             if (!node.websocket().isEmpty()) {
@@ -332,7 +334,8 @@ public final class ClusterScreen implements Screen {
         String tone = state.equals("healthy") ? "ok" : state.equals("down") ? "bad" : "warn";
         Icon icon = new Icon(tone.equals("ok") ? Glyph.DOT : Glyph.TRIANGLE, 12, "tone-" + tone);
         HBox first = Labels.row(8, icon, Labels.text(name, "strong"));
-        VBox both = new VBox(0, first, Labels.text(line, "key-value", "service-line"));
+        VBox both = new VBox(0, first);
+        line.lines().forEach(one -> both.getChildren().add(Labels.text(one, "key-value", "service-line")));
         both.setAccessibleText(name + ", " + state + ", " + line);
         services.getChildren().add(both);
     }
@@ -367,8 +370,12 @@ public final class ClusterScreen implements Screen {
         return action == NodeAction.REPLACE ? deed.previewing(link -> List.of(link.previewReplacement(node))) : deed;
     }
 
-    private static String ports(List<Integer> ports) {
-        return String.join(" · ", ports.stream().map(String::valueOf).toList());
+    /// A single port needs no name besides that of its service.
+    private static String ports(ClusterView.Service service) {
+        List<OpenPorts.Port> ports = OpenPorts.of(service);
+        return ports.size() == 1
+                ? ports.getFirst().number()
+                : ports.stream().map(OpenPorts.Port::text).collect(Collectors.joining("\n"));
     }
 
     private static String port(String address) {

@@ -72,6 +72,17 @@ public final class ScaleControls implements ClusterPageExtension {
                 Deed.of(Action.CLUSTER_REBALANCE, List.of(), () -> MovesDialog.showRebalance(desk, model)));
     }
 
+    /// Opens the dialog for the present number of nodes, which only raises single replicas to three.
+    public Deed raiseReplicas() {
+        Optional<ScaleView> cluster = model.state().best().map(ScaleModel.Status::cluster);
+        int nodes = cluster.map(ScaleView::nodes).orElse(0);
+        return Deed.of(
+                        Action.CLUSTER_SCALE,
+                        List.of("--nodes=" + nodes, "--raise-replicas"),
+                        () -> new ScaleDialog(desk, life, model, nodes).showForCurrentSize())
+                .unless(cluster.map(ScaleControls::refusal).orElseGet(() -> t("scale.unknown")));
+    }
+
     @Override
     public List<Node> strips() {
         return List.of(strip);

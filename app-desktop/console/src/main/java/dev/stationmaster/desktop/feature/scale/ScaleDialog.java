@@ -81,6 +81,11 @@ final class ScaleDialog {
         preview();
     }
 
+    void showForCurrentSize() {
+        show();
+        nodes.setValue(current);
+    }
+
     private void addColumns() {
         moves.getColumns().add(Tables.text(t("scale.column.station"), 240, ScalePlan.Move::name));
         moves.getColumns()

@@ -1,0 +1,155 @@
+package dev.stationmaster.desktop.feature.attention;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.Drawing;
+import dev.stationmaster.desktop.control.Glyph;
+import dev.stationmaster.desktop.control.Icon;
+import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.feature.attention.Remedies.Remedy;
+import dev.stationmaster.desktop.i18n.AttentionText;
+import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.live.Lifetime;
+import dev.stationmaster.desktop.live.LiveModel;
+import dev.stationmaster.desktop.live.ViewState;
+import dev.stationmaster.desktop.shell.AttentionModel;
+import dev.stationmaster.desktop.shell.ClusterPageExtension;
+import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.desktop.task.Problem;
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.AttentionView.Item;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/// The problems that need attention, at the top of the Cluster screen. Without any, it is one line, which also says if
+/// something could not be checked.
+public final class AttentionCard implements ClusterPageExtension {
+    private final Desk desk;
+    private final AttentionModel model;
+    private final Remedies remedies;
+    private final Clock clock;
+    private final Label total = Labels.text("", "count-warn");
+    private final VBox rows = new VBox();
+    private final HBox note = Labels.row(12);
+    private final Drawing noteDrawing = new Drawing();
+    private final Card card;
+    private Map<Object, AttentionRow> rowsByKey = Map.of();
+
+    public AttentionCard(Desk desk, Lifetime life, AttentionModel model, Remedies remedies, Clock clock) {
+        this.desk = desk;
+        this.model = model;
+        this.remedies = remedies;
+        this.clock = clock;
+        card = Card.titled(t("attention.title"));
+        card.setId("attention");
+        card.head().getChildren().add(1, total);
+        card.getChildren().addAll(rows, note);
+        note.setId("attention-note");
+        note.getStyleClass().add("attention-note");
+        for (Node part : List.of(card.head(), note)) {
+            part.managedProperty().bind(part.visibleProperty());
+        }
+        life.follow(model.stateProperty(), this::show);
+    }
+
+    @Override
+    public List<Deed> commands() {
+        return List.of();
+    }
+
+    @Override
+    public List<Node> cards() {
+        return List.of(card);
+    }
+
+    @Override
+    public List<LiveModel<?>> live() {
+        return List.of(model);
+    }
+
+    private void show(ViewState<AttentionView> state) {
+        AttentionView view = model.current().orElse(AttentionView.UNKNOWN);
+        showItems(view);
+        card.head().setVisible(!view.items().isEmpty());
+        total.setText(Figures.count(view.total()));
+        note.setVisible(view.items().isEmpty() || !view.unchecked().isEmpty());
+        switch (state) {
+            case ViewState.Loading<AttentionView> _ -> showNote(Glyph.RING, "muted", t("attention.loading"));
+            case ViewState.Failed<AttentionView> failed -> showProblem(failed.problem());
+            case ViewState.Stale<AttentionView> stale -> showProblem(stale.problem());
+            default -> {
+                if (view.unchecked().isEmpty()) {
+                    showNote(Glyph.CHECK, "ok", t("attention.none"));
+                } else {
+                    showNote(Glyph.TRIANGLE, "warn", AttentionText.unchecked(view.unchecked()));
+                }
+            }
+        }
+    }
+
+    private void showProblem(Problem problem) {
+        showNote(Glyph.TRIANGLE, "warn", AttentionText.unavailable(problem.code(), problem.message()));
+    }
+
+    private void showNote(Glyph glyph, String tone, String text) {
+        noteDrawing.of(
+                text,
+                () -> note.getChildren().setAll(new Icon(glyph, 12, "tone-" + tone), Labels.paragraph(text, "muted")));
+    }
+
+    private void showItems(AttentionView view) {
+        Map<Object, AttentionRow> next = new LinkedHashMap<>();
+        for (int i = 0; i < view.items().size(); i++) {
+            Item item = view.items().get(i);
+            Object key = List.of(item.kind(), item.severity(), item.station(), item.group(), item.schema());
+            // Items of a kind that this release does not know may differ only in their text.
+            row(next.containsKey(key) ? List.of(key, i) : key, next, () -> itemRow(item))
+                    .show(AttentionText.title(item), AttentionText.detail(item, clock.millis()));
+            if (view.moreAfter(i) > 0) {
+                row(item.kind(), next, () -> moreRow(item))
+                        .show(AttentionText.more(item.kind(), view.moreAfter(i)), "");
+            }
+        }
+        rowsByKey = next;
+        List<AttentionRow> ordered = List.copyOf(next.values());
+        if (!rows.getChildren().equals(ordered)) {
+            rows.getChildren().setAll(ordered);
+        }
+        for (AttentionRow row : ordered) {
+            row.setLast(row.equals(ordered.getLast()) && view.unchecked().isEmpty());
+        }
+    }
+
+    private AttentionRow row(Object key, Map<Object, AttentionRow> next, Supplier<AttentionRow> create) {
+        return next.computeIfAbsent(key, _ -> rowsByKey.containsKey(key) ? rowsByKey.get(key) : create.get());
+    }
+
+    private AttentionRow itemRow(Item item) {
+        List<Remedy> offered = new ArrayList<>(remedies.of(item));
+        if (item.dismissible()) {
+            offered.add(new Remedy(
+                    "dismiss",
+                    t("attention.dismiss"),
+                    () -> model.dismiss(
+                            item, () -> desk.notices().done(t("attention.dismissed")), desk.notices()::failed)));
+        }
+        return new AttentionRow("attention-" + item.kind(), item.severity(), offered);
+    }
+
+    private AttentionRow moreRow(Item last) {
+        return new AttentionRow(
+                "attention-more-" + last.kind(),
+                last.severity(),
+                remedies.ofMore(last.kind()).stream().toList());
+    }
+}

@@ -1,0 +1,111 @@
+package dev.stationmaster.desktop.feature.attention;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.desktop.action.Action;
+import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.AttentionView.Item;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Where the buttons of a problem lead. A user who may not make a change is led to the screen that shows the cause.
+public final class Remedies {
+    /// @param id part of the ID of its button
+    record Remedy(String id, String label, Runnable run) {}
+
+    private final Desk desk;
+    private final Function<String, Deed> keepLonger;
+    private final Supplier<Deed> raiseReplicas;
+
+    /// @param keepLonger opens the settings of a station with a longer retention
+    /// @param raiseReplicas opens the dialog that gives all stations three replicas
+    public Remedies(Desk desk, Function<String, Deed> keepLonger, Supplier<Deed> raiseReplicas) {
+        this.desk = desk;
+        this.keepLonger = keepLonger;
+        this.raiseReplicas = raiseReplicas;
+    }
+
+    /// The main one first. There is none for an unknown kind that names no station.
+    List<Remedy> of(Item item) {
+        List<Remedy> remedies = new ArrayList<>();
+        switch (item.kind()) {
+            case AttentionView.EXPIRING_BACKLOG -> {
+                if (!StationName.isStream(item.station())
+                        && desk.actions().isOpen(Action.STATION_EDIT, item.station())) {
+                    remedies.add(new Remedy(
+                            "keep-longer",
+                            t("unread.keep-longer"),
+                            () -> desk.actions().run(keepLonger.apply(item.station()))));
+                }
+                remedies.add(subject(item));
+            }
+            case AttentionView.SCHEMA_REJECTIONS -> {
+                remedies.add(open("schema", new Place.Schemas(item.schema())));
+                remedies.add(subject(item));
+            }
+            case AttentionView.DEAD_LETTERS ->
+                remedies.add(open("dead-letters", new Place.DeadLetters(item.station())));
+            case AttentionView.REFUSED_CLIENTS -> {
+                remedies.add(open("refused", new Place.RefusedConnections()));
+                remedies.add(open("users", new Place.Users()));
+            }
+            case AttentionView.SINGLE_REPLICA -> remedies.add(replicas());
+            default -> {
+                if (!item.station().isEmpty()) {
+                    remedies.add(subject(item));
+                }
+            }
+        }
+        return remedies;
+    }
+
+    /// Leads to the screen with all problems of a kind.
+    Optional<Remedy> ofMore(String kind) {
+        if (AttentionView.isAboutGroups(kind)) {
+            return Optional.of(open("groups", new Place.Groups()));
+        }
+        return switch (kind) {
+            case AttentionView.SCHEMA_REJECTIONS -> Optional.of(open("schemas", new Place.Schemas("")));
+            // Only a user who can read all stations may list the dead letters of all.
+            case AttentionView.DEAD_LETTERS ->
+                Optional.of(
+                        desk.session().rights().readsAll()
+                                ? open("dead-letters", new Place.DeadLetters(""))
+                                : open("stations", new Place.Stations()));
+            default -> Optional.empty();
+        };
+    }
+
+    /// Without a supervisor, or while it is scaling, the stations can still be edited one by one.
+    private Remedy replicas() {
+        if (!desk.actions().isOpen(Action.CLUSTER_SCALE)) {
+            return open("stations", new Place.Stations());
+        }
+        return new Remedy("raise-replicas", t("attention.raise-replicas"), () -> {
+            Deed raise = raiseReplicas.get();
+            if (raise.isPossible()) {
+                desk.actions().run(raise);
+            } else {
+                desk.notices().warn(t("attention.raise-replicas.refused", raise.refusal()));
+                desk.navigator().go(new Place.Stations());
+            }
+        });
+    }
+
+    private Remedy subject(Item item) {
+        return item.group().isEmpty()
+                ? open("station", new Place.Station(item.station()))
+                : open("group", new Place.Group(item.station(), item.group()));
+    }
+
+    private Remedy open(String id, Place place) {
+        return new Remedy(id, t("attention.open." + id), () -> desk.navigator().go(place));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.stationmaster.desktop.shell;
+
+import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.desktop.live.LiveModel;
+import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.gateway.contract.AttentionView;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The problems that need attention, for the Cluster screen and the sidebar.
+public final class AttentionModel extends LiveModel<AttentionView> {
+    private final Session session;
+
+    public AttentionModel(Session session, TaskRunner runner, Clock clock) {
+        super(runner, clock);
+        this.session = session;
+        session.linkProperty().subscribe((_, link) -> {
+            if (link.isPresent()) {
+                restart();
+            } else {
+                put(AttentionView.UNKNOWN);
+            }
+        });
+    }
+
+    /// The list, unless it is outdated.
+    public Optional<AttentionView> current() {
+        return state().best().filter(_ -> ShellModel.isCurrent(state()));
+    }
+
+    public void dismiss(AttentionView.Item item, Runnable done, Consumer<Throwable> failed) {
+        ConsoleLink link = session.link();
+        AttentionView.Dismissal dismissal = new AttentionView.Dismissal(item.kind(), item.station());
+        once(
+                dismissal.toString(),
+                _ -> {
+                    link.dismiss(dismissal);
+                    return dismissal;
+                },
+                _ -> done.run(),
+                failed);
+    }
+
+    @Override
+    protected BackgroundTask.Work<AttentionView> request() {
+        if (!session.connected()) {
+            return _ -> AttentionView.UNKNOWN;
+        }
+        ConsoleLink link = session.link();
+        return _ -> link.attention();
+    }
+}

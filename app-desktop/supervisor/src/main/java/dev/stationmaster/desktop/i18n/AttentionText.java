@@ -1,0 +1,114 @@
+package dev.stationmaster.desktop.i18n;
+
+import static dev.stationmaster.desktop.i18n.Texts.t;
+
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.AttentionView.Item;
+import dev.stationmaster.gateway.contract.Diagnosis;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/// Describes the problems that need attention, for the console and the command line. An item of a kind that this
+/// release does not know is shown in the gateway's words.
+public final class AttentionText {
+    private AttentionText() {}
+
+    public static String title(Item item) {
+        String station = StationName.of(item.station());
+        String count = Figures.count(item.count());
+        String key = "attention." + item.kind();
+        return switch (item.kind()) {
+            case AttentionView.EXPIRING_BACKLOG,
+                    AttentionView.REMOVED_UNREAD,
+                    AttentionView.STUCK_GROUP,
+                    AttentionView.LAGGING_GROUP -> t(key, item.group(), station);
+            case AttentionView.SCHEMA_REJECTIONS -> t(key, count, item.count(), station, item.schema());
+            case AttentionView.DEAD_LETTERS, AttentionView.REFUSED_CLIENTS -> t(key, count, item.count(), station);
+            case AttentionView.SINGLE_REPLICA -> t(key, count, item.count());
+            default -> item.text();
+        };
+    }
+
+    /// The evidence for the title; may be empty.
+    public static String detail(Item item, long nowMillis) {
+        Diagnosis diagnosis = item.diagnosis();
+        if (diagnosis != null && AttentionView.isAboutGroups(item.kind())) {
+            return groupDetail(item, diagnosis, nowMillis);
+        }
+        long agoMillis = nowMillis - Objects.requireNonNullElse(item.latestMillis(), nowMillis);
+        String ago = Figures.span(Math.max(1000, agoMillis / 1000 * 1000));
+        return switch (item.kind()) {
+            case AttentionView.SCHEMA_REJECTIONS ->
+                item.client().isEmpty()
+                        ? t("attention.latest", ago)
+                        : t("attention.latest.producer", ago, item.client());
+            case AttentionView.DEAD_LETTERS ->
+                item.reason().isEmpty()
+                        ? t("attention.latest", ago)
+                        : t("attention.latest.reason", ago, CauseText.of(item.reason()));
+            case AttentionView.REFUSED_CLIENTS ->
+                item.user().isEmpty()
+                        ? t("attention.latest.client", ago, item.client(), item.reason())
+                        : t("attention.latest.user", ago, item.client(), item.reason(), item.user());
+            case AttentionView.SINGLE_REPLICA -> singleReplicaDetail(item);
+            default -> "";
+        };
+    }
+
+    private static String groupDetail(Item item, Diagnosis diagnosis, long nowMillis) {
+        String unread = UnreadText.sentences(diagnosis, nowMillis);
+        String status = GroupWords.diagnosis(diagnosis, nowMillis);
+        return switch (item.kind()) {
+            case AttentionView.STUCK_GROUP, AttentionView.LAGGING_GROUP ->
+                t("attention.lag", Figures.count(item.count()), item.count(), status);
+            default ->
+                switch (diagnosis.kind()) {
+                    case EXPIRING_UNREAD, REMOVED_UNREAD -> unread;
+                    default -> t("attention.unread", unread, status);
+                };
+        };
+    }
+
+    private static String singleReplicaDetail(Item item) {
+        String named = item.stations().stream().map(StationName::of).collect(Collectors.joining(", "));
+        long more = item.count() - item.stations().size();
+        return t(
+                "attention.single-replica.detail",
+                item.nodes().size(),
+                item.nodes().stream().map(String::valueOf).collect(Collectors.joining(", ")),
+                more > 0 ? t("state.partial.more", named, more) : named);
+    }
+
+    /// Counts the items of a kind that are not listed.
+    public static String more(String kind, int count) {
+        String key = switch (kind) {
+            case AttentionView.EXPIRING_BACKLOG,
+                    AttentionView.REMOVED_UNREAD,
+                    AttentionView.STUCK_GROUP,
+                    AttentionView.LAGGING_GROUP,
+                    AttentionView.SCHEMA_REJECTIONS,
+                    AttentionView.DEAD_LETTERS -> "attention.more." + kind;
+            default -> "attention.more";
+        };
+        return t(key, Figures.count(count), count);
+    }
+
+    /// @param checks as in [AttentionView#unchecked]; at least one
+    public static String unchecked(List<String> checks) {
+        return t(
+                "attention.unchecked",
+                checks.stream()
+                        .map(check -> AttentionView.UNKNOWN.unchecked().contains(check)
+                                ? t("attention.check." + check)
+                                : check)
+                        .collect(Collectors.joining(", ")));
+    }
+
+    /// Why the gateway returned no list.
+    ///
+    /// @param code of the error
+    public static String unavailable(String code, String message) {
+        return code.equals("SM-ROUTE-UNKNOWN") ? t("attention.unsupported") : t("attention.failed", message);
+    }
+}
