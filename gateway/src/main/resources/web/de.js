@@ -65,9 +65,6 @@ export const de = {
     unknown: () => 'Der Zustand des Clusters ist unbekannt.',
     nothing: 'Keine Probleme.',
     looks: number => (number === 1 ? '1 Problem erfordert Aufmerksamkeit.' : `${count(number)} Probleme erfordern Aufmerksamkeit.`),
-    letters: number => `${some(number, 'Dead Letter', 'Dead Letters')}.`,
-    lettersOf: (number, all, cause) => `${number === all ? 'Alle' : count(number)} davon: ${cause}.`,
-    moreGroups: number => `${some(number, 'weitere Gruppe braucht', 'weitere Gruppen brauchen')} Aufmerksamkeit.`,
     in: 'Nachrichten ein / s',
     out: 'Nachrichten aus / s',
     lag: 'Lag gesamt',
@@ -238,13 +235,33 @@ export const de = {
       default: return 'hält Schritt';
     }
   },
-  want(row, now) {
-    const waits = some(row.lag, 'Nachricht wartet', 'Nachrichten warten');
-    return row.diagnosis.kind === 'NO_MEMBER' && !de.unread(row.diagnosis, now)
-      ? [`Gruppe ${row.group} von ${row.station} hat keine Mitglieder.`,
-        `${waits}${row.diagnosis.millis ? `, seit ${minute(row.diagnosis.millis)}` : ''}.`]
-      : [`${row.group} von ${row.station}: ${de.diagnosis(row.diagnosis.kind === 'SLOW_ACKS' ? row.diagnosis : { ...row.diagnosis, millis: null }, now)}.`,
-        `${waits}.`];
+
+  attention: {
+    item(item, now) {
+      const { station, count: number, diagnosis } = item;
+      const group = `Gruppe ${item.group} von ${station}`;
+      const latest = `Zuletzt vor ${span(Math.max(1000, now - item.latestMillis))}`;
+      const lag = () => `${some(number, 'Nachricht wartet', 'Nachrichten warten')}: ${de.diagnosis(diagnosis, now)}.`;
+      switch (item.kind) {
+        case 'expiring-backlog': return [`${group} verliert bald ungelesene Nachrichten.`, `${de.diagnosis(diagnosis, now)}.`];
+        case 'removed-unread': return [`${group} hat ungelesene Nachrichten verloren.`, `${de.diagnosis(diagnosis, now)}.`];
+        case 'stuck-group': return [`${group} kommt nicht voran.`, lag()];
+        case 'lagging-group': return [`${group} ist im Rückstand.`, lag()];
+        case 'schema-rejections': return [`Schema ${item.schema} hat ${some(number, 'Nachricht', 'Nachrichten')} für ${station} abgelehnt.`,
+          `${latest}${item.client && `, von Producer ${item.client}`}.`];
+        case 'dead-letters': return [`${some(number, 'Dead Letter', 'Dead Letters')} in ${station}.`, latest + (item.reason ? `: ${item.reason}` : '.')];
+        case 'refused-clients': return [`${some(number, 'Client-Verbindung wurde', 'Client-Verbindungen wurden')} abgelehnt.`,
+          `${latest}, ${item.user && `Benutzer ${item.user} `}von ${item.client}: ${item.reason}`];
+        case 'single-replica': return [`Der Ausfall eines Knotens kann ${some(number, 'Station', 'Stationen')} anhalten.`,
+          `Nur ein Replikat: ${stations({ stations: item.stations, more: number - item.stations.length })}.`];
+        default: return null;
+      }
+    },
+    more: number => `${count(number)} weitere dieser Art.`,
+    checks: { groups: 'Gruppen', schemas: 'Ablehnungen durch Schemas', connections: 'abgelehnte Clients', 'dead-letters': 'Dead Letters', replicas: 'Replikate' },
+    unchecked: checks => `Nicht vollständig geprüft: ${checks.map(check => de.attention.checks[check] ?? check).join(', ')}.`,
+    dismiss: 'Ausblenden',
+    dismissed: 'Für alle Benutzer ausgeblendet, bis es wieder auftritt.',
   },
 
   letters: {

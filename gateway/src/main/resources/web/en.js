@@ -51,9 +51,6 @@ export const en = {
     unknown: () => 'The state of the cluster is unknown.',
     nothing: 'Nothing needs attention.',
     looks: number => (number === 1 ? '1 issue needs attention.' : `${count(number)} issues need attention.`),
-    letters: number => `${some(number, 'dead letter', 'dead letters')}.`,
-    lettersOf: (number, all, cause) => `${number === all ? 'All' : count(number)} of them: ${cause}.`,
-    moreGroups: number => `${some(number, 'more group needs', 'more groups need')} attention.`,
     in: 'messages in / s',
     out: 'messages out / s',
     lag: 'total lag',
@@ -224,14 +221,34 @@ export const en = {
       default: return 'keeping up';
     }
   },
-  /** What a group in trouble says on the overview: a sentence, and its evidence. */
-  want(row, now) {
-    const what = en.diagnosis({ ...row.diagnosis, millis: null }, now);
-    return row.diagnosis.kind === 'NO_MEMBER' && !en.unread(row.diagnosis, now)
-      ? [`Group ${row.group} on ${row.station} has no members.`,
-        `Lag: ${some(row.lag, 'message', 'messages')}${row.diagnosis.millis ? `; no members since ${minute(row.diagnosis.millis)}` : ''}.`]
-      : [`Group ${row.group} on ${row.station}: ${row.diagnosis.kind === 'SLOW_ACKS' ? en.diagnosis(row.diagnosis, now) : what}.`,
-        `Lag: ${some(row.lag, 'message', 'messages')}.`];
+
+  attention: {
+    /** A problem and its evidence; `null` for a kind that the gateway's own text describes. */
+    item(item, now) {
+      const { station, count: number, diagnosis } = item;
+      const group = `Group ${item.group} on ${station}`;
+      const latest = `Most recently ${span(Math.max(1000, now - item.latestMillis))} ago`;
+      const lag = () => `${some(number, 'message is', 'messages are')} waiting: ${en.diagnosis(diagnosis, now)}.`;
+      switch (item.kind) {
+        case 'expiring-backlog': return [`${group} is about to lose unread messages.`, `${en.diagnosis(diagnosis, now)}.`];
+        case 'removed-unread': return [`${group} lost unread messages.`, `${en.diagnosis(diagnosis, now)}.`];
+        case 'stuck-group': return [`${group} is stuck.`, lag()];
+        case 'lagging-group': return [`${group} is behind.`, lag()];
+        case 'schema-rejections': return [`Schema ${item.schema} rejected ${some(number, 'message', 'messages')} for ${station}.`,
+          `${latest}${item.client && `, from producer ${item.client}`}.`];
+        case 'dead-letters': return [`${some(number, 'dead letter', 'dead letters')} in ${station}.`, latest + (item.reason ? `: ${item.reason}` : '.')];
+        case 'refused-clients': return [`${some(number, 'client connection was', 'client connections were')} refused.`,
+          `${latest}, ${item.user && `user ${item.user} `}from ${item.client}: ${item.reason}`];
+        case 'single-replica': return [`The failure of one node can stop ${some(number, 'station', 'stations')}.`,
+          `Only one replica: ${item.stations.join(', ')}${number > item.stations.length ? ` and ${count(number - item.stations.length)} more` : ''}.`];
+        default: return null;
+      }
+    },
+    more: number => `${count(number)} more of this kind.`,
+    checks: { groups: 'consumer groups', schemas: 'schema rejections', connections: 'refused clients', 'dead-letters': 'dead letters', replicas: 'replicas' },
+    unchecked: checks => `Could not fully check: ${checks.map(check => en.attention.checks[check] ?? check).join(', ')}.`,
+    dismiss: 'Dismiss',
+    dismissed: 'Dismissed for all users, until it occurs again.',
   },
 
   letters: {
