@@ -10,6 +10,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.testing.ProductClasses;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,17 @@ class DesktopArchitectureTest {
                 .callMethodWhere(target(nameMatching("subscribe|addListener"))
                         .and(target(owner(assignableTo("javafx.beans.Observable")))))
                 .because("subscriptions are taken through the screen's Lifetime")
+                .check(imported);
+    }
+
+    @Test
+    void featuresCreateNoLifetime() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + ".feature..")
+                .should()
+                .callConstructor(Lifetime.class)
+                .because("the shell ends the lifetime of a screen, and DialogService that of a dialog")
                 .check(imported);
     }
 

@@ -159,7 +159,7 @@ public final class ConsoleRooms {
                         this::offerSample,
                         desk.notices()::failed),
                 this::sendFirst);
-        this.shell = new ShellView(desk, shellModel, attention, this::screen, stations::names, this::notifying);
+        this.shell = new ShellView(desk, shellModel, attention, this::screen, stations::names, _ -> notifying());
         this.network = new NetworkModel(local, runner, this::onNetworkChanged);
         shell.addEventHandler(ClusterEvent.EDIT_NETWORK, _ -> NetworkDialog.open(desk, network, localData()));
     }
@@ -291,6 +291,7 @@ public final class ConsoleRooms {
     }
 
     private Screen screen(Place place, Lifetime life) {
+        stationScreens.maybeRelease(place);
         shellModel.lettersCounted(Optional.empty());
         shellModel.needsWhole(place instanceof Place.Cluster);
         return switch (place) {
@@ -352,7 +353,7 @@ public final class ConsoleRooms {
                         new ConnectionsModel(
                                 desk.session()::link, desk.session().rights().manages(), desk.runner(), clock),
                         filter);
-            case Place.Settings() -> new SettingsScreen(desk, life, notifying(life), loginItem);
+            case Place.Settings() -> new SettingsScreen(desk, life, notifying(), loginItem);
         };
     }
 
@@ -367,7 +368,7 @@ public final class ConsoleRooms {
     private Screen deadLetters(String station, Lifetime life) {
         DeadLettersModel model = new DeadLettersModel(station, desk.session()::link, desk.runner(), clock);
         life.follow(model.stateProperty(), state -> shellModel.lettersCounted(model.all()));
-        return new DeadLettersScreen(desk, life, model, notifying(life));
+        return new DeadLettersScreen(desk, life, model, notifying());
     }
 
     private Screen logs(Place.Logs place, Lifetime life) {
@@ -380,8 +381,8 @@ public final class ConsoleRooms {
                 desk, life, place, new LogsModel(link, desk.runner(), clock), doctor.node(), doctor.actions());
     }
 
-    private Deed notifying(Lifetime life) {
-        return NotifyDialog.deed(desk, life, new NotifyModel(desk.session()::link, desk.runner(), clock));
+    private Deed notifying() {
+        return NotifyDialog.deed(desk, new NotifyModel(desk.session()::link, desk.runner(), clock));
     }
 
     private void callToLetters(String text, String station) {

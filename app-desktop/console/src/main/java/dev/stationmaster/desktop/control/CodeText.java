@@ -19,6 +19,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.scene.paint.Color;
 import javafx.scene.text.Text;
+import javafx.util.Duration;
 import jfx.incubator.scene.control.input.KeyBinding;
 import jfx.incubator.scene.control.richtext.CodeArea;
 import jfx.incubator.scene.control.richtext.RichTextArea;
@@ -50,6 +51,9 @@ public final class CodeText extends StackPane {
         area.setId(id);
         area.setAccessibleText(accessibleText);
         area.setEditable(false);
+        // The skin never stops the animation of a blinking caret, even when it is disposed, and a running animation
+        // keeps the whole screen in memory. One of zero length does not start.
+        area.setCaretBlinkPeriod(Duration.ZERO);
         area.setContentPadding(new Insets(10, 12, 10, 4));
         area.getInputMap().registerFunction(RichTextArea.Tag.COPY, this::copy);
         // The keys go from control to control here as everywhere.

@@ -1,16 +1,19 @@
 package dev.stationmaster.desktop.live;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.Observable;
 import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 
-/// How long a screen is seen. Every subscription that it takes ends with it, so that nothing goes on for a screen that
-/// nobody looks at. Confined to the thread of the view models.
+/// How long a screen or a dialog is shown. Its subscriptions end with it, so that no model keeps it in memory. The
+/// shell creates and ends lifetimes. Confined to the thread of the view models.
 public final class Lifetime {
-    private Subscription subscriptions = Subscription.EMPTY;
+    private final List<Subscription> subscriptions = new ArrayList<>();
+    private boolean hasEnded;
 
-    /// Tells the value of now, and each later one.
+    /// Passes the current value, and each later one.
     public <T> void follow(ObservableValue<T> value, Consumer<? super T> told) {
         keep(value.subscribe(told));
     }
@@ -20,12 +23,29 @@ public final class Lifetime {
         keep(observed.subscribe(changed));
     }
 
-    private void keep(Subscription subscription) {
-        subscriptions = subscriptions.and(subscription);
+    /// A lifetime that ends with this one at the latest.
+    public Lifetime child() {
+        Lifetime child = new Lifetime();
+        Subscription ending = child::end;
+        child.keep(() -> subscriptions.remove(ending));
+        keep(ending);
+        return child;
     }
 
+    /// A task may complete, and subscribe, after its screen was left.
+    private void keep(Subscription subscription) {
+        if (hasEnded) {
+            subscription.unsubscribe();
+        } else {
+            subscriptions.add(subscription);
+        }
+    }
+
+    /// Ends all subscriptions, including those that are taken later.
     public void end() {
-        subscriptions.unsubscribe();
-        subscriptions = Subscription.EMPTY;
+        hasEnded = true;
+        while (!subscriptions.isEmpty()) {
+            subscriptions.removeLast().unsubscribe();
+        }
     }
 }

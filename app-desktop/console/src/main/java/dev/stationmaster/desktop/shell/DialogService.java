@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.shell;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Labels;
+import dev.stationmaster.desktop.live.Lifetime;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -26,6 +27,8 @@ public final class DialogService {
     private final StackPane layer = new StackPane();
     private @Nullable Node focusBefore;
     private String remoteHost = "";
+    private Lifetime shown = new Lifetime();
+    private Lifetime next = new Lifetime();
 
     public DialogService() {
         layer.getStyleClass().add("dialog-layer");
@@ -70,6 +73,12 @@ public final class DialogService {
         return layer.isVisible();
     }
 
+    /// The lifetime of the dialog that [#show] shows next, which ends when that dialog is closed or replaced. With the
+    /// lifetime of its screen, a dialog would stay in memory until the screen is left.
+    public Lifetime nextLifetime() {
+        return next;
+    }
+
     /// Shows a dialog with a body and buttons of its own; the first focus goes to `focus`.
     public void show(String title, Node body, Node focus, Node... buttons) {
         if (!open()) {
@@ -91,6 +100,9 @@ public final class DialogService {
         StackPane.setMargin(dialog, new Insets(8));
         dialog.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
         layer.getChildren().setAll(dialog);
+        shown.end();
+        shown = next;
+        next = new Lifetime();
         layer.setVisible(true);
         focus.requestFocus();
     }
@@ -108,8 +120,10 @@ public final class DialogService {
     public void close() {
         layer.setVisible(false);
         layer.getChildren().clear();
+        shown.end();
         if (focusBefore != null) {
             focusBefore.requestFocus();
+            focusBefore = null;
         }
     }
 

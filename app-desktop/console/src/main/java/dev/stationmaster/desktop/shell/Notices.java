@@ -6,10 +6,10 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.task.Problem;
 import javafx.animation.PauseTransition;
-import javafx.beans.InvalidationListener;
-import javafx.beans.Observable;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -26,7 +26,7 @@ public final class Notices {
 
     /// @param act does what the button does
     /// @param time until it goes
-    private record Shown(Runnable act, PauseTransition time) {}
+    private record Shown(Node node, Runnable act, PauseTransition time) {}
 
     private final VBox box = new VBox(8);
     /// Takes back what was done last, as long as that is offered.
@@ -92,20 +92,19 @@ public final class Notices {
 
     /// Something that needs the user while he works in another window: it stays until he is here, and ten seconds more.
     public void calling(String text, String action, Runnable run) {
-        PauseTransition time =
-                show(Glyph.TRIANGLE, "warn", text, action, run, () -> {}, LONG).time();
-        Window window = window();
-        if (window != null && !window.isFocused()) {
-            time.pause();
-            window.focusedProperty().addListener(new InvalidationListener() {
-                @Override
-                public void invalidated(Observable focused) {
-                    if (window.isFocused()) {
-                        window.focusedProperty().removeListener(this);
-                        time.play();
+        Shown shown = show(Glyph.TRIANGLE, "warn", text, action, run, () -> {}, LONG);
+        // Through its scene, so that the window does not keep a notice that newer ones have displaced.
+        shown.node()
+                .sceneProperty()
+                .flatMap(Scene::windowProperty)
+                .flatMap(Window::focusedProperty)
+                .subscribe(isFocused -> {
+                    if (Boolean.TRUE.equals(isFocused)) {
+                        shown.time().play();
                     }
-                }
-            });
+                });
+        if (!isInFront()) {
+            shown.time().pause();
         }
     }
 
@@ -147,6 +146,6 @@ public final class Notices {
             box.getChildren().removeFirst();
         }
         time.playFromStart();
-        return new Shown(act, time);
+        return new Shown(notice, act, time);
     }
 }

@@ -22,9 +22,11 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import javafx.application.Platform;
 import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.stage.Stage;
 import org.testfx.api.FxToolkit;
 
 /// The console in a scene without a window: it is styled and laid out, but never rendered.
@@ -32,10 +34,13 @@ public final class OffscreenConsole implements AutoCloseable {
     /// Cells are created, then measured, then sized; a column that comes into view starts that again.
     private static final int LAYOUT_PASSES = 4;
 
+    private static final int WINDOW_SIZE = 40;
+
     private final AtomicInteger started = new AtomicInteger();
     private final AtomicInteger finished = new AtomicInteger();
     private final FxTaskRunner runner = new FxTaskRunner(new CountingExecutor());
     private final ConsoleRooms rooms;
+    private volatile Stage window;
 
     public OffscreenConsole(ConsoleLink link, Path folder) throws Exception {
         this(link, folder, Clock.fixed(Instant.ofEpochMilli(PreviewLink.NOW), ZoneId.systemDefault()));
@@ -61,6 +66,19 @@ public final class OffscreenConsole implements AutoCloseable {
             return console;
         });
         act(rooms.shell()::tick);
+    }
+
+    /// Puts the scene into a window, for what needs pulses and the focus. It is tiny, so that little is rendered.
+    public void showWindow() throws Exception {
+        act(() -> {
+            Stage stage = new Stage();
+            stage.setScene(shell().getScene());
+            stage.setWidth(WINDOW_SIZE);
+            stage.setHeight(WINDOW_SIZE);
+            stage.show();
+            stage.requestFocus();
+            window = stage;
+        });
     }
 
     public ShellView shell() {
@@ -102,6 +120,9 @@ public final class OffscreenConsole implements AutoCloseable {
     @Override
     public void close() {
         runner.close();
+        if (window != null) {
+            Platform.runLater(window::hide);
+        }
     }
 
     private final class CountingExecutor extends ThreadPoolExecutor {

@@ -159,12 +159,12 @@ class TruncatedTextTest {
         }));
     }
 
-    private static boolean opensDialog(ButtonBase button) {
+    static boolean opensDialog(ButtonBase button) {
         return OTHER_DIALOGS.contains(String.valueOf(button.getId()))
                 || String.valueOf(button.getText()).endsWith("…");
     }
 
-    private static List<String> buttons(Node root, Predicate<ButtonBase> filter) throws Exception {
+    static List<String> buttons(Node root, Predicate<ButtonBase> filter) throws Exception {
         return Camera.onFx(() -> TextAudit.visibleNodes(root)
                 .filter(node -> node instanceof ButtonBase button && !button.isDisabled() && filter.test(button))
                 .map(Node::getId)
@@ -194,7 +194,7 @@ class TruncatedTextTest {
         }
     }
 
-    private static boolean isStationTab(String id) {
+    static boolean isStationTab(String id) {
         return Set.of("tab-overview", "tab-messages", "tab-dead-letters", "tab-ordering")
                 .contains(id);
     }

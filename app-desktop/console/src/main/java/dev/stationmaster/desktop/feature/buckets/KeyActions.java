@@ -6,7 +6,6 @@ import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.BucketLink;
-import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.KeyRevision;
@@ -15,12 +14,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /// Creates, edits, deletes and purges keys. Each change expects the revision that the user saw.
-record KeyActions(Desk desk, Lifetime life, KeysModel model) {
+record KeyActions(Desk desk, KeysModel model) {
     Deed create() {
-        return Deed.of(
-                        Action.KEY_CREATE,
-                        List.of(model.bucket(), "new-key"),
-                        () -> new KeyEditor(desk, life, model).create())
+        return Deed.of(Action.KEY_CREATE, List.of(model.bucket(), "new-key"), () -> new KeyEditor(desk, model).create())
                 .unless(model.writeRefusal());
     }
 
@@ -34,7 +30,7 @@ record KeyActions(Desk desk, Lifetime life, KeysModel model) {
                     loaded -> {
                         if (place.equals(desk.navigator().place())
                                 && !desk.dialogs().open()) {
-                            new KeyEditor(desk, life, model).edit(loaded);
+                            new KeyEditor(desk, model).edit(loaded);
                         }
                     },
                     desk.notices()::failed);

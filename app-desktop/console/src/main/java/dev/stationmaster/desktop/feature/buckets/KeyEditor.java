@@ -7,7 +7,6 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.link.BucketLink;
 import dev.stationmaster.desktop.link.LinkException;
-import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.gateway.contract.KeyRevision;
 import dev.stationmaster.gateway.contract.KeyUpdate;
@@ -33,7 +32,6 @@ final class KeyEditor {
     private static final int CONFLICT_PREVIEW_LENGTH = 120;
 
     private final Desk desk;
-    private final Lifetime life;
     private final KeysModel model;
     private final TextField key = new TextField();
     private final ComboBox<ValueFormat> format = new ComboBox<>();
@@ -43,9 +41,8 @@ final class KeyEditor {
     private ValueFormat valueFormat = ValueFormat.TEXT;
     private boolean isValueHidden;
 
-    KeyEditor(Desk desk, Lifetime life, KeysModel model) {
+    KeyEditor(Desk desk, KeysModel model) {
         this.desk = desk;
-        this.life = life;
         this.model = model;
     }
 
@@ -95,7 +92,7 @@ final class KeyEditor {
                         event.isShiftDown() ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);
             }
         });
-        life.follow(format.valueProperty(), chosen -> {
+        desk.dialogs().nextLifetime().follow(format.valueProperty(), chosen -> {
             value.setVisible(chosen != ValueFormat.FILE);
             file.setVisible(chosen == ValueFormat.FILE);
             form.showProblem("");

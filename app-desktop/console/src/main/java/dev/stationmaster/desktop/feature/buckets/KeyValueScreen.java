@@ -56,7 +56,7 @@ final class KeyValueScreen implements Screen {
         this.keys = keys;
         this.watch = watch;
         this.history = history;
-        this.actions = new KeyActions(desk, life, keys);
+        this.actions = new KeyActions(desk, keys);
         this.watchPane = watchPane(desk, life);
         StackPane body = new StackPane();
         TabStrip tabs = new TabStrip(body);

@@ -37,11 +37,12 @@ public final class LoginDialog {
     private final CheckBox savesPassword = new CheckBox(t("remote.save"));
     private final Label note = Labels.paragraph("", "tone-text-warn");
     private final VBox result = new VBox(8);
-    private final Lifetime life = new Lifetime();
+    private final Lifetime life;
     private boolean acceptsOtherVersion;
 
     public LoginDialog(Desk desk, LoginModel model) {
         this.desk = desk;
+        this.life = desk.dialogs().nextLifetime();
         this.model = model;
     }
 
@@ -80,7 +81,6 @@ public final class LoginDialog {
         life.follow(body.sceneProperty(), scene -> {
             if (scene == null) {
                 model.cancel();
-                life.end();
             }
         });
         model.checkStore(isAvailable -> {

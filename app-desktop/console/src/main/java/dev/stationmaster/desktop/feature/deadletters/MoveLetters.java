@@ -70,8 +70,10 @@ final class MoveLetters {
     /// Sends the dead letters to their own station at once, unless there is something to warn about.
     void sendOrShow() {
         PlacementModel once = new PlacementModel(desk.session()::link, desk.runner());
-        life.follow(once.previewProperty(), preview -> {
+        Lifetime waiting = life.child();
+        waiting.follow(once.previewProperty(), preview -> {
             if (!preview.isPending()) {
+                waiting.end();
                 if (preview.warning().isEmpty()) {
                     send();
                 } else {
@@ -108,10 +110,11 @@ final class MoveLetters {
                     send();
                 },
                 "main");
-        life.follow(target.textProperty(), _ -> onEdit());
-        life.onChange(key.getEditor().textProperty(), this::onEdit);
-        life.follow(groups, _ -> showReaders());
-        life.follow(placement.previewProperty(), preview -> {
+        Lifetime dialog = desk.dialogs().nextLifetime();
+        dialog.follow(target.textProperty(), _ -> onEdit());
+        dialog.onChange(key.getEditor().textProperty(), this::onEdit);
+        dialog.follow(groups, _ -> showReaders());
+        dialog.follow(placement.previewProperty(), preview -> {
             warning.setText(VisibleText.line(preview.warning()));
             partitions.setText(preview.summary());
             keyField.setVisible(preview.needsKey() || !keyFrom().isEmpty());

@@ -41,7 +41,6 @@ public final class DrillsScreen implements Screen {
     private static final double TABLES_HEIGHT = 200;
 
     private final Desk desk;
-    private final Lifetime life;
     private final DrillsModel model;
     private final ReportPane report;
     private final TableView<DrillReport.Event> events = Tables.table("drill-events");
@@ -54,7 +53,6 @@ public final class DrillsScreen implements Screen {
 
     public DrillsScreen(Desk desk, Lifetime life, DrillsModel model) {
         this.desk = desk;
-        this.life = life;
         this.model = model;
         report = new ReportPane(life, desk.theme());
         undo = Labels.button("drill-undo", t("drills.undo"), model::undo, "main");
@@ -128,7 +126,7 @@ public final class DrillsScreen implements Screen {
     }
 
     private void ask() {
-        new DrillDialog(desk, model).show(life);
+        new DrillDialog(desk, model).show(desk.dialogs().nextLifetime());
     }
 
     private void onRunningChanged() {

@@ -34,7 +34,8 @@ public final class NotifyDialog {
     private final StatePane<NotificationsView> states;
     private final Button add;
 
-    private NotifyDialog(Desk desk, Lifetime life, NotifyModel model) {
+    private NotifyDialog(Desk desk, NotifyModel model) {
+        Lifetime life = desk.dialogs().nextLifetime();
         this.desk = desk;
         this.model = model;
         add = Labels.button("notify-add", t("notify.add"), () -> edit(Optional.empty()), "main");
@@ -44,12 +45,11 @@ public final class NotifyDialog {
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::draw));
     }
 
-    /// What opens it, from a screen that lives as long as `life`.
-    public static Deed deed(Desk desk, Lifetime life, NotifyModel model) {
-        NotifyDialog dialog = new NotifyDialog(desk, life, model);
+    /// What opens it.
+    public static Deed deed(Desk desk, NotifyModel model) {
         return Deed.of(Action.NOTIFY, List.of(), () -> {
             model.begin();
-            dialog.show();
+            new NotifyDialog(desk, model).show();
         });
     }
 
@@ -111,6 +111,6 @@ public final class NotifyDialog {
 
     private void back() {
         desk.dialogs().close();
-        show();
+        new NotifyDialog(desk, model).show();
     }
 }

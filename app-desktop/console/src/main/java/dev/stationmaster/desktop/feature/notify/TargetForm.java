@@ -40,7 +40,7 @@ final class TargetForm {
     private final NotifyModel model;
     private final Optional<Target> former;
     private final Runnable back;
-    private final Lifetime life = new Lifetime();
+    private final Lifetime life;
     private final TextField name;
     private final TextField address;
     private final TextField header;
@@ -58,6 +58,7 @@ final class TargetForm {
     /// @param back where the user came from
     TargetForm(Desk desk, NotifyModel model, Optional<Target> former, Runnable back) {
         this.desk = desk;
+        this.life = desk.dialogs().nextLifetime();
         this.model = model;
         this.former = former;
         this.back = back;
@@ -145,7 +146,7 @@ final class TargetForm {
                 problem);
         body.setPrefWidth(600);
         follow();
-        Button cancel = Labels.button("dialog-cancel", t("notify.back"), this::leave);
+        Button cancel = Labels.button("dialog-cancel", t("notify.back"), back);
         String title =
                 former.map(target -> t("notify.change.title", target.name())).orElseGet(() -> t("notify.add.title"));
         desk.dialogs().show(title, body, former.isPresent() ? address : name, cancel, act);
@@ -259,13 +260,6 @@ final class TargetForm {
 
     private void save() {
         model.save(
-                request(),
-                this::leave,
-                failure -> problem.setText(Problem.of(failure).message()));
-    }
-
-    private void leave() {
-        life.end();
-        back.run();
+                request(), back, failure -> problem.setText(Problem.of(failure).message()));
     }
 }

@@ -31,7 +31,6 @@ public final class ScaleControls implements ClusterPageExtension {
     private static final double METER_WIDTH = 120;
 
     private final Desk desk;
-    private final Lifetime life;
     private final ScaleModel model;
     private final ObservableList<StreamMove> moves = FXCollections.observableArrayList();
     private final Label text = Labels.paragraph("");
@@ -41,7 +40,6 @@ public final class ScaleControls implements ClusterPageExtension {
 
     public ScaleControls(Desk desk, Lifetime life, ScaleModel model) {
         this.desk = desk;
-        this.life = life;
         this.model = model;
         showMoves = Labels.button("scale-moves", t("scale.moves.show"), () -> MovesDialog.showProgress(desk, moves));
         showMoves.setMinWidth(Region.USE_PREF_SIZE);
@@ -67,7 +65,7 @@ public final class ScaleControls implements ClusterPageExtension {
                 Deed.of(
                                 Action.CLUSTER_SCALE,
                                 List.of("--nodes=" + ScaleDialog.suggested(nodes)),
-                                () -> new ScaleDialog(desk, life, model, nodes).show())
+                                () -> new ScaleDialog(desk, desk.dialogs().nextLifetime(), model, nodes).show())
                         .unless(refusal),
                 Deed.of(Action.CLUSTER_REBALANCE, List.of(), () -> MovesDialog.showRebalance(desk, model)));
     }

@@ -328,7 +328,7 @@ public final class SchemasScreen implements Screen {
             confirmed.run();
             return;
         }
-        ImpactDialog dialog = new ImpactDialog(desk, life);
+        ImpactDialog dialog = new ImpactDialog(desk, desk.dialogs().nextLifetime());
         dialog.impact().validate(schema.name(), version, schema.stations());
         dialog.show(
                 t("schemas.activate.title", number, schema.name()),
@@ -346,7 +346,7 @@ public final class SchemasScreen implements Screen {
                     .toList();
             new AttachForm(
                             desk,
-                            life,
+                            desk.dialogs().nextLifetime(),
                             schema.name(),
                             activeVersion(schema),
                             free,
@@ -388,6 +388,6 @@ public final class SchemasScreen implements Screen {
     }
 
     private void form(Optional<SchemaView> schema) {
-        new SchemaForm(desk, life, model, schema).show();
+        new SchemaForm(desk, desk.dialogs().nextLifetime(), model, schema).show();
     }
 }

@@ -39,12 +39,10 @@ final class ExportDialog {
     private static final Pattern ENDING = Pattern.compile("\\.(jsonl|csv)$");
 
     private final Desk desk;
-    private final Lifetime life;
     private final MessagesModel model;
 
-    ExportDialog(Desk desk, Lifetime life, MessagesModel model) {
+    ExportDialog(Desk desk, MessagesModel model) {
         this.desk = desk;
-        this.life = life;
         this.model = model;
     }
 
@@ -111,6 +109,7 @@ final class ExportDialog {
             choice.setToggleGroup(formats);
             choices.getChildren().add(choice);
         }
+        Lifetime life = desk.dialogs().nextLifetime();
         life.follow(formats.selectedToggleProperty(), choice -> {
             if (choice != null) {
                 ExportFormat format = (ExportFormat) choice.getUserData();

@@ -53,7 +53,7 @@ final class MessageDeeds {
         this.desk = desk;
         this.model = model;
         this.table = table;
-        export = new ExportDialog(desk, life, model);
+        export = new ExportDialog(desk, model);
         take = desk.actions().button(life, Action.MESSAGES_EXPORT, exporting, "link");
         delete = desk.actions().button(life, Action.MESSAGES_DELETE, deleting, "link");
         take.setMinWidth(Region.USE_PREF_SIZE);

@@ -31,15 +31,13 @@ final class SendMessage {
     private static final int COMMAND_LENGTH_MAX = 240;
 
     private final Desk desk;
-    private final Lifetime life;
     private final StationModel model;
     private final MessagesModel messages;
     private final SavedMessages saved;
     private final boolean isStream;
 
-    SendMessage(Desk desk, Lifetime life, StationModel model, MessagesModel messages) {
+    SendMessage(Desk desk, StationModel model, MessagesModel messages) {
         this.desk = desk;
-        this.life = life;
         this.model = model;
         this.messages = messages;
         saved = new SavedMessages(desk.preferences(), desk.session(), model.name());
@@ -50,7 +48,8 @@ final class SendMessage {
     void compose() {
         Label command = Labels.paragraph("", "mono", "tone-text-accent");
         command.setId("send-command");
-        MessageFields fields = fields(saved.last().orElseGet(() -> MessageDraft.of(t("station.send.sample"))));
+        Lifetime life = desk.dialogs().nextLifetime();
+        MessageFields fields = fields(life, saved.last().orElseGet(() -> MessageDraft.of(t("station.send.sample"))));
         new SendDialog(desk, life, saved, fields, sending -> command.setText(command(sending)), (sending, failed) -> {
                     saved.sent(sending.draft());
                     send(sending, failed);
@@ -73,14 +72,15 @@ final class SendMessage {
         }
         MessageDraft draft =
                 new MessageDraft(text, headers, "", "", isStream ? 0 : message.partition(), message.subject());
-        new SendDialog(desk, life, saved, fields(draft), _ -> {}, this::send)
+        Lifetime life = desk.dialogs().nextLifetime();
+        new SendDialog(desk, life, saved, fields(life, draft), _ -> {}, this::send)
                 .show(
                         t("station.again.title", message.partition(), Figures.count(message.sequence())),
                         false,
                         Labels.paragraph(hadId ? t("station.again.id") : "", "key-value"));
     }
 
-    private MessageFields fields(MessageDraft draft) {
+    private MessageFields fields(Lifetime life, MessageDraft draft) {
         MessageFields fields = new MessageFields(life, model);
         fields.set(draft);
         return fields;

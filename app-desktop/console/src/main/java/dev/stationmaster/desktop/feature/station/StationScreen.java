@@ -88,7 +88,7 @@ public final class StationScreen implements Screen {
         this.selected = selected;
         this.embedded = embedded;
         isStream = StationName.isStream(model.name());
-        SendMessage sender = new SendMessage(desk, life, model, messages);
+        SendMessage sender = new SendMessage(desk, model, messages);
         head = new PageHead(
                 StationName.of(model.name()),
                 List.of(

@@ -61,7 +61,7 @@ public final class StationScreens {
                 desk,
                 life,
                 new SchedulesModel(place.station(), desk.session()::link, desk.runner(), clock),
-                new SendMessage(desk, life, models.station, models.messages)::compose);
+                new SendMessage(desk, models.station, models.messages)::compose);
         return new StationScreen(
                 desk,
                 life,
@@ -90,6 +90,13 @@ public final class StationScreens {
     public void showSent(String station, int partition, long sequence) {
         models(station).messages.showNewest(partition, sequence);
         desk.navigator().go(Place.Messages.newest(station));
+    }
+
+    /// Drops the messages that were loaded, unless the place belongs to a station.
+    public void maybeRelease(Place place) {
+        if (place.up().entry() != Place.Entry.STATIONS) {
+            last = null;
+        }
     }
 
     private Models models(String name) {

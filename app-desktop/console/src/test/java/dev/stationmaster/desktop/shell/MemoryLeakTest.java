@@ -1,0 +1,219 @@
+package dev.stationmaster.desktop.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.stationmaster.desktop.action.Action;
+import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.control.CodeText;
+import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.preview.LongNames;
+import dev.stationmaster.desktop.preview.PreviewDrills;
+import dev.stationmaster.desktop.preview.PreviewLink;
+import dev.stationmaster.desktop.shots.Camera;
+import dev.stationmaster.desktop.shots.TextAudit;
+import dev.stationmaster.testing.IntegrationTest;
+import dev.stationmaster.testing.TestRun;
+import java.lang.ref.WeakReference;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import javafx.animation.AnimationTimer;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextInputControl;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A screen that was left, and a dialog that was closed, can be garbage collected. Covers every kind of [Place].
+@IntegrationTest
+class MemoryLeakTest {
+    /// Their dialogs are in a menu, and have no button.
+    private static final Set<Action> MENU_DIALOGS =
+            Set.of(Action.CLUSTER_SCALE, Action.CLUSTER_REBALANCE, Action.BACKUP, Action.RESTORE);
+
+    private record Tracked(String name, WeakReference<Object> reference) {}
+
+    private final List<Tracked> tracked = new ArrayList<>();
+    private final Set<String> opened = new HashSet<>();
+    private OffscreenConsole console;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        console = new OffscreenConsole(LongNames.of(new PreviewLink()), folder);
+        console.desk().session().setDataDirectory(PreviewDrills.dataDirectory(folder));
+        console.showWindow();
+    }
+
+    @AfterEach
+    void stop() {
+        console.close();
+    }
+
+    @Test
+    void noScreenThatWasLeftIsReachable() throws Exception {
+        Set<Class<?>> withPayload = new HashSet<>();
+        for (int round = 0; round < TestRun.repetitions(2, 50); round++) {
+            for (Place place : TruncatedTextTest.places()) {
+                visit(place);
+                if (Camera.onFx(this::showsPayload)) {
+                    withPayload.add(place.getClass());
+                }
+                if (round == 0) {
+                    openTabs();
+                }
+                console.act(() -> {
+                    track(place.getClass().getSimpleName(), console.shell().screen());
+                    track(place.getClass().getSimpleName() + " (root node)", page());
+                });
+            }
+        }
+        console.act(() -> console.desk().navigator().go(new Place.Settings()));
+
+        assertThat(withPayload).contains(Place.DeadLetters.class, Place.Messages.class, Place.KeyValue.class);
+        assertAllCollected();
+    }
+
+    /// Checks before the screen is left, because a user may open a dialog all day on the same screen.
+    @Test
+    void noDialogThatWasClosedIsReachable() throws Exception {
+        Map<String, Long> reachable = new TreeMap<>();
+        for (Place place : TruncatedTextTest.places()) {
+            visit(place);
+            for (String id : TruncatedTextTest.buttons(page(), TruncatedTextTest::opensDialog)) {
+                openAndClose(place, id, () -> press(id));
+            }
+            for (Action action : Camera.onFx(this::actionsWithDialog)) {
+                openAndClose(place, "act-" + action.id(), () -> run(action));
+            }
+            // JavaFX remembers the previous focus owner.
+            console.act(() -> console.desk().dialogs().ask("", "", "", () -> {}));
+            console.act(console.desk().dialogs()::close);
+            reachable.putAll(awaitCollection());
+            tracked.clear();
+        }
+
+        assertThat(opened).contains("act-message-send", "act-letters-fix", "act-cluster-scale", "act-key-edit");
+        assertThat(reachable)
+                .as("reachable dialogs; see DialogService.nextLifetime")
+                .isEmpty();
+    }
+
+    /// Selects a row in each table, which shows its payload, and starts the caret of a text field.
+    private void visit(Place place) throws Exception {
+        console.act(() -> console.desk().navigator().go(place));
+        console.act(() -> TextAudit.visibleNodes(page()).toList().forEach(node -> {
+            if (node instanceof TableView<?> table && table.getSelectionModel().isEmpty()) {
+                table.getSelectionModel().selectFirst();
+            } else if (node instanceof TextInputControl) {
+                node.requestFocus();
+            }
+        }));
+    }
+
+    private Node page() {
+        return console.shell().screen().node();
+    }
+
+    private boolean showsPayload() {
+        return TextAudit.visibleNodes(page())
+                .anyMatch(node -> node instanceof CodeText text
+                        && !String.join("", text.shown()).isEmpty());
+    }
+
+    private void openTabs() throws Exception {
+        Place place = Camera.onFx(console.desk().navigator()::place);
+        for (String id : TruncatedTextTest.buttons(
+                page(), button -> button.getStyleClass().contains("side-tab"))) {
+            if (!TruncatedTextTest.isStationTab(id)) {
+                console.act(() -> press(id));
+                console.act(() -> console.desk().navigator().go(place));
+            }
+        }
+    }
+
+    private List<Action> actionsWithDialog() {
+        return console.shell().screen().deeds().stream()
+                .map(Deed::action)
+                .filter(action -> action.guard() == Action.Guard.CONFIRM
+                        || action.guard() == Action.Guard.TYPE_NAME
+                        || MENU_DIALOGS.contains(action))
+                .toList();
+    }
+
+    private void run(Action action) {
+        console.shell().screen().deeds().stream()
+                .filter(deed -> deed.action() == action)
+                .findFirst()
+                .ifPresent(console.desk().actions()::run);
+    }
+
+    private void press(String id) {
+        try {
+            if (page().lookup("#" + id) instanceof ButtonBase button) {
+                button.fire();
+            }
+        } catch (UnsupportedOperationException _) {
+            // The button opens the system's file chooser, which the headless platform does not have.
+        }
+    }
+
+    private void openAndClose(Place place, String id, Runnable open) throws Exception {
+        DialogService dialogs = console.desk().dialogs();
+        for (int i = 0; i < TestRun.repetitions(1, 5) && !opened.contains(id); i++) {
+            console.act(open);
+            if (!Camera.onFx(dialogs::open)) {
+                return;
+            }
+            console.act(() -> {
+                track(
+                        place.getClass().getSimpleName() + " > " + id,
+                        dialogs.node().lookup(".dialog"));
+                dialogs.close();
+            });
+        }
+        opened.add(id);
+    }
+
+    private void track(String name, Object object) {
+        assertThat(object).as(name).isNotNull();
+        tracked.add(new Tracked(name, new WeakReference<>(object)));
+    }
+
+    private void assertAllCollected() throws Exception {
+        assertThat(awaitCollection()).as("reachable screens").isEmpty();
+    }
+
+    /// Returns how many of each name stay reachable. JavaFX releases a removed node only after some pulses.
+    private Map<String, Long> awaitCollection() throws Exception {
+        for (int attempt = 0; attempt < 10 && !tracked.isEmpty(); attempt++) {
+            awaitPulse();
+            System.gc();
+            tracked.removeIf(one -> one.reference().refersTo(null));
+        }
+        return tracked.stream().collect(Collectors.groupingBy(Tracked::name, TreeMap::new, Collectors.counting()));
+    }
+
+    private void awaitPulse() throws Exception {
+        AtomicInteger pulses = new AtomicInteger();
+        AnimationTimer timer = new AnimationTimer() {
+            @Override
+            public void handle(long now) {
+                pulses.incrementAndGet();
+            }
+        };
+        console.act(timer::start);
+        await().atMost(Duration.ofSeconds(60)).until(() -> pulses.get() > 2);
+        console.act(timer::stop);
+    }
+}
