@@ -159,7 +159,7 @@ public final class ConsoleRooms {
                         this::offerSample,
                         desk.notices()::failed),
                 this::sendFirst);
-        this.shell = new ShellView(desk, shellModel, attention, this::screen, stations::names, _ -> notifying());
+        this.shell = new ShellView(desk, shellModel, attention, this::screen, stationDeeds::all, notifying());
         this.network = new NetworkModel(local, runner, this::onNetworkChanged);
         shell.addEventHandler(ClusterEvent.EDIT_NETWORK, _ -> NetworkDialog.open(desk, network, localData()));
     }

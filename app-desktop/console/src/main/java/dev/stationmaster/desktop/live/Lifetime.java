@@ -41,6 +41,10 @@ public final class Lifetime {
         }
     }
 
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
     /// Ends all subscriptions, including those that are taken later.
     public void end() {
         hasEnded = true;

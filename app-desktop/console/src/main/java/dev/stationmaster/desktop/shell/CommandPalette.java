@@ -27,6 +27,10 @@ import javafx.scene.layout.VBox;
 final class CommandPalette {
     /// Something to choose: what it is, what it does.
     record Command(Glyph glyph, String text, String kind, Runnable run) {
+        List<String> key() {
+            return List.of(text, kind);
+        }
+
         /// Whether each typed fragment occurs, in any order.
         boolean matches(String[] fragments) {
             String all = (text + " " + kind).toLowerCase(Locale.ROOT);
@@ -46,13 +50,19 @@ final class CommandPalette {
     private final ListView<Command> list = new ListView<>();
     private final Supplier<List<Command>> commands;
     private final Function<String, Optional<Command>> address;
+    private final Function<List<String>, Stream<Command>> search;
     private final Consumer<Runnable> load;
     private List<Command> offered = List.of();
 
     /// @param address what an address leads to, if the typed text is one
+    /// @param search further commands that match the typed fragments
     /// @param load loads further commands when the palette opens, and then calls its argument
     CommandPalette(
-            Supplier<List<Command>> commands, Function<String, Optional<Command>> address, Consumer<Runnable> load) {
+            Supplier<List<Command>> commands,
+            Function<String, Optional<Command>> address,
+            Function<List<String>, Stream<Command>> search,
+            Consumer<Runnable> load) {
+        this.search = search;
         this.load = load;
         this.commands = commands;
         this.address = address;
@@ -110,20 +120,25 @@ final class CommandPalette {
         offered = commands.get();
         filter(field.getText());
         if (selected != null) {
-            choose(list.getItems().stream().map(Command::text).toList().indexOf(selected.text()));
+            choose(list.getItems().stream().map(Command::key).toList().indexOf(selected.key()));
         }
     }
 
     void close() {
         layer.setVisible(false);
+        // They refer to the open screen.
+        offered = List.of();
+        list.getItems().clear();
     }
 
     private void filter(String typed) {
         String[] fragments = typed.strip().toLowerCase(Locale.ROOT).split("\\s+");
         list.getItems()
-                .setAll(Stream.concat(
+                .setAll(Stream.of(
                                 address.apply(typed.strip()).stream(),
-                                offered.stream().filter(command -> command.matches(fragments)))
+                                offered.stream().filter(command -> command.matches(fragments)),
+                                search.apply(List.of(fragments)))
+                        .flatMap(commands -> commands)
                         .limit(SHOWN)
                         .toList());
         list.getSelectionModel().selectFirst();

@@ -46,6 +46,11 @@ public final class Notices {
         show(Glyph.CHECK, "ok", text, "", () -> {}, () -> {}, SHORT);
     }
 
+    /// Says what to do next.
+    void hint(String text) {
+        show(Glyph.RIGHT, "accent", text, "", () -> {}, () -> {}, LONG);
+    }
+
     /// Reports an action that had no error but did not have the intended effect.
     public void warn(String text) {
         show(Glyph.TRIANGLE, "warn", text, "", () -> {}, () -> {}, LONG);

@@ -6,38 +6,35 @@ import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.i18n.StationName;
-import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.CommandPalette.Command;
-import dev.stationmaster.desktop.task.BackgroundTask;
-import dev.stationmaster.gateway.contract.GroupsView;
+import dev.stationmaster.desktop.shell.ScreenCommand.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
 
-/// What the palette offers: the places, every station and consumer group, what can be done from everywhere, and any
-/// address.
+/// What the palette offers: the places, every station and consumer group, what can be done on the open
+/// screen, and any address. [ScreenCommandSearch] adds the commands of the other screens.
 final class PaletteCommands {
     private final Desk desk;
-    private final Supplier<List<String>> stationNames;
+    private final PaletteTargets targets;
     private final Runnable refresh;
     private final Supplier<List<Deed>> deeds;
     private final Supplier<List<DataTable<?>>> tables;
-    private List<GroupsView.Row> groups = List.of();
-    private boolean isLoading;
 
     /// @param deeds what can be done at the place where the user is
     /// @param tables the tables on the screen
     PaletteCommands(
             Desk desk,
-            Supplier<List<String>> stationNames,
+            PaletteTargets targets,
             Runnable refresh,
             Supplier<List<Deed>> deeds,
             Supplier<List<DataTable<?>>> tables) {
         this.tables = tables;
         this.desk = desk;
-        this.stationNames = stationNames;
+        this.targets = targets;
         this.refresh = refresh;
         this.deeds = deeds;
     }
@@ -48,14 +45,16 @@ final class PaletteCommands {
             for (Place.Entry entry : Place.Entry.values()) {
                 all.add(to(entry.glyph(), entry.label(), t("palette.place"), entry.place()));
             }
-            for (String name : stationNames.get()) {
+            List<String> stations =
+                    targets.of(Scope.STATION).stream().map(List::getFirst).toList();
+            for (String name : stations) {
                 all.add(to(Glyph.STATIONS, name, t("palette.station"), new Place.Station(name)));
             }
-            for (GroupsView.Row group : groups) {
-                String name = group.group() + " · " + StationName.of(group.station());
-                all.add(to(Glyph.GROUPS, name, t("palette.group"), new Place.Group(group.station(), group.group())));
+            for (List<String> group : targets.of(Scope.GROUP)) {
+                String name = group.getLast() + " · " + StationName.of(group.getFirst());
+                all.add(to(Glyph.GROUPS, name, t("palette.group"), new Place.Group(group.getFirst(), group.getLast())));
             }
-            for (String name : stationNames.get()) {
+            for (String name : stations) {
                 all.add(to(
                         Glyph.TABLE, t("palette.messages", name), t("palette.station"), Place.Messages.newest(name)));
             }
@@ -77,25 +76,12 @@ final class PaletteCommands {
                 t("clusters.switch"),
                 () -> desk.dialogs().node().fireEvent(new ClusterEvent(ClusterEvent.SHOW_LIST))));
         all.add(act(Glyph.LIVE, t("act.refresh"), refresh));
+        BooleanProperty live = desk.session().liveProperty();
+        all.add(
+                live.get()
+                        ? act(Glyph.PAUSE, t("act.pause"), () -> live.set(false))
+                        : act(Glyph.PLAY, t("palette.resume"), () -> live.set(true)));
         return all;
-    }
-
-    /// Reads the consumer groups in the background, and calls `onLoaded` when [#all] has them.
-    void load(Runnable onLoaded) {
-        if (isLoading || !desk.session().connected()) {
-            return;
-        }
-        isLoading = true;
-        ConsoleLink link = desk.session().link();
-        desk.runner()
-                .run(BackgroundTask.quiet("list the groups", _ -> link.groups())
-                        .onSuccess(view -> {
-                            groups = view.groups();
-                            onLoaded.run();
-                        })
-                        // The last list stays; the status bar reports a cluster that does not respond.
-                        .onFailure(_ -> {})
-                        .onFinished(() -> isLoading = false));
     }
 
     /// Goes to an address that was typed or pasted. Single words find places by their names.

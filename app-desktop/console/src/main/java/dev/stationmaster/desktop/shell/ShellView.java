@@ -13,11 +13,12 @@ import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Navigator;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.task.BackgroundTask;
+import dev.stationmaster.gateway.contract.StationsView;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -57,29 +58,28 @@ public final class ShellView extends StackPane {
     /// A screen that needs more room must not push the sidebar and the status bar out of the window.
     private final OverflowPane page = new OverflowPane(middle);
     private final CommandPalette palette;
-    private final Function<Lifetime, Deed> everywhere;
+    private final Deed everywhere;
     private Lifetime life = new Lifetime();
     private @Nullable Screen screen;
+    private List<LiveModel<?>> firstModels = List.of();
     private long beats;
 
-    /// @param stationNames the names that the palette offers
-    /// @param everywhere what can be done at every place, for as long as its screen is seen
+    /// @param stationDeeds what the palette can do to a station on any screen
+    /// @param everywhere what can be done at every place
     public ShellView(
             Desk desk,
             ShellModel model,
             AttentionModel attention,
             ScreenFactory screens,
-            Supplier<List<String>> stationNames,
-            Function<Lifetime, Deed> everywhere) {
+            Function<StationsView.Row, List<Deed>> stationDeeds,
+            Deed everywhere) {
         this.desk = desk;
         this.everywhere = everywhere;
         this.model = model;
         this.attention = attention;
         this.rights = new RightsModel(desk.session(), desk.runner());
         this.screens = screens;
-        PaletteCommands commands =
-                new PaletteCommands(desk, stationNames, this::refreshAll, this::offered, this::tables);
-        this.palette = new CommandPalette(commands::all, commands::address, commands::load);
+        this.palette = createPalette(new PaletteTargets(desk, model, stationDeeds));
         getStyleClass().add("shell");
         middle.getStyleClass().add("page");
         BorderPane center = new BorderPane(page);
@@ -106,6 +106,17 @@ public final class ShellView extends StackPane {
         desk.session()
                 .rightsProperty()
                 .subscribe((_, _) -> open(desk.navigator().place()));
+    }
+
+    private CommandPalette createPalette(PaletteTargets targets) {
+        PaletteCommands commands = new PaletteCommands(desk, targets, this::refreshAll, this::offered, this::tables);
+        ScreenCommandRunner runner = new ScreenCommandRunner(
+                desk,
+                targets,
+                () -> new ScreenCommandRunner.OpenScreen(Objects.requireNonNull(screen), life, firstModels));
+        ScreenCommandSearch search = new ScreenCommandSearch(desk, targets, runner, this::deeds);
+        desk.session().linkProperty().subscribe(_ -> targets.load(() -> {}));
+        return new CommandPalette(commands::all, commands::address, search::find, targets::load);
     }
 
     /// One beat of the clock: asks for what is seen, unless paused or not connected.
@@ -164,9 +175,8 @@ public final class ShellView extends StackPane {
             middle.requestFocus();
             middle.requestFocusTraversal(TraversalDirection.NEXT);
         }
-        if (desk.session().connected()) {
-            next.live().forEach(LiveModel::refresh);
-        }
+        firstModels = desk.session().connected() ? next.live() : List.of();
+        firstModels.forEach(LiveModel::refresh);
     }
 
     private boolean isInPage(@Nullable Node node) {
@@ -202,8 +212,7 @@ public final class ShellView extends StackPane {
 
     /// What the palette has: the deeds of this place and those of every place.
     private List<Deed> offered() {
-        return Stream.concat(deeds().stream(), Stream.of(everywhere.apply(life)))
-                .toList();
+        return Stream.concat(deeds().stream(), Stream.of(everywhere)).toList();
     }
 
     private List<DataTable<?>> tables() {

@@ -24,6 +24,11 @@ public final class StationDeeds {
         this.model = model;
     }
 
+    /// For the palette, on any screen.
+    public List<Deed> all(Row row) {
+        return List.of(edit(row.name()), purge(row), remove(row));
+    }
+
     /// Opens the dialog that changes it.
     public Deed edit(String name) {
         return edit(name, StationView.Settings::retentionValue);

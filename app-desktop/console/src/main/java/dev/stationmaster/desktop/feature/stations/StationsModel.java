@@ -49,7 +49,7 @@ public final class StationsModel extends LiveModel<StationsView> {
                 .toList();
     }
 
-    /// The names of all stations known, for the palette.
+    /// The names of all stations known.
     public List<String> names() {
         return state().best()
                 .map(view -> view.stations().stream().map(Row::name).sorted().toList())
