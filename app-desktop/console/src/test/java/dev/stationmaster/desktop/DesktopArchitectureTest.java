@@ -77,7 +77,7 @@ class DesktopArchitectureTest {
     void oneControlKnowsTheIncubatorsText() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.control\\.CodeText(\\$.*)?")
+                .haveNameNotMatching(".*\\.control\\.CodeAreaPane(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("jfx.incubator..")

@@ -23,11 +23,16 @@ public final class Lifetime {
         keep(observed.subscribe(changed));
     }
 
+    /// Runs once, when it ends.
+    public void onEnd(Runnable action) {
+        keep(action::run);
+    }
+
     /// A lifetime that ends with this one at the latest.
     public Lifetime child() {
         Lifetime child = new Lifetime();
         Subscription ending = child::end;
-        child.keep(() -> subscriptions.remove(ending));
+        child.onEnd(() -> subscriptions.remove(ending));
         keep(ending);
         return child;
     }

@@ -137,8 +137,8 @@ class PayloadViewTest {
     @Test
     void whatIsFoundIsCountedAndOpensTheBlockThatHidesIt() throws Exception {
         List<String> all = show(ORDER.getBytes(StandardCharsets.UTF_8));
-        CodeText text =
-                Camera.onFx(() -> (CodeText) view.lookup("#payload-lines").getParent());
+        CodeAreaPane text =
+                Camera.onFx(() -> (CodeAreaPane) view.lookup("#payload-lines").getParent());
         List<String> folded = Camera.onFx(() -> {
             text.fold(2);
             return view.shown();

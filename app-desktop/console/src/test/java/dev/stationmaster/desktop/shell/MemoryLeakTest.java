@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.animation.AnimationTimer;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
@@ -64,7 +65,7 @@ class MemoryLeakTest {
     void noScreenThatWasLeftIsReachable() throws Exception {
         Set<Class<?>> withPayload = new HashSet<>();
         for (int round = 0; round < TestRun.repetitions(2, 50); round++) {
-            for (Place place : TruncatedTextTest.places()) {
+            for (Place place : places()) {
                 visit(place);
                 if (Camera.onFx(this::showsPayload)) {
                     withPayload.add(place.getClass());
@@ -80,21 +81,24 @@ class MemoryLeakTest {
         }
         console.act(() -> console.desk().navigator().go(new Place.Settings()));
 
+        assertThat(awaitCollection()).as("reachable screens").isEmpty();
         assertThat(withPayload).contains(Place.DeadLetters.class, Place.Messages.class, Place.KeyValue.class);
-        assertAllCollected();
     }
 
     /// Checks before the screen is left, because a user may open a dialog all day on the same screen.
     @Test
     void noDialogThatWasClosedIsReachable() throws Exception {
         Map<String, Long> reachable = new TreeMap<>();
-        for (Place place : TruncatedTextTest.places()) {
+        for (Place place : places()) {
             visit(place);
             for (String id : TruncatedTextTest.buttons(page(), TruncatedTextTest::opensDialog)) {
                 openAndClose(place, id, () -> press(id));
             }
             for (Action action : Camera.onFx(this::actionsWithDialog)) {
                 openAndClose(place, "act-" + action.id(), () -> run(action));
+            }
+            if (tracked.isEmpty()) {
+                continue;
             }
             // JavaFX remembers the previous focus owner.
             console.act(() -> console.desk().dialogs().ask("", "", "", () -> {}));
@@ -103,10 +107,15 @@ class MemoryLeakTest {
             tracked.clear();
         }
 
-        assertThat(opened).contains("act-message-send", "act-letters-fix", "act-cluster-scale", "act-key-edit");
         assertThat(reachable)
                 .as("reachable dialogs; see DialogService.nextLifetime")
                 .isEmpty();
+        assertThat(opened).contains("act-message-send", "act-letters-fix", "act-cluster-scale", "act-key-edit");
+    }
+
+    private static List<Place> places() throws ReflectiveOperationException {
+        return Stream.concat(TruncatedTextTest.places().stream(), Stream.of(new Place.DeadLetters("")))
+                .toList();
     }
 
     /// Selects a row in each table, which shows its payload, and starts the caret of a text field.
@@ -172,6 +181,11 @@ class MemoryLeakTest {
         DialogService dialogs = console.desk().dialogs();
         for (int i = 0; i < TestRun.repetitions(1, 5) && !opened.contains(id); i++) {
             console.act(open);
+            if (Camera.onFx(console.desk().navigator()::place).getClass() != place.getClass()) {
+                // The button leads to another screen, which has its own visit.
+                console.act(dialogs::close);
+                visit(place);
+            }
             if (!Camera.onFx(dialogs::open)) {
                 return;
             }
@@ -190,13 +204,9 @@ class MemoryLeakTest {
         tracked.add(new Tracked(name, new WeakReference<>(object)));
     }
 
-    private void assertAllCollected() throws Exception {
-        assertThat(awaitCollection()).as("reachable screens").isEmpty();
-    }
-
     /// Returns how many of each name stay reachable. JavaFX releases a removed node only after some pulses.
     private Map<String, Long> awaitCollection() throws Exception {
-        for (int attempt = 0; attempt < 10 && !tracked.isEmpty(); attempt++) {
+        for (int attempt = 0; attempt < 5 && !tracked.isEmpty(); attempt++) {
             awaitPulse();
             System.gc();
             tracked.removeIf(one -> one.reference().refersTo(null));

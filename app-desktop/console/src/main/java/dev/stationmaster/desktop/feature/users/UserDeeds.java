@@ -146,6 +146,7 @@ final class UserDeeds {
         VBox body = new VBox(12, Labels.paragraph(action.text(".text", name), "dialog-text"));
         body.getChildren().addAll(fields);
         body.getChildren().add(problem);
+        desk.dialogs().nextLifetime().onEnd(body.getChildren()::clear);
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
         Button verb = Labels.button("dialog-act", action.text(".verb"), act, "main");
         desk.dialogs().show(action.text("", name), body, focus, cancel, verb);
