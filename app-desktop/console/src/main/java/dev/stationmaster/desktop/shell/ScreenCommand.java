@@ -49,10 +49,6 @@ record ScreenCommand(
     private static final Place LOGS = Place.Entry.LOGS.place();
     private static final Place SCHEMAS = Place.Entry.SCHEMAS.place();
     private static final Place LETTERS = Place.Entry.DEAD_LETTERS.place();
-    private static final Function<List<String>, Place> MESSAGES = on -> Place.Messages.newest(on.getFirst());
-    private static final Function<List<String>, Place> GROUP = on -> new Place.Group(on.getFirst(), on.getLast());
-    private static final Function<List<String>, Place> BUCKET = on -> new Place.KeyValue(on.getFirst());
-    private static final Function<List<String>, Place> STORE = on -> new Place.ObjectStore(on.getFirst());
 
     static final List<ScreenCommand> ALL = Stream.concat(
                     Stream.of(Action.values()).flatMap(action -> of(action).stream()), buttons())
@@ -78,16 +74,17 @@ record ScreenCommand(
                     case STATION_EDIT, STATION_PURGE, STATION_REMOVE ->
                         each(action, Scope.STATION, _ -> new Place.Stations(), Trigger.IN_PLACE);
                     case GROUP_STRICT, GROUP_RELAX, GROUP_PAUSE, GROUP_RESUME, GROUP_REMOVE ->
-                        each(action, Scope.GROUP, GROUP, Trigger.RUN);
+                        each(action, Scope.GROUP, ScreenCommand::group, Trigger.RUN);
                     case GROUP_RESET ->
-                        each(action, Scope.GROUP, GROUP, Trigger.PRESS).withId("act-reset-open");
+                        each(action, Scope.GROUP, ScreenCommand::group, Trigger.PRESS)
+                                .withId("act-reset-open");
                     case ORDER_CHECK ->
                         each(action, Scope.GROUP, on -> new Place.Order(on.getFirst(), on.getLast()), Trigger.RUN);
                     case JOB_PAUSE, JOB_RESUME, JOB_CANCEL -> at(action, new Place.Activity(), Trigger.SELECT);
                     case MESSAGE_SEND ->
                         each(action, Scope.STATION, on -> new Place.Station(on.getFirst()), Trigger.RUN);
-                    case MESSAGES_EXPORT -> each(action, Scope.STATION, MESSAGES, Trigger.RUN);
-                    case MESSAGES_DELETE -> each(action, Scope.STATION, MESSAGES, Trigger.SELECT);
+                    case MESSAGES_EXPORT -> each(action, Scope.STATION, ScreenCommand::messages, Trigger.RUN);
+                    case MESSAGES_DELETE -> each(action, Scope.STATION, ScreenCommand::messages, Trigger.SELECT);
                     case SCHEDULE_CANCEL ->
                         each(action, Scope.STATION, on -> new Place.Scheduled(on.getFirst()), Trigger.SELECT);
                     case NOTIFY_SET, NOTIFY_TEST, NOTIFY_REMOVE ->
@@ -96,10 +93,12 @@ record ScreenCommand(
                     case SCHEMA_ATTACH -> at(action, SCHEMAS, Trigger.SELECT).withId("schema-attach");
                     case BUCKET_CREATE, OBJECT_STORE_CREATE -> at(action, new Place.Buckets(), Trigger.RUN);
                     case BUCKET_REMOVE -> at(action, new Place.Buckets(), Trigger.SELECT);
-                    case KEY_CREATE -> each(action, Scope.KEY_VALUE, BUCKET, Trigger.RUN);
-                    case KEY_EDIT, KEY_DELETE, KEY_PURGE -> each(action, Scope.KEY_VALUE, BUCKET, Trigger.SELECT);
-                    case OBJECT_UPLOAD -> each(action, Scope.OBJECT_STORE, STORE, Trigger.RUN);
-                    case OBJECT_DOWNLOAD, OBJECT_DELETE -> each(action, Scope.OBJECT_STORE, STORE, Trigger.SELECT);
+                    case KEY_CREATE -> each(action, Scope.KEY_VALUE, ScreenCommand::bucket, Trigger.RUN);
+                    case KEY_EDIT, KEY_DELETE, KEY_PURGE ->
+                        each(action, Scope.KEY_VALUE, ScreenCommand::bucket, Trigger.SELECT);
+                    case OBJECT_UPLOAD -> each(action, Scope.OBJECT_STORE, ScreenCommand::store, Trigger.RUN);
+                    case OBJECT_DOWNLOAD, OBJECT_DELETE ->
+                        each(action, Scope.OBJECT_STORE, ScreenCommand::store, Trigger.SELECT);
                     case USER_ADD, PERSON_ADD -> at(action, new Place.Users(), Trigger.RUN);
                     case USER_ROLE, USER_PASSWORD, USER_REMOVE -> at(action, new Place.Users(), Trigger.SELECT);
                     case CONNECTION_CLOSE -> at(action, new Place.Connections(), Trigger.SELECT);
@@ -114,12 +113,28 @@ record ScreenCommand(
                 button("act-sample-stop", "sample.stop", new Place.Cluster()).needing(Action.SAMPLE_START),
                 button("schema-new", "schemas.new", SCHEMAS).needing(Action.SCHEMA_ACTIVATE),
                 at(Action.SCHEMA_ACTIVATE, SCHEMAS, Trigger.SELECT).as("schema-version", "schemas.version"),
-                each(Action.MESSAGE_SEND, Scope.STATION, MESSAGES, Trigger.SELECT)
+                each(Action.MESSAGE_SEND, Scope.STATION, ScreenCommand::messages, Trigger.SELECT)
                         .as("act-send-again", "palette.resend"),
                 button("doctor-again", "palette.doctor", LOGS),
                 button("doctor-diagnostics", "diagnostics.open", LOGS),
                 button("logs-folder", "palette.logs", LOGS),
                 button("setting-network", "network.open", new Place.Settings()).needing(Action.CLUSTER_RESTART));
+    }
+
+    private static Place messages(List<String> on) {
+        return Place.Messages.newest(on.getFirst());
+    }
+
+    private static Place group(List<String> on) {
+        return new Place.Group(on.getFirst(), on.getLast());
+    }
+
+    private static Place bucket(List<String> on) {
+        return new Place.KeyValue(on.getFirst());
+    }
+
+    private static Place store(List<String> on) {
+        return new Place.ObjectStore(on.getFirst());
     }
 
     private static ScreenCommand at(Action action, Place place, Trigger trigger) {
