@@ -44,8 +44,9 @@ changed_since() {
   [ ! -e "$stamp" ] || [ -n "$(find "$@" -newer "$stamp" -print 2>/dev/null | head -n 1)" ]
 }
 
+# The console includes the manual.
 build_is_stale() (
-  set -- "$home/pom.xml"
+  set -- "$home/pom.xml" "$home/README.md" "$home"/docs/*.md
   for module in $(product_modules); do set -- "$@" "$home/$module/pom.xml" "$home/$module/src/main"; done
   changed_since "$home/target/run.args" "$@"
 )

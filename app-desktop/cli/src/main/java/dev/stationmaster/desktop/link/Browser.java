@@ -26,6 +26,18 @@ public final class Browser {
         }
     }
 
+    /// Shows any web page.
+    ///
+    /// @throws LinkException when nothing here can show it
+    public static URI openPage(URI page) {
+        try {
+            start(page);
+            return page;
+        } catch (IOException _) {
+            throw LinkException.refused("SM-NO-BROWSER", "failed to open a browser; the page is " + page);
+        }
+    }
+
     /// Shows a folder in the file manager.
     ///
     /// @throws LinkException when nothing here can show it

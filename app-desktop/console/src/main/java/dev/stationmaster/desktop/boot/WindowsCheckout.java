@@ -82,7 +82,8 @@ public final class WindowsCheckout {
 
     private List<Path> sources() throws IOException {
         Path pom = root.resolve("pom.xml");
-        List<Path> sources = new ArrayList<>(List.of(pom));
+        // The console includes the manual.
+        List<Path> sources = new ArrayList<>(List.of(pom, root.resolve("README.md"), root.resolve("docs")));
         MODULE.matcher(Files.readString(pom))
                 .results()
                 .map(module -> root.resolve(module.group(1)))

@@ -23,6 +23,7 @@ public enum Glyph {
             false),
     LOGS("M3 4h10 M3 8h7.5 M3 12h9", false),
     SEARCH("M7 2.8a4.2 4.2 0 1 0 0 8.4a4.2 4.2 0 1 0 0-8.4z M10.2 10.2L13.4 13.4", false),
+    HELP("M5 5.6a3 3 0 1 1 4.6 2.5C8.6 8.8 8 9.2 8 10.4 M8 13v.4", false),
     BELL("M4 11V7.2a4 4 0 0 1 8 0V11l1.2 1.2H2.8z M6.8 14h2.4", false),
     LIVE("M12.6 5.4A5.2 5.2 0 1 0 13.2 8.6 M12.9 2.6v3.1H9.8", false),
     PAUSE("M5 3.5v9 M11 3.5v9", false),

@@ -21,6 +21,7 @@ final class PaletteCommands {
     private final Desk desk;
     private final PaletteTargets targets;
     private final Runnable refresh;
+    private final Runnable help;
     private final Supplier<List<Deed>> deeds;
     private final Supplier<List<DataTable<?>>> tables;
 
@@ -30,12 +31,14 @@ final class PaletteCommands {
             Desk desk,
             PaletteTargets targets,
             Runnable refresh,
+            Runnable help,
             Supplier<List<Deed>> deeds,
             Supplier<List<DataTable<?>>> tables) {
         this.tables = tables;
         this.desk = desk;
         this.targets = targets;
         this.refresh = refresh;
+        this.help = help;
         this.deeds = deeds;
     }
 
@@ -76,6 +79,7 @@ final class PaletteCommands {
                 t("clusters.switch"),
                 () -> desk.dialogs().node().fireEvent(new ClusterEvent(ClusterEvent.SHOW_LIST))));
         all.add(act(Glyph.LIVE, t("act.refresh"), refresh));
+        all.add(act(Glyph.HELP, t("act.help"), help));
         BooleanProperty live = desk.session().liveProperty();
         all.add(
                 live.get()

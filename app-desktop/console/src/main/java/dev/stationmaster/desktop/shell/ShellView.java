@@ -58,6 +58,7 @@ public final class ShellView extends StackPane {
     /// A screen that needs more room must not push the sidebar and the status bar out of the window.
     private final OverflowPane page = new OverflowPane(middle);
     private final CommandPalette palette;
+    private final HelpWindow help;
     private final Deed everywhere;
     private Lifetime life = new Lifetime();
     private @Nullable Screen screen;
@@ -79,6 +80,7 @@ public final class ShellView extends StackPane {
         this.attention = attention;
         this.rights = new RightsModel(desk.session(), desk.runner());
         this.screens = screens;
+        this.help = new HelpWindow(desk);
         this.palette = createPalette(new PaletteTargets(desk, model, stationDeeds));
         getStyleClass().add("shell");
         middle.getStyleClass().add("page");
@@ -86,7 +88,8 @@ public final class ShellView extends StackPane {
         center.setTop(pausedBanner());
         // In the order of Tab.
         BorderPane frame = new BorderPane();
-        frame.setTop(new VBox(new TitleBar(desk, model, palette::open), new RemoteStripe(desk.session(), model)));
+        frame.setTop(new VBox(
+                new TitleBar(desk, model, palette::open, this::showHelp), new RemoteStripe(desk.session(), model)));
         frame.setLeft(new OverflowPane(new SideBar(desk, model, attention)));
         frame.setCenter(center);
         frame.setBottom(new StatusBar(desk, model, this::openTasks));
@@ -109,7 +112,8 @@ public final class ShellView extends StackPane {
     }
 
     private CommandPalette createPalette(PaletteTargets targets) {
-        PaletteCommands commands = new PaletteCommands(desk, targets, this::refreshAll, this::offered, this::tables);
+        PaletteCommands commands =
+                new PaletteCommands(desk, targets, this::refreshAll, this::showHelp, this::offered, this::tables);
         ScreenCommandRunner runner = new ScreenCommandRunner(
                 desk,
                 targets,
@@ -134,8 +138,9 @@ public final class ShellView extends StackPane {
         }
     }
 
-    /// Ends the subscriptions of the open screen.
+    /// Ends the subscriptions of the open screen, and closes the manual.
     public void close() {
+        help.close();
         life.end();
     }
 
@@ -276,6 +281,7 @@ public final class ShellView extends StackPane {
     private boolean plain(KeyEvent event) {
         Navigator navigator = desk.navigator();
         switch (event.getCode()) {
+            case F1 -> showHelp();
             case F5 -> refreshAll();
             case ESCAPE -> {
                 return escape();
@@ -338,6 +344,10 @@ public final class ShellView extends StackPane {
         boolean isAnyPicture =
                 charts.stream().anyMatch(chart -> !chart.tabularProperty().get());
         charts.forEach(chart -> chart.tabularProperty().set(isAnyPicture));
+    }
+
+    private void showHelp() {
+        help.show(getScene().getWindow());
     }
 
     private void find() {

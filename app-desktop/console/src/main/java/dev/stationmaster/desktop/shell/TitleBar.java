@@ -16,10 +16,11 @@ import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.Button;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
-/// The top of the window: brand, which cluster, the way to search, live or paused, light or dark.
+/// The top of the window: brand, which cluster, the way to search, live or paused, light or dark, help.
 final class TitleBar extends HBox {
     private static final int NAME_LENGTH_MAX = 24;
 
@@ -29,7 +30,7 @@ final class TitleBar extends HBox {
     private final ToggleButton live = new ToggleButton();
     private ViewState<ClusterView> state = new ViewState.Loading<>();
 
-    TitleBar(Desk desk, ShellModel model, Runnable openPalette) {
+    TitleBar(Desk desk, ShellModel model, Runnable openPalette, Runnable openHelp) {
         this.desk = desk;
         getStyleClass().add("title-bar");
         HBox brand = Labels.row(9, new BrandMark(), Labels.text("Stationmaster", "brand-name"));
@@ -58,6 +59,9 @@ final class TitleBar extends HBox {
         live.selectedProperty().subscribe(this::liveText);
         Button tone = Labels.iconButton("act-tone", Glyph.TONE, t("act.tone"), this::switchTone);
         tone.getStyleClass().setAll("button", "round", "round-icon");
+        Button help = Labels.iconButton("help-open", Glyph.HELP, t("act.help"), openHelp);
+        help.getStyleClass().setAll("button", "round", "round-icon");
+        help.setTooltip(new Tooltip(t("act.help")));
         getChildren()
                 .addAll(
                         brand,
@@ -66,7 +70,8 @@ final class TitleBar extends HBox {
                         Labels.spring(),
                         search,
                         live,
-                        tone);
+                        tone,
+                        help);
         desk.session().linkProperty().subscribe(link -> badgeText());
         desk.session().discoveryProperty().subscribe(discovery -> badgeText());
         model.stateProperty().subscribe(next -> {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Screens are the kinds of [Place], tabs are found by their style, and dialogs by the ellipsis that ends the label of
 /// a button or by the confirmation that an action requires. New ones are therefore visited without a change here.
 @IntegrationTest
-class TruncatedTextTest {
+public class TruncatedTextTest {
     /// Full HD at 200 % and at 150 %, less a task bar and a title bar.
     private static final List<Dimension2D> SIZES = List.of(new Dimension2D(960, 470), new Dimension2D(1280, 650));
 
@@ -85,7 +85,7 @@ class TruncatedTextTest {
                 .hasSizeGreaterThan(10);
     }
 
-    static List<Place> places() throws ReflectiveOperationException {
+    public static List<Place> places() throws ReflectiveOperationException {
         List<Place> places = new ArrayList<>();
         for (Class<?> kind : Place.class.getPermittedSubclasses()) {
             RecordComponent[] parts = kind.getRecordComponents();
