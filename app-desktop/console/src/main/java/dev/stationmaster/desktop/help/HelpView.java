@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class HelpView extends BorderPane {
     private static final int HISTORY_MAX = 50;
     private static final double PADDING = 24;
+    private static final double FONT_SIZE = 13;
 
     /// @param scrolled from 0 to 1
     private record Visit(HelpLink link, double scrolled) {}
@@ -65,6 +66,11 @@ public final class HelpView extends BorderPane {
         find.textProperty().subscribe((_, _) -> findFrom(null));
         find.setOnAction(_ -> findFrom(match));
         addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
+    }
+
+    /// @param scale 1 for the normal size
+    public void setTextScale(double scale) {
+        body.setStyle("-fx-font-size: " + FONT_SIZE * scale + "px");
     }
 
     /// Shows a page, with the link's heading at the top. The view must be in a scene.

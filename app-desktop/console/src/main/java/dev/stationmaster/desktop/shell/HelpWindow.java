@@ -23,7 +23,6 @@ final class HelpWindow {
     private static final double WIDTH = 780;
     private static final double HEIGHT = 760;
     private static final double SCREEN_SHARE_MAX = 0.9;
-    private static final double FONT_SIZE = 13;
 
     private record Shown(Stage stage, HelpView view) {}
 
@@ -62,7 +61,7 @@ final class HelpWindow {
                 Math.min(HEIGHT * theme.scale(), screen.getHeight() * SCREEN_SHARE_MAX));
         Lifetime life = new Lifetime();
         life.follow(theme.toneProperty(), tone -> Theme.sheets(scene.getStylesheets(), tone));
-        life.follow(theme.sizeProperty(), _ -> view.setStyle("-fx-font-size: " + FONT_SIZE * theme.scale() + "px"));
+        life.follow(theme.sizeProperty(), _ -> view.setTextScale(theme.scale()));
         Stage stage = new Stage();
         stage.initOwner(owner);
         stage.setTitle(t("help.title"));

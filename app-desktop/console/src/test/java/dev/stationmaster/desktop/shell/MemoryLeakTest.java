@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.CodeText;
+import dev.stationmaster.desktop.feature.station.MessagesModel;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.preview.LongNames;
 import dev.stationmaster.desktop.preview.PreviewDrills;
@@ -25,12 +26,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.animation.AnimationTimer;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
+import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +53,7 @@ class MemoryLeakTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
-        console = new OffscreenConsole(LongNames.of(new PreviewLink()), folder);
+        console = new OffscreenConsole(new PreviewLink(), folder);
         console.desk().session().setDataDirectory(PreviewDrills.dataDirectory(folder));
         console.showWindow();
     }
@@ -76,6 +78,9 @@ class MemoryLeakTest {
                 console.act(() -> {
                     track(place.getClass().getSimpleName(), console.shell().screen());
                     track(place.getClass().getSimpleName() + " (root node)", page());
+                    console.shell().screen().live().stream()
+                            .filter(MessagesModel.class::isInstance)
+                            .forEach(model -> track("messages of a station", model));
                 });
             }
         }
@@ -113,8 +118,35 @@ class MemoryLeakTest {
         assertThat(opened).contains("act-message-send", "act-letters-fix", "act-cluster-scale", "act-key-edit");
     }
 
+    /// Such notices wait for the user, who may be away for hours.
+    @Test
+    void aNoticeThatWasDisplacedInABackgroundWindowIsNotReachable() throws Exception {
+        Stage background = Camera.onFx(() -> {
+            Notices notices = new Notices();
+            Stage stage = new Stage();
+            stage.setScene(new Scene(notices.node()));
+            notices.calling("first", "", () -> {});
+            track("notice", notices.node().getChildrenUnmodifiable().getFirst());
+            for (int i = 0; i < 50; i++) {
+                notices.calling("later", "", () -> {});
+            }
+            return stage;
+        });
+
+        assertThat(awaitCollection()).isEmpty();
+        assertThat(background.isFocused()).isFalse();
+    }
+
+    /// With the short names of the sample data, and the dead letters of all stations.
     private static List<Place> places() throws ReflectiveOperationException {
-        return Stream.concat(TruncatedTextTest.places().stream(), Stream.of(new Place.DeadLetters("")))
+        return TruncatedTextTest.places().stream()
+                .map(place -> place instanceof Place.DeadLetters
+                        ? new Place.DeadLetters("")
+                        : Place.of(place.address()
+                                        .replace(LongNames.STATION, "orders")
+                                        .replace(LongNames.GROUP, "billing")
+                                        .replace(LongNames.SCHEMA, "order"))
+                                .orElse(place))
                 .toList();
     }
 
