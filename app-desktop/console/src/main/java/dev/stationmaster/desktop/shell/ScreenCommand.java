@@ -85,14 +85,14 @@ record ScreenCommand(
                         each(action, Scope.STATION, on -> new Place.Station(on.getFirst()), Trigger.RUN);
                     case MESSAGES_EXPORT -> each(action, Scope.STATION, ScreenCommand::messages, Trigger.RUN);
                     case MESSAGES_DELETE -> each(action, Scope.STATION, ScreenCommand::messages, Trigger.SELECT);
-                    case SCHEDULE_CANCEL ->
+                    case SCHEDULE_CANCEL, SCHEDULE_SEND ->
                         each(action, Scope.STATION, on -> new Place.Scheduled(on.getFirst()), Trigger.SELECT);
                     case NOTIFY_SET, NOTIFY_TEST, NOTIFY_REMOVE ->
                         at(action, new Place.Settings(), Trigger.PRESS).withId("act-notify");
                     case SCHEMA_ACTIVATE, SCHEMA_DETACH, SCHEMA_REMOVE -> at(action, SCHEMAS, Trigger.SELECT);
                     case SCHEMA_ATTACH -> at(action, SCHEMAS, Trigger.SELECT).withId("schema-attach");
                     case BUCKET_CREATE, OBJECT_STORE_CREATE -> at(action, new Place.Buckets(), Trigger.RUN);
-                    case BUCKET_REMOVE -> at(action, new Place.Buckets(), Trigger.SELECT);
+                    case BUCKET_REMOVE, STREAM_EDIT -> at(action, new Place.Buckets(), Trigger.SELECT);
                     case KEY_CREATE -> each(action, Scope.KEY_VALUE, ScreenCommand::bucket, Trigger.RUN);
                     case KEY_EDIT, KEY_DELETE, KEY_PURGE ->
                         each(action, Scope.KEY_VALUE, ScreenCommand::bucket, Trigger.SELECT);
@@ -181,7 +181,9 @@ record ScreenCommand(
     boolean matches(Deed deed, List<String> on) {
         boolean hasTarget =
                 deed.on().size() >= on.size() && deed.on().subList(0, on.size()).equals(on);
-        return isOwnAction() && action.orElseThrow() == deed.action() && hasTarget;
+        // Streams are listed among the stations, and have an editor of their own.
+        boolean editsStream = action.equals(Optional.of(Action.STATION_EDIT)) && deed.action() == Action.STREAM_EDIT;
+        return isOwnAction() && (action.orElseThrow() == deed.action() || editsStream) && hasTarget;
     }
 
     private boolean isOwnAction() {

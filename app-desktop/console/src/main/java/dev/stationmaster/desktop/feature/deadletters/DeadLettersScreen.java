@@ -268,7 +268,12 @@ public final class DeadLettersScreen implements Screen {
                 samples -> {
                     MendModel mending =
                             new MendModel(samples, letters.count(), edits, desk.session()::link, desk.runner());
-                    new MendDialog(desk, desk.dialogs().nextLifetime(), mending, written -> sendMended(letters, written)).show();
+                    new MendDialog(
+                                    desk,
+                                    desk.dialogs().nextLifetime(),
+                                    mending,
+                                    written -> sendMended(letters, written))
+                            .show();
                 },
                 desk.notices()::failed);
     }

@@ -77,7 +77,7 @@ public final class ScaleControls implements ClusterPageExtension {
         return Deed.of(
                         Action.CLUSTER_SCALE,
                         List.of("--nodes=" + nodes, "--raise-replicas"),
-                        () -> new ScaleDialog(desk, life, model, nodes).showForCurrentSize())
+                        () -> new ScaleDialog(desk, desk.dialogs().nextLifetime(), model, nodes).showForCurrentSize())
                 .unless(cluster.map(ScaleControls::refusal).orElseGet(() -> t("scale.unknown")));
     }
 
