@@ -34,7 +34,8 @@ public record HelpLink(String path, String anchor) {
                     case Place.Logs _ -> "docs/troubleshooting.md";
                     case Place.Connect _ -> "docs/clients.md";
                     case Place.Users _ -> "docs/security.md#users-and-roles";
-                    case Place.Connections _ -> "docs/console.md#connections";
+                    case Place.Connections _, Place.RefusedConnections _, Place.ClosedConnections _ ->
+                        "docs/console.md#connections";
                     case Place.Settings _ -> "docs/console.md#settings";
                 });
     }
