@@ -376,7 +376,9 @@ public final class ConsoleRooms {
         TroubleshootingLink link = session.connected()
                 ? session.link().troubleshooting(session.dataDirectory())
                 : new LocalTroubleshooting(session.dataDirectory().orElse(local.defaultData()));
-        DoctorPane doctor = new DoctorPane(desk, life, new DoctorModel(link, desk.runner(), clock));
+        DoctorModel findings = new DoctorModel(link, desk.runner(), clock);
+        DoctorPane doctor = new DoctorPane(desk, life, findings);
+        life.follow(shellModel.stateProperty(), state -> state.best().ifPresent(findings::onCluster));
         return new LogsScreen(
                 desk, life, place, new LogsModel(link, desk.runner(), clock), doctor.node(), doctor.actions());
     }

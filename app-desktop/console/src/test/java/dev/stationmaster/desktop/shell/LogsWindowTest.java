@@ -47,6 +47,7 @@ class LogsWindowTest {
 
             selectingARecordPausesAndShowsItsStackTrace();
             aRemedyIsAppliedAndCheckedAgain();
+            theChecksAreRepeatedWhenTheNodesChange();
             diagnosticsAreListedBeforeTheyAreSaved(folder.resolve("bundle.zip"));
         }
     }
@@ -67,6 +68,17 @@ class LogsWindowTest {
 
         assertThat(link.troubleshooting.fixed).containsExactly(Check.NODES);
         assertThat(console.<Node>find("#finding-nodes").getStyleClass()).contains("doctor-ok");
+    }
+
+    private void theChecksAreRepeatedWhenTheNodesChange() throws Exception {
+        link.troubleshooting.fixed.clear();
+        console.act(console.shell()::tick);
+        assertThat(console.<Node>find("#finding-nodes").getStyleClass()).contains("doctor-ok");
+
+        link.nodes = 5;
+        console.act(console.shell()::tick);
+
+        assertThat(console.<Node>find("#finding-nodes").getStyleClass()).contains("doctor-failed");
     }
 
     private void diagnosticsAreListedBeforeTheyAreSaved(Path zip) throws Exception {
