@@ -50,6 +50,25 @@ export function span(millis) {
     : `${Math.floor(seconds / 86_400)}\u00a0d`;
 }
 
+/** @type {[string, number][]} */
+const ESTIMATE_UNITS = [['d', 86_400_000], ['h', 3_600_000], ['min', 60_000]];
+
+/**
+ * An estimated time with its range, in one unit: `≈ 40 s (33–50 s)`, `≈ 3.6 min (3–4.5 min)`.
+ *
+ * @param {number | null | undefined} millis
+ * @param {{lowMillis: number | null, highMillis: number | null} | null} [range]
+ */
+export function estimate(millis, range) {
+  if (millis === null || millis === undefined) {
+    return UNKNOWN;
+  }
+  const [unit, size] = ESTIMATE_UNITS.find(([, each]) => millis >= 2 * each) ?? ['s', 1000];
+  const [middle, low, high] = [millis, range?.lowMillis ?? millis, range?.highMillis ?? millis].map(value =>
+    (unit === 's' || value >= 10 * size ? count(Math.max(1, value / size)) : String(Math.round(10 * value / size) / 10)));
+  return `≈\u00a0${middle}\u00a0${unit}${low === high ? '' : ` (${low}–${high}\u00a0${unit})`}`;
+}
+
 const two = number => String(number).padStart(2, '0');
 
 /** `14:02:09` in the browser's zone */

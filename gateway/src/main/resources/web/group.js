@@ -3,7 +3,7 @@ import { html, nothing } from './lit-html.js';
 import { messageAddress, stationAddress } from './addresses.js';
 import { ROOT, get, now, part } from './api.js';
 import { lagChart } from './chart.js';
-import { UNKNOWN, count, rate, removedTotal, span } from './figures.js';
+import { UNKNOWN, count, estimate, rate, removedTotal, span } from './figures.js';
 import { head, mark, missingBanner, shownName, via } from './parts.js';
 import { t } from './texts.js';
 
@@ -88,7 +88,7 @@ function view(figures, _place, width) {
       ${figure(t.columns.waiting, lag)}
       ${figure(t.columns.behind, age(summary.oldestMillis))}
       ${figure(t.group.acksPerSecond, rate(summary.settledPerSecond))}
-      ${figure(t.group.catchUp, summary.catchUp?.state === 'NOT_AT_THIS_RATE' ? t.group.notAtThisRate : span(summary.caughtUpInMillis))}
+      ${figure(t.group.catchUp, summary.catchUp?.state === 'NOT_AT_THIS_RATE' ? t.group.notAtThisRate : estimate(summary.caughtUpInMillis, summary.catchUp))}
     </div>
     <section class="card"><h2>${t.station.waiting}</h2>
       ${lagChart(history, [{ name: summary.group, tone: 'g1' }], width, `${t.station.waiting}: ${lag}`)}</section>

@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 public record ConnectedMembers(List<Client> clients) {
     public static final ConnectedMembers NONE = new ConnectedMembers(List.of());
 
+    /// The `sdk` of the command line and the console.
+    private static final String OWN_CLIENT = "stationmaster";
+
     public ConnectedMembers {
         clients = List.copyOf(clients);
     }
@@ -38,6 +41,13 @@ public record ConnectedMembers(List<Client> clients) {
     /// The number of members, or of NATS clients if there are none.
     public int count(GroupFigures group) {
         return clients.isEmpty() ? group.readers() : clients.size();
+    }
+
+    /// Whether all members are Memphis SDKs, which pull from the partitions in turn.
+    boolean readInTurn() {
+        return !clients.isEmpty()
+                && protocols().isEmpty()
+                && clients.stream().noneMatch(client -> client.sdk().equals(OWN_CLIENT));
     }
 
     /// The names of the members that share a connection; empty if none is connected through it.

@@ -19,7 +19,20 @@ public record GroupStatus(
     /// The upper end of the range is at most five times the estimate.
     private static final double MARGIN_MAX = 0.8;
 
-    static GroupStatus of(GroupFigures group, ConnectedMembers members, @Nullable LagTrend trend, long nowMillis) {
+    /// An SDK pulls on a timer, so its rate varies little. The range stays within a factor of two after rounding.
+    private static final double IN_TURN_MARGIN_MAX = 0.25;
+
+    /// @param total the trend of all readings
+    /// @param drain the forecast from the steps of each partition; null if there is none
+    /// @param isLeftBehind whether the total lag falls, but the members will not finish one of the partitions
+    static GroupStatus of(
+            GroupFigures group,
+            ConnectedMembers members,
+            @Nullable LagTrend total,
+            DrainForecast.@Nullable Estimate drain,
+            boolean isLeftBehind,
+            long nowMillis) {
+        LagTrend trend = total == null || drain == null ? total : total.falling(drain.perSecond(), group.lag());
         LagState state = LagState.of(group, trend, nowMillis);
         Diagnosis diagnosis = new Diagnoses(group, members, state, nowMillis).diagnose();
         if (trend == null) {
@@ -37,14 +50,23 @@ public record GroupStatus(
                     : group.isPartial() ? CatchUp.UNKNOWN : CatchUp.NONE;
             return new GroupStatus(trend.perSecond(), null, catchUp, diagnosis);
         }
-        double rate = -trend.perSecond();
-        double margin = Math.clamp(trend.margin() / rate, MARGIN_MIN, MARGIN_MAX);
-        long millis = Math.max(1, Math.round(1000 * trend.lag() / rate));
+        if (isLeftBehind) {
+            return new GroupStatus(trend.perSecond(), null, CatchUp.NOT_AT_THIS_RATE, diagnosis);
+        }
+        DrainForecast.Estimate estimate = drain == null ? DrainForecast.Estimate.of(trend) : drain;
+        double margin =
+                Math.clamp(estimate.margin(), MARGIN_MIN, members.readInTurn() ? IN_TURN_MARGIN_MAX : MARGIN_MAX);
+        long millis = millis(estimate.earliestSeconds());
         return new GroupStatus(
                 trend.perSecond(),
                 millis,
-                CatchUp.between(Math.round(millis / (1 + margin)), Math.round(millis / (1 - margin))),
+                CatchUp.between(
+                        Math.round(millis / (1 + margin)), Math.round(millis(estimate.latestSeconds()) / (1 - margin))),
                 diagnosis.kind() == Diagnosis.Kind.CATCHING_UP ? diagnosis.time(millis) : diagnosis);
+    }
+
+    private static long millis(double seconds) {
+        return Math.max(1, Math.round(1000 * seconds));
     }
 
     /// A kind that explains the lag stays, because it tells how to stop the loss. A healthy one is replaced.

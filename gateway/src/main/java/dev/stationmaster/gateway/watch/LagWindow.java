@@ -55,10 +55,21 @@ final class LagWindow {
 
     /// Empty if there are too few readings, or no recent one.
     synchronized Optional<LagTrend> trend(double nowSeconds) {
-        int last = count - 1;
-        if (count < READINGS_MIN || nowSeconds - seconds[last] > STALE_SECONDS) {
+        if (count < READINGS_MIN || nowSeconds - seconds[count - 1] > STALE_SECONDS) {
             return Optional.empty();
         }
+        return Optional.of(extrapolate(nowSeconds));
+    }
+
+    /// The trend of the readings, however few or old they are; empty unless they span `secondsMin`.
+    synchronized Optional<LagTrend> trendOver(double secondsMin, double nowSeconds) {
+        return count < 2 || seconds[count - 1] - seconds[0] < secondsMin
+                ? Optional.empty()
+                : Optional.of(extrapolate(nowSeconds));
+    }
+
+    private LagTrend extrapolate(double nowSeconds) {
+        int last = count - 1;
         int from = 0;
         for (int next = changePoint(from); next > from; next = changePoint(from)) {
             from = next;
@@ -69,7 +80,7 @@ final class LagWindow {
         boolean isSteady = lags[last] == 0 || Math.abs(line.slope()) * duration <= Math.max(noise, CHANGE_MIN);
         double slope = isSteady ? 0 : line.slope();
         double lag = Math.max(0, lags[last] + slope * Math.max(0, nowSeconds - seconds[last]));
-        return Optional.of(new LagTrend(slope, duration == 0 ? 0 : noise / duration, lag, isNewHigh()));
+        return new LagTrend(slope, duration == 0 ? 0 : noise / duration, lag, isNewHigh());
     }
 
     /// Where two lines describe the readings since `from` much better than one; `from` if there is no such place.

@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The lag trend and expiry forecast of each consumer group. Written by the watch thread, read by any.
+/// The lag trend and the drain and expiry forecasts of each consumer group. Written by the watch thread, read by any.
 public final class Trends {
     private record Key(String station, String group) {}
 
     private final Map<Key, LagWindow> windows = new ConcurrentHashMap<>();
     private final Map<Key, ExpiryForecast> forecasts = new ConcurrentHashMap<>();
+    private final Map<Key, DrainForecast> drains = new ConcurrentHashMap<>();
     private volatile double nowSeconds;
 
     /// Skips partial readings, which would look like a drop in lag.
@@ -31,17 +32,24 @@ public final class Trends {
                 forecasts.computeIfAbsent(key, _ -> new ExpiryForecast()).update(station, group, sample);
                 if (!group.isPartial()) {
                     windows.computeIfAbsent(key, _ -> new LagWindow()).add(seconds, group.lag());
+                    if (group.lag() == 0) {
+                        drains.remove(key);
+                    } else {
+                        drains.computeIfAbsent(key, _ -> new DrainForecast()).add(seconds, group);
+                    }
                 }
             }
         }
         if (sample.missing().isEmpty()) {
             windows.keySet().retainAll(existing);
+            drains.keySet().retainAll(existing);
             forecasts.keySet().retainAll(existing);
         }
     }
 
     void clear() {
         windows.clear();
+        drains.clear();
         forecasts.clear();
     }
 
@@ -52,7 +60,19 @@ public final class Trends {
 
     /// The trend, time to catch up and diagnosis of a group.
     public GroupStatus status(String station, GroupFigures group, ConnectedMembers members, long nowMillis) {
-        return GroupStatus.of(group, members, trend(station, group.name()).orElse(null), nowMillis)
+        double now = nowSeconds;
+        Optional<DrainForecast> drain = Optional.ofNullable(drains.get(new Key(station, group.name())));
+        boolean isInTurn = members.readInTurn();
+        return GroupStatus.of(
+                        group,
+                        members,
+                        trend(station, group.name()).orElse(null),
+                        drain.flatMap(known -> isInTurn ? known.inTurn(now) : known.concurrent(now))
+                                .orElse(null),
+                        isInTurn
+                                && drain.filter(known -> known.isAnyLeftBehind(now))
+                                        .isPresent(),
+                        nowMillis)
                 .withUnread(
                         expiry(station, group.name()).orElse(null),
                         Ledgers.removals(group, nowMillis).orElse(null));

@@ -121,7 +121,7 @@ class CatchUpTest {
             station.poll();
         }
 
-        assertThat(station.status("billing").caughtUpInMillis()).isEqualTo(95_000);
+        assertThat(station.status("billing").caughtUpInMillis()).isCloseTo(95_000, withinPercentage(1));
     }
 
     private static final class Drain {

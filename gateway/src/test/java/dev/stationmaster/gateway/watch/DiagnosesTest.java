@@ -97,8 +97,8 @@ class DiagnosesTest {
     void oldLagThatFallsIsCatchingUpEvenWithSlowAcks() {
         group.member("b-1", 900);
 
-        assertThat(after(second -> group.backlog(1500 - 50L * second, 90_000)))
-                .isEqualTo(Diagnosis.of(Kind.CATCHING_UP).messages(500).time(10_000));
+        assertThat(after(second -> group.backlog(1800 - 60L * second, 90_000)))
+                .isEqualTo(Diagnosis.of(Kind.CATCHING_UP).messages(600).time(10_000));
     }
 
     @Test

@@ -16,15 +16,24 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// A station of three partitions on a fake clock. Tests set the state of its groups, and each [#poll] passes that
+/// A station on a fake clock. Tests set the state of its groups, and each [#poll] passes that
 /// through the gateway's derivation and trends.
 final class SimulatedStation {
     static final String NAME = "orders";
 
-    private static final int PARTITIONS = 3;
-    private StationsReply.Station facts = facts("ack_based", 0);
+    private final int partitions;
+    private StationsReply.Station facts;
 
-    private static StationsReply.Station facts(String retentionType, long retentionValue) {
+    SimulatedStation() {
+        this(3);
+    }
+
+    SimulatedStation(int partitions) {
+        this.partitions = partitions;
+        facts = facts("ack_based", 0);
+    }
+
+    private StationsReply.Station facts(String retentionType, long retentionValue) {
         return new StationsReply.Station(
                 NAME,
                 NAME,
@@ -40,7 +49,7 @@ final class SimulatedStation {
                 "",
                 "",
                 false,
-                IntStream.rangeClosed(1, PARTITIONS)
+                IntStream.rangeClosed(1, partitions)
                         .mapToObj(p -> new StationsReply.Partition(p, "orders$" + p, "1", "g" + p))
                         .toList(),
                 List.of());
@@ -64,7 +73,7 @@ final class SimulatedStation {
 
     /// The state of a group that the next poll reports.
     static final class Group {
-        final long[] undelivered = new long[PARTITIONS];
+        final long[] undelivered;
         final List<GroupStats.ReaderAcks> acks = new ArrayList<>();
         final List<String> connected = new ArrayList<>();
         /// On each partition, as is `redelivered`.
@@ -79,6 +88,10 @@ final class SimulatedStation {
 
         /// The `ledger` of each partition as a node reports it; absent for none.
         final Map<Integer, String> ledgers = new HashMap<>();
+
+        Group(int partitions) {
+            undelivered = new long[partitions];
+        }
 
         /// Adds a connected member.
         Group member(String name, double ackMillis) {
@@ -98,8 +111,8 @@ final class SimulatedStation {
 
         /// Spreads the messages over the partitions.
         Group backlog(long messages, long oldestMillis) {
-            for (int i = 0; i < PARTITIONS; i++) {
-                undelivered[i] = (messages + i) / PARTITIONS;
+            for (int i = 0; i < undelivered.length; i++) {
+                undelivered[i] = (messages + i) / undelivered.length;
             }
             ageMillis = oldestMillis;
             return this;
@@ -107,7 +120,7 @@ final class SimulatedStation {
     }
 
     Group group(String name) {
-        return groups.computeIfAbsent(name, _ -> new Group());
+        return groups.computeIfAbsent(name, _ -> new Group(partitions));
     }
 
     void retention(String type, long value) {

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.desktop.i18n.GroupAdvice;
+import dev.stationmaster.desktop.i18n.GroupWords;
 import dev.stationmaster.gateway.contract.CatchUp;
 import dev.stationmaster.gateway.contract.Diagnosis;
 import dev.stationmaster.gateway.contract.Diagnosis.Kind;
@@ -13,6 +14,8 @@ import dev.stationmaster.gateway.contract.RemovalCounts;
 import dev.stationmaster.gateway.contract.UnreadExpiry;
 import dev.stationmaster.gateway.contract.UnreadRemovals;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -29,8 +32,24 @@ class GroupOutputTest {
         List<String> lines = GroupOutput.list(new GroupsView(rows, 3, 0, 0, 0, 0, List.of()), NOW);
 
         assertThat(lines.get(1)).contains("falling 7/s", "≈ 40 s (33–50 s)", "catching up");
-        assertThat(lines.get(2)).contains("≈ 110 s (92 s–3 min)");
+        assertThat(lines.get(2)).contains("≈ 110 s (92–190 s)");
         assertThat(lines.get(3)).contains("rising 3/s", "not at this rate", "falling behind");
+    }
+
+    @Test
+    void roundingKeepsTheRangeWithinAFactorOfTwo() {
+        for (long millis = 100; millis < 1_000_000_000; millis += millis / 50) {
+            CatchUp range = CatchUp.between(millis * 4 / 5, millis * 4 / 3);
+            String shown = GroupWords.catchUp(row(Kind.CATCHING_UP, -7, millis, range, false));
+            Matcher ends = Pattern.compile("\\((.+)–(.+) \\w+\\)").matcher(shown);
+            if (ends.find()) {
+                assertThat(Double.parseDouble(ends.group(2)))
+                        .as(shown)
+                        .isLessThanOrEqualTo(2 * Double.parseDouble(ends.group(1)));
+            }
+        }
+        assertThat(GroupWords.catchUp(row(Kind.CATCHING_UP, -7, 140_000L, CatchUp.between(116_000, 179_000), false)))
+                .isEqualTo("≈ 2.3 min (1.9–3 min)");
     }
 
     @Test

@@ -79,22 +79,15 @@ public final class GroupWords {
         if (row.caughtUpInMillis() == null) {
             return CatchUp.NOT_AT_THIS_RATE.equals(range) ? t("group.catch-up.never") : Figures.UNKNOWN;
         }
-        String estimate = wholeSpan(row.caughtUpInMillis());
-        if (range == null || range.lowMillis() == null || range.highMillis() == null) {
+        EstimateUnit unit = EstimateUnit.of(row.caughtUpInMillis());
+        String estimate = unit.format(row.caughtUpInMillis());
+        if (range == null
+                || range.lowMillis() == null
+                || range.highMillis() == null
+                || unit.number(range.lowMillis()).equals(unit.number(range.highMillis()))) {
             return t("group.catch-up.about", estimate);
         }
-        String low = wholeSpan(range.lowMillis());
-        String high = wholeSpan(range.highMillis());
-        if (low.equals(high)) {
-            return t("group.catch-up.about", estimate);
-        }
-        String unit = high.substring(high.indexOf(' '));
-        return t("group.catch-up.range", estimate, low.endsWith(unit) ? low.replace(unit, "") : low, high);
-    }
-
-    /// An estimate has no fractions of a second.
-    private static String wholeSpan(long millis) {
-        return Figures.span(1000 * Math.max(1, Math.round(millis / 1000.0)));
+        return t("group.catch-up.range", estimate, unit.number(range.lowMillis()), unit.format(range.highMillis()));
     }
 
     /// Where the lag is going.

@@ -46,6 +46,19 @@ final class NpmClient {
                 .isZero();
     }
 
+    /// Runs `drains.cjs`, and returns when each drain started and ended.
+    static JsonNode drain(int port, List<?> drains) {
+        Product.Result result = Product.run(
+                Duration.ofMinutes(20),
+                List.of(
+                        "node",
+                        FOLDER.resolve("drains.cjs").toString(),
+                        Integer.toString(port),
+                        Product.JSON.writeValueAsString(drains)));
+        assertThat(result.exit()).as(result.err()).isZero();
+        return result.json();
+    }
+
     /// Produces and consumes through `port` and checks order, completeness and that nothing came twice.
     static void flow(int port, String station, int replicas, int count) {
         JsonNode flow = run(
