@@ -99,11 +99,7 @@ public final class StationScreen implements Screen {
                 "act-connect", t("station.connect"), () -> desk.navigator().go(new Place.Connect()));
         String sample = t("station.send.sample").strip().replaceAll("\\s+", " ");
         send = Deed.of(Action.MESSAGE_SEND, List.of(model.name(), sample), sender::compose);
-        if (isStream) {
-            head.actions(connect, desk.actions().button(send, "main"));
-        } else {
-            head.actions(connect, desk.actions().button(edit), desk.actions().button(send, "main"));
-        }
+        head.actions(connect, desk.actions().button(edit), desk.actions().button(send, "main"));
         tabs();
         Node content;
         if (selected == Tab.MESSAGES) {

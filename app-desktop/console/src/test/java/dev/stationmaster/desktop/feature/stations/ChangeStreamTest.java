@@ -46,6 +46,17 @@ class ChangeStreamTest {
         }
     }
 
+    @Test
+    void thePageOfAStreamOpensTheDialog(@TempDir Path folder) throws Exception {
+        try (OffscreenConsole console = new OffscreenConsole(link, folder)) {
+            console.act(() -> console.desk().navigator().go(new Place.Station("stream:EVENTS")));
+            new Keyboard(console).activate("act-stream-edit");
+            type(console, "#stream-max-messages", "1000");
+
+            assertThat(text(console, "#stream-command")).contains("station edit stream:EVENTS --max-messages=1000");
+        }
+    }
+
     private static void type(OffscreenConsole console, String selector, String text) throws Exception {
         TextField field = (TextField) console.find(selector);
         console.act(() -> field.setText(text));
