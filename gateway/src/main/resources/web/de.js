@@ -1,6 +1,8 @@
 // German texts.
 import { count, minute, removedTotal, span } from './figures.js';
 
+/** A pause that ends this far away has no end. */
+const FOREVER_MILLIS = 365 * 24 * 3_600_000;
 const some = (number, one, many) => (number === 1 ? `1 ${one}` : `${count(number)} ${many}`);
 const list = names => (names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} und ${names.at(-1)}`);
 const nodes = numbers => list(numbers.map(number => `Knoten ${number}`));
@@ -219,7 +221,7 @@ export const de = {
     const since = found.millis === null ? '' : span(now - found.millis);
     const by = found.member;
     switch (found.kind) {
-      case 'PAUSED': return since === '' ? 'pausiert' : `pausiert bis ${minute(found.millis)}`;
+      case 'PAUSED': return since === '' || found.millis - now > FOREVER_MILLIS ? 'pausiert' : `pausiert bis ${minute(found.millis)}`;
       case 'NO_MEMBER': return since === '' ? 'keine Mitglieder' : `keine Mitglieder seit ${since}`;
       case 'NO_PULL': return since === '' ? 'Mitglieder rufen nichts ab' : `kein Abruf seit ${since}`;
       case 'ALL_IN_HAND': return `Limit von ${number} unbestätigten Nachrichten erreicht${by ? `, die meisten bei ${by}` : ''}`;

@@ -1,6 +1,8 @@
 // English texts. What the gateway says in words of its own is shown as it is.
 import { count, minute, removedTotal, span } from './figures.js';
 
+/** A pause that ends this far away has no end. */
+const FOREVER_MILLIS = 365 * 24 * 3_600_000;
 const some = (number, one, many) => (number === 1 ? `1 ${one}` : `${count(number)} ${many}`);
 const list = names => (names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`);
 
@@ -205,7 +207,7 @@ export const en = {
     const since = found.millis === null ? '' : span(now - found.millis);
     const by = found.member;
     switch (found.kind) {
-      case 'PAUSED': return since === '' ? 'paused' : `paused until ${minute(found.millis)}`;
+      case 'PAUSED': return since === '' || found.millis - now > FOREVER_MILLIS ? 'paused' : `paused until ${minute(found.millis)}`;
       case 'NO_MEMBER': return since === '' ? 'no members' : `no members for ${since}`;
       case 'NO_PULL': return since === '' ? 'members are not pulling' : `no pulls for ${since}`;
       case 'ALL_IN_HAND': return `limit of ${number} unacknowledged messages reached${by ? `, most held by ${by}` : ''}`;
