@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -98,6 +99,7 @@ public final class ConsoleSoak {
         int baselineMinute = minutes > BASELINE_MINUTE ? BASELINE_MINUTE : 1;
         double baseline = 0;
         double heap = 0;
+        HeapHistogram classes = new HeapHistogram(Map.of());
         long messages = 0;
         boolean hadTraffic = true;
         long deadline = System.nanoTime();
@@ -106,6 +108,8 @@ public final class ConsoleSoak {
                 deadline += TimeUnit.MINUTES.toNanos(1) / PLACES.size();
                 visit(place, deadline);
             }
+            // Before the reading, which so includes it from the baseline on.
+            classes = minute == baselineMinute ? HeapHistogram.take() : classes;
             heap = liveHeapMegabytes();
             baseline = minute == baselineMinute ? heap : baseline;
             long before = messages;
@@ -116,6 +120,7 @@ public final class ConsoleSoak {
             System.out.printf(
                     Locale.ROOT, "minute %3d: live heap %6.1f MB, %,d messages stored%n", minute, heap, messages);
         }
+        HeapHistogram.take().growthSince(classes).forEach(System.out::println);
         double change = 100 * (heap / baseline - 1);
         System.out.printf(
                 Locale.ROOT,
