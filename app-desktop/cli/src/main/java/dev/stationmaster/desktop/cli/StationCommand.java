@@ -179,7 +179,7 @@ final class StationCommand extends CommandGroup {
             })
     int edit(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME", description = "Station name.") String name,
+            @Mixin StationNames names,
             @Mixin StationEdit edit,
             @Mixin StreamEdit streamEdit,
             @Option(names = "--yes", description = "Confirm a change that deletes messages.") boolean yes,
@@ -189,49 +189,57 @@ final class StationCommand extends CommandGroup {
                     boolean dryRun) {
         StationChange change = edit.change();
         if (streamEdit.hasLimits()) {
-            streamEdit.run(remote, name, change, yes, dryRun);
-            return 0;
+            return names.forEach(remote, name -> streamEdit.run(remote, name, change, yes, dryRun));
         }
         try (ApiClient api = remote.connect()) {
-            if (change.changesNothing()) {
-                JsonNode settings = api.json(StationEndpoints.GET.call(name)).path("settings");
-                List<String> lines = new ArrayList<>(
-                        StationEdit.words(CommandLineMain.JSON.treeToValue(settings, StationView.Settings.class)));
-                if (StationName.isStream(name)) {
-                    StreamEdit.addLimits(api, name, settings.asObject(), lines);
+            return names.forEach(remote, name -> {
+                if (dryRun && !names.isOne() && !remote.json()) {
+                    Output.stdout().println("Station " + name + ":");
                 }
-                remote.report(settings, lines);
-                return 0;
-            }
-            if (dryRun || (!yes && change.retentionValue() != null)) {
-                JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change.tried(true)));
-                StationChange.Removal removal =
-                        CommandLineMain.JSON.treeToValue(reply.path("removal"), StationChange.Removal.class);
-                MessageLoss loss = done(reply).loss();
-                List<String> details = loss == null ? List.of() : LossText.details(loss);
-                if (dryRun) {
-                    List<String> lines = new ArrayList<>(List.of("Would delete " + StationEdit.words(removal) + "."));
-                    lines.addAll(details);
-                    lines.addAll(MovesCommand.table(done(reply).moves()));
-                    remote.report(reply, lines);
-                    return 0;
-                }
-                if (removal.messages() > 0) {
-                    throw ClusterException.wrongUsage(
-                            "This change to station " + name + " deletes " + StationEdit.words(removal) + ". "
-                                    + details.stream().map(line -> line + " ").collect(Collectors.joining())
-                                    + "Add --yes to confirm");
-                }
-            }
-            JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change));
-            StationChange.Done done = done(reply);
-            List<String> lines = new ArrayList<>(StationEdit.words(done.settings()));
-            if (!done.moves().isEmpty()) {
-                lines.add(MovesCommand.started(done.moves(), remote));
-            }
-            remote.report(reply, lines);
+                edit(remote, api, name, change, yes, dryRun);
+            });
         }
-        return 0;
+    }
+
+    private static void edit(
+            Remote remote, ApiClient api, String name, StationChange change, boolean yes, boolean dryRun) {
+        if (change.changesNothing()) {
+            JsonNode settings = api.json(StationEndpoints.GET.call(name)).path("settings");
+            List<String> lines = new ArrayList<>(
+                    StationEdit.words(CommandLineMain.JSON.treeToValue(settings, StationView.Settings.class)));
+            if (StationName.isStream(name)) {
+                StreamEdit.addLimits(api, name, settings.asObject(), lines);
+            }
+            remote.report(settings, lines);
+            return;
+        }
+        if (dryRun || (!yes && change.retentionValue() != null)) {
+            JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change.tried(true)));
+            StationChange.Removal removal =
+                    CommandLineMain.JSON.treeToValue(reply.path("removal"), StationChange.Removal.class);
+            MessageLoss loss = done(reply).loss();
+            List<String> details = loss == null ? List.of() : LossText.details(loss);
+            if (dryRun) {
+                List<String> lines = new ArrayList<>(List.of("Would delete " + StationEdit.words(removal) + "."));
+                lines.addAll(details);
+                lines.addAll(MovesCommand.table(done(reply).moves()));
+                remote.report(reply, lines);
+                return;
+            }
+            if (removal.messages() > 0) {
+                throw ClusterException.wrongUsage(
+                        "This change to station " + name + " deletes " + StationEdit.words(removal) + ". "
+                                + details.stream().map(line -> line + " ").collect(Collectors.joining())
+                                + "Add --yes to confirm");
+            }
+        }
+        JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change));
+        StationChange.Done done = done(reply);
+        List<String> lines = new ArrayList<>(StationEdit.words(done.settings()));
+        if (!done.moves().isEmpty()) {
+            lines.add(MovesCommand.started(done.moves(), remote));
+        }
+        remote.report(reply, lines);
     }
 
     private static StationChange.Done done(JsonNode reply) {
@@ -241,47 +249,49 @@ final class StationCommand extends CommandGroup {
     @Command(name = "purge", mixinStandardHelpOptions = true, description = "Delete all messages in a station.")
     int purge(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME", description = "Station name.") String name,
+            @Mixin StationNames names,
             @Option(names = "--yes", description = "Confirm the deletion.") boolean yes,
             @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
                     boolean dryRun) {
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage("Purging station " + name
-                    + " deletes all its messages. Add --yes to confirm, or --dry-run to preview");
+            throw ClusterException.wrongUsage("Purging " + names.describe() + " deletes all "
+                    + (names.isOne() ? "its" : "their") + " messages. Add --yes to confirm, or --dry-run to preview");
         }
         try (ApiClient api = remote.connect()) {
-            if (dryRun) {
-                printLoss(remote, api, name, "purge", "Would delete all messages in station " + name + ".");
-                return 0;
-            }
-            JsonNode reply = api.json(StationEndpoints.PURGE.call(name));
-            remote.report(
-                    reply,
-                    "Purged " + TypedValues.formatCount(reply.path("purged").asLong(), "message") + " from station "
-                            + name + ".");
+            return names.forEach(remote, name -> {
+                if (dryRun) {
+                    printLoss(remote, api, name, "purge", "Would delete all messages in station " + name + ".");
+                    return;
+                }
+                JsonNode reply = api.json(StationEndpoints.PURGE.call(name));
+                remote.report(
+                        reply,
+                        "Purged " + TypedValues.formatCount(reply.path("purged").asLong(), "message") + " from station "
+                                + name + ".");
+            });
         }
-        return 0;
     }
 
     @Command(name = "rm", mixinStandardHelpOptions = true, description = "Delete a station and its messages.")
     int remove(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "NAME", description = "Station name.") String name,
+            @Mixin StationNames names,
             @Option(names = "--yes", description = "Confirm the deletion.") boolean yes,
             @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
                     boolean dryRun) {
         if (!yes && !dryRun) {
-            throw ClusterException.wrongUsage("Deleting station " + name
-                    + " also deletes its messages. Add --yes to confirm, or --dry-run to preview");
+            throw ClusterException.wrongUsage("Deleting " + names.describe() + " also deletes "
+                    + (names.isOne() ? "its" : "their") + " messages. Add --yes to confirm, or --dry-run to preview");
         }
         try (ApiClient api = remote.connect()) {
-            if (dryRun) {
-                printLoss(remote, api, name, "delete", "Would delete station " + name + ".");
-            } else {
-                remote.report(api.json(StationEndpoints.DELETE.call(name)), "Deleted station " + name + ".");
-            }
+            return names.forEach(remote, name -> {
+                if (dryRun) {
+                    printLoss(remote, api, name, "delete", "Would delete station " + name + ".");
+                } else {
+                    remote.report(api.json(StationEndpoints.DELETE.call(name)), "Deleted station " + name + ".");
+                }
+            });
         }
-        return 0;
     }
 
     private static void printLoss(Remote remote, ApiClient api, String name, String action, String headline) {
