@@ -3,7 +3,10 @@ package dev.stationmaster.desktop.preferences;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The console's settings for one cluster.
@@ -62,6 +65,54 @@ public record ClusterPreferences(Preferences preferences, String cluster) {
 
     public void setOnClose(OnClose choice) {
         preferences.put("on-close." + cluster, choice.name());
+    }
+
+    /// The names of the favorite stations.
+    public Set<String> favorites() {
+        return lines("favorites");
+    }
+
+    public void setFavorites(Set<String> stations) {
+        putLines("favorites", stations.stream());
+    }
+
+    /// How the station list is grouped; empty if the user has not chosen.
+    public String stationGrouping() {
+        return preferences.get("station-grouping." + cluster, "");
+    }
+
+    public void setStationGrouping(String grouping) {
+        preferences.put("station-grouping." + cluster, grouping);
+    }
+
+    /// The keys of the collapsed sections of the station list.
+    public Set<String> collapsedSections() {
+        return lines("collapsed-sections");
+    }
+
+    public void setCollapsedSections(Set<String> keys) {
+        putLines("collapsed-sections", keys.stream());
+    }
+
+    /// The columns of a table that the user has shown (true) or hidden (false).
+    public Map<String, Boolean> tableColumns(String table) {
+        return lines("table-columns." + table).stream()
+                .filter(line -> line.startsWith("+") || line.startsWith("-"))
+                .collect(Collectors.toMap(line -> line.substring(1), line -> line.startsWith("+"), Boolean::logicalOr));
+    }
+
+    public void setTableColumns(String table, Map<String, Boolean> columns) {
+        putLines(
+                "table-columns." + table,
+                columns.entrySet().stream().map(column -> (column.getValue() ? "+" : "-") + column.getKey()));
+    }
+
+    private Set<String> lines(String key) {
+        return preferences.get(key + "." + cluster, "").lines().collect(Collectors.toSet());
+    }
+
+    private void putLines(String key, Stream<String> lines) {
+        preferences.put(key + "." + cluster, lines.sorted().collect(Collectors.joining("\n")));
     }
 
     /// Release 0.1.0 stored one place, without a cluster's name.

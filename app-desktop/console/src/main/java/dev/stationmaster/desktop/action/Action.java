@@ -36,6 +36,11 @@ public enum Action {
     STREAM_EDIT(Glyph.SETTINGS, Guard.NONE, null, "station edit {0} {1*}"),
     STATION_PURGE(Glyph.CROSS, Guard.TYPE_NAME, null, "station purge {0} --yes"),
     STATION_REMOVE(Glyph.CROSS, Guard.TYPE_NAME, KeyCode.DELETE, "station rm {0} --yes"),
+    /// The actions on several stations ask in their own dialogs.
+    STATIONS_EDIT(Glyph.SETTINGS, Guard.NONE, null, "station edit {*}"),
+    STATIONS_TAG(Glyph.PLUS, Guard.NONE, null, "station edit {*}"),
+    STATIONS_PURGE(Glyph.CROSS, Guard.NONE, null, "station purge {*} --yes"),
+    STATIONS_REMOVE(Glyph.CROSS, Guard.NONE, KeyCode.DELETE, "station rm {*} --yes"),
     GROUP_RESET(Glyph.LIVE, Guard.UNDO, null, "group reset {1} {2*} --station {0}"),
     GROUP_STRICT(Glyph.SETTINGS, Guard.NONE, null, "group edit {1} --station {0} --strict-order=true"),
     GROUP_RELAX(Glyph.SETTINGS, Guard.NONE, null, "group edit {1} --station {0} --strict-order=false"),
@@ -193,6 +198,10 @@ public enum Action {
                     USER_ROLE,
                     USER_REMOVE -> rights.manages();
             case STATION_CREATE,
+                    STATIONS_EDIT,
+                    STATIONS_TAG,
+                    STATIONS_PURGE,
+                    STATIONS_REMOVE,
                     JOB_PAUSE,
                     JOB_RESUME,
                     JOB_CANCEL,

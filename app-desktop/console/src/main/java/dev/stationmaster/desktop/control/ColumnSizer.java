@@ -8,7 +8,6 @@ import java.util.Map;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableView;
 import javafx.scene.control.TableView.ResizeFeatures;
 import javafx.scene.input.MouseEvent;
 import javafx.util.Callback;
@@ -20,22 +19,18 @@ final class ColumnSizer<T> implements Callback<ResizeFeatures, Boolean> {
     private static final double PADDING = 24;
     private static final double TIGHT_PADDING = 16;
 
-    private final TableView<T> table;
+    /// The button that lists the hidden columns covers this much of the last heading.
+    private static final double MENU_BUTTON_WIDTH = 14;
+
+    private final DataTable<T> table;
     private final Map<TableColumn<T, ?>, Double> userWidths = new HashMap<>();
-    private List<TableColumn<T, T>> optional = List.of();
     private boolean isRequested;
     private boolean isSizing;
 
-    ColumnSizer(TableView<T> table) {
+    ColumnSizer(DataTable<T> table) {
         this.table = table;
         table.getSortOrder().subscribe(this::request);
         table.addEventFilter(MouseEvent.MOUSE_PRESSED, this::onPress);
-    }
-
-    /// Hides these columns, first to last, while the table is too narrow for all columns to be readable.
-    void hideWhenNarrow(List<TableColumn<T, T>> columns) {
-        optional = List.copyOf(columns);
-        request();
     }
 
     boolean hasUserWidths() {
@@ -53,7 +48,7 @@ final class ColumnSizer<T> implements Callback<ResizeFeatures, Boolean> {
             isRequested = true;
             Platform.runLater(() -> {
                 isRequested = false;
-                hideOptionalColumns();
+                showColumnsThatFit();
                 size();
             });
         }
@@ -64,7 +59,7 @@ final class ColumnSizer<T> implements Callback<ResizeFeatures, Boolean> {
         int dragged = table.getVisibleLeafColumns().indexOf(features.getColumn());
         if (dragged >= 0) {
             setUserWidth(dragged, features.getColumn().getWidth() + features.getDelta());
-        } else if (!optional.isEmpty()) {
+        } else if (!isSizing) {
             request();
         }
         size();
@@ -105,21 +100,17 @@ final class ColumnSizer<T> implements Callback<ResizeFeatures, Boolean> {
         userWidths.put(columns.get(index), Math.max(WIDTH_MIN, width));
     }
 
-    private void hideOptionalColumns() {
+    private void showColumnsThatFit() {
+        ColumnVisibility<T> visibility = table.visibility();
+        visibility.applyChoices();
         double available = new ResizeFeatures<>(table, null, 0.0).getContentWidth();
-        if (available == 0 || hasUserWidths()) {
-            return;
+        if (available > 0 && !hasUserWidths()) {
+            visibility.fit(
+                    available - 1,
+                    MENU_BUTTON_WIDTH,
+                    column -> demand(column, 0).needed());
         }
-        double needed = table.getColumns().stream()
-                .filter(column -> column.isVisible() || optional.contains(column))
-                .mapToDouble(column -> demand(column).readable())
-                .sum();
-        for (TableColumn<T, T> column : optional) {
-            column.setVisible(needed <= available);
-            if (!column.isVisible() && table.getColumns().contains(column)) {
-                needed -= demand(column).readable();
-            }
-        }
+        table.showHiddenCount(visibility.hiddenCount());
     }
 
     private void size() {
@@ -130,8 +121,9 @@ final class ColumnSizer<T> implements Callback<ResizeFeatures, Boolean> {
         }
         isSizing = true;
         try {
+            double available = features.getContentWidth() - 1;
             userWidths.keySet().retainAll(table.getColumns());
-            double[] widths = ColumnWidths.divide(demands(columns), features.getContentWidth() - 1);
+            double[] widths = ColumnWidths.divide(demands(columns, available), available);
             double edge = 0;
             for (int i = 0; i < widths.length; i++) {
                 double start = table.snapPositionX(edge);
@@ -144,27 +136,32 @@ final class ColumnSizer<T> implements Callback<ResizeFeatures, Boolean> {
     }
 
     /// If no column stretches by itself, all do that the user has not sized.
-    private List<Demand> demands(List<TableColumn<T, ?>> columns) {
-        List<Demand> demands =
-                new ArrayList<>(columns.stream().map(this::demand).toList());
+    private List<Demand> demands(List<TableColumn<T, ?>> columns, double available) {
+        List<Demand> demands = new ArrayList<>();
+        boolean isForced = table.visibility().hasForcedColumns();
+        for (TableColumn<T, ?> column : columns) {
+            boolean isCovered = table.isTableMenuButtonVisible() && column.equals(columns.getLast());
+            Demand demand = demand(column, isCovered ? MENU_BUTTON_WIDTH : 0);
+            // Columns that the user brought back make the table scroll; they take nothing from the names.
+            demands.add(isForced ? demand.atLeast(Math.min(demand.needed(), available)) : demand);
+        }
         if (demands.stream().noneMatch(Demand::stretches)) {
             for (int i = 0; i < demands.size(); i++) {
-                Demand own = demands.get(i);
                 TableColumn<T, ?> column = columns.get(i);
                 boolean isFree = !userWidths.containsKey(column) && column.getMaxWidth() > column.getPrefWidth();
-                demands.set(i, new Demand(own.minimum(), own.readable(), own.content(), own.preferred(), isFree));
+                demands.set(i, demands.get(i).withStretch(isFree));
             }
         }
         return demands;
     }
 
-    private Demand demand(TableColumn<T, ?> column) {
+    private Demand demand(TableColumn<T, ?> column, double covered) {
         Double userWidth = userWidths.get(column);
         if (!(column instanceof DataColumn<?> data)) {
             return Demand.fixed(userWidth == null ? column.getPrefWidth() : userWidth);
         }
         return userWidth == null
-                ? data.demand(table.getStyleClass().contains("tight") ? TIGHT_PADDING : PADDING)
+                ? data.demand(covered + (table.getStyleClass().contains("tight") ? TIGHT_PADDING : PADDING))
                 : Demand.fixed(Math.min(column.getMaxWidth(), Math.max(userWidth, data.cellMinimum())));
     }
 }

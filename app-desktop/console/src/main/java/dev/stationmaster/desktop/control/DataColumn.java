@@ -1,9 +1,16 @@
 package dev.stationmaster.desktop.control;
 
 import dev.stationmaster.desktop.control.ColumnWidths.Demand;
+import dev.stationmaster.desktop.control.ColumnWidths.Rank;
 import dev.stationmaster.desktop.theme.Fonts;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 
@@ -12,6 +19,7 @@ import javafx.scene.control.TableColumn;
 final class DataColumn<T> extends TableColumn<T, T> {
     private static final double TEXT_MINIMUM = 72;
     private static final double TEXT_READABLE = 130;
+    private static final double PREVIEW_READABLE = 220;
     private static final double HEADING_FONT_SIZE = 11;
     private static final double HEADING_MAX = 200;
     private static final double SORT_ARROW = 18;
@@ -20,6 +28,9 @@ final class DataColumn<T> extends TableColumn<T, T> {
     private static final double PICTURE_SHARE = 0.8;
 
     private final BiConsumer<TableCell<T, T>, T> draw;
+    /// Weak, because the table discards cells without notice.
+    private final Set<DataCell<T>> cells = Collections.newSetFromMap(new WeakHashMap<>());
+
     private double cellMinimum;
     private double contentWidth;
     private boolean hasWords;
@@ -33,7 +44,23 @@ final class DataColumn<T> extends TableColumn<T, T> {
         setSortable(false);
         setReorderable(false);
         setCellValueFactory(row -> new ReadOnlyObjectWrapper<>(row.getValue()));
-        setCellFactory(_ -> new DataCell<>(this, styles));
+        setCellFactory(_ -> {
+            DataCell<T> cell = new DataCell<>(this, styles);
+            if (rank() == Rank.FIRST) {
+                // Long names mostly differ at their end.
+                cell.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+            }
+            cells.add(cell);
+            return cell;
+        });
+    }
+
+    void redraw(Predicate<T> rows) {
+        for (DataCell<T> cell : List.copyOf(cells)) {
+            if (!cell.isEmpty() && cell.getItem() != null && rows.test(cell.getItem())) {
+                cell.updateItem(cell.getItem(), false);
+            }
+        }
     }
 
     void draw(TableCell<T, T> cell, T row) {
@@ -85,9 +112,17 @@ final class DataColumn<T> extends TableColumn<T, T> {
         double picture = getGraphic() != null ? getPrefWidth() : hasPicture ? getPrefWidth() * PICTURE_SHARE : 0;
         double content = Math.max(Math.max(contentWidth, heading), picture);
         double minimum = Math.max(Math.max(cellMinimum, getMinWidth()), Math.min(content, TEXT_MINIMUM));
-        double readable = Math.max(Math.max(Math.min(heading, HEADING_MAX), picture), Math.min(content, TEXT_READABLE));
+        double text = Math.min(content, rank() == Rank.LAST ? PREVIEW_READABLE : TEXT_READABLE);
+        double readable = Math.max(Math.max(Math.min(heading, HEADING_MAX), picture), text);
         boolean stretches = (hasWords || hasPicture) && !getStyleClass().contains("figure");
-        return new Demand(minimum, Math.max(minimum, readable), content, getPrefWidth(), stretches);
+        return new Demand(minimum, Math.max(minimum, readable), content, getPrefWidth(), stretches, rank());
+    }
+
+    private Rank rank() {
+        if (getStyleClass().contains(Tables.NAME)) {
+            return Rank.FIRST;
+        }
+        return getStyleClass().contains(Tables.PREVIEW) ? Rank.LAST : Rank.NORMAL;
     }
 
     private void requestSizing() {

@@ -1,14 +1,17 @@
 package dev.stationmaster.desktop.control;
 
 import dev.stationmaster.desktop.i18n.Texts;
+import dev.stationmaster.desktop.preferences.ClusterPreferences;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javafx.scene.Node;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
@@ -17,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 /// Tables as the console has them: virtual, of one row height, updated in place so that nothing jumps.
 public final class Tables {
     public static final double ROW = 32;
+
+    /// The style of a column of names. It gets the width of its longest name first; optional columns make way for it.
+    public static final String NAME = "name-column";
+
+    /// The style of a column of previews. It gets the width that the other columns leave.
+    public static final String PREVIEW = "preview-column";
 
     /// Where more rows differ, all are replaced at once: each one alone has the table look at itself again.
     private static final int IN_PLACE_MAX = 100;
@@ -49,7 +58,14 @@ public final class Tables {
     ///
     /// @param leaving the first to go first
     public static <T> void makeRoom(TableView<T> table, List<TableColumn<T, T>> leaving) {
-        ((DataTable<T>) table).sizer().hideWhenNarrow(leaving);
+        DataTable<T> data = (DataTable<T>) table;
+        data.visibility().setOptional(leaving);
+        data.sizer().request();
+    }
+
+    /// Saves which columns the user shows and hides in the tables below `root`.
+    public static void saveColumnChoices(Node root, Supplier<ClusterPreferences> preferences) {
+        root.getProperties().put(ColumnVisibility.PREFERENCES, (ColumnVisibility.ColumnPreferences) preferences::get);
     }
 
     /// Shows new rows with as little change as possible, and keeps the selected one by its key.
@@ -81,12 +97,21 @@ public final class Tables {
         Set<Object> selected = table.getSelectionModel().getSelectedItems().stream()
                 .<Object>map(key)
                 .collect(Collectors.toSet());
+        T focused = table.getFocusModel().getFocusedItem();
+        table.getSelectionModel().clearSelection();
         table.getItems().setAll(rows);
         int[] again = IntStream.range(0, rows.size())
                 .filter(i -> selected.contains(key.apply(rows.get(i))))
                 .toArray();
         if (again.length > 0) {
             table.getSelectionModel().selectIndices(again[0], Arrays.copyOfRange(again, 1, again.length));
+        }
+        if (focused != null) {
+            Object wanted = key.apply(focused);
+            IntStream.range(0, rows.size())
+                    .filter(i -> wanted.equals(key.apply(rows.get(i))))
+                    .findFirst()
+                    .ifPresent(table.getFocusModel()::focus);
         }
     }
 

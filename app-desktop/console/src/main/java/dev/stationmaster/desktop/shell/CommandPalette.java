@@ -78,7 +78,7 @@ final class CommandPalette {
         list.setPlaceholder(Labels.text(t("palette.none"), "muted"));
         VBox box = new VBox(field, list);
         box.getStyleClass().add("palette");
-        box.setMaxSize(560, Region.USE_PREF_SIZE);
+        box.setMaxSize(760, Region.USE_PREF_SIZE);
         layer.getChildren().add(box);
         layer.getStyleClass().add("dialog-layer");
         layer.setVisible(false);

@@ -170,10 +170,15 @@ public final class DialogService {
 
     /// The same with a text that can change while the dialog is open.
     public void confirmTyped(String title, Label consequence, String name, String verb, Runnable action) {
+        confirmTyped(title, (Node) consequence, name, verb, action);
+    }
+
+    /// The same with more than a text.
+    public void confirmTyped(String title, Node consequence, String name, String verb, Runnable action) {
         askTyped(title, consequence, remoteHost.isEmpty() ? name : remoteHost + "/" + name, verb, action);
     }
 
-    private void askTyped(String title, Label consequence, String name, String verb, Runnable action) {
+    private void askTyped(String title, Node consequence, String name, String verb, Runnable action) {
         TextField typed = new TextField();
         typed.setId("dialog-typed");
         typed.setPromptText(name);

@@ -68,6 +68,7 @@ final class PaletteCommands {
                 String name = t("table." + table.getId());
                 all.add(act(Glyph.COPY, t("palette.table.copy", name), table::copyAll));
                 all.add(act(Glyph.TABLE, t("palette.table.save", name), table::saveAll));
+                all.add(act(Glyph.TABLE, t("palette.table.columns", name), table::showColumnMenu));
             }
         }
         all.add(act(

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Inspected;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.OverflowTooltip;
+import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.place.Navigator;
@@ -101,6 +102,7 @@ public final class ShellView extends StackPane {
                         new StackPane(
                                 frame, desk.dialogs().node(), desk.notices().node(), palette.node())));
         OverflowTooltip.install(this);
+        Tables.saveColumnChoices(this, desk::clusterPreferences);
         new TableExport(desk, name -> TableExport.showSaveDialog(this, name)).install(this);
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::mouse);

@@ -35,6 +35,7 @@ class CommandsTest {
             Action.ORDER_CHECK,
             Action.NOTIFY,
             Action.OPEN,
+            Action.STATIONS_TAG,
             Action.BUCKET_CREATE,
             Action.OBJECT_STORE_CREATE,
             Action.BUCKET_REMOVE,
@@ -63,6 +64,25 @@ class CommandsTest {
     void lettersAreKeptWhereNoLocaleIsSet() {
         shell("env -u LANG -u LC_ALL -u LC_CTYPE \"$0\" produce letters \"$(printf 'Gr\\303\\274n')\" --data \"$1\"");
         assertThat(run("consume letters --count 1 --wait 60")).isEqualTo("Grün");
+    }
+
+    @Test
+    void aCommandForSeveralStationsContinuesAfterAFailure() {
+        run("produce several-a 1");
+        run("produce several-b 2");
+        run("station edit several-a several-b --add-tag bulk");
+        assertThat(run("station edit several-b")).containsPattern("Tags: +bulk$");
+
+        Product.Result purged = Cli.run(
+                "station", "purge", "several-a", "several-none", "several-b", "--yes", "--data", data.toString());
+        assertThat(purged.exit()).isEqualTo(1);
+        assertThat(purged.err()).contains("several-none: ");
+        assertThat(purged.out().lines())
+                .containsExactly(
+                        "Purged 1 message from station several-a.", "Purged 1 message from station several-b.");
+
+        assertThat(run("station rm several-a several-b --yes").lines())
+                .containsExactly("Deleted station several-a.", "Deleted station several-b.");
     }
 
     @Test

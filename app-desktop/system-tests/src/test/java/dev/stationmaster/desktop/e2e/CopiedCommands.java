@@ -181,7 +181,7 @@ final class CopiedCommands implements AutoCloseable {
     private List<String> gaps(Action action, String station) {
         return switch (action) {
             case GROUP_RESET -> List.of(station, "g", "--back=2");
-            case STATION_EDIT -> List.of(station, "--retention=messages=2", "--yes");
+            case STATION_EDIT, STATIONS_EDIT -> List.of(station, "--retention=messages=2", "--yes");
             case GROUP_PAUSE, GROUP_RESUME, GROUP_STRICT, GROUP_RELAX, GROUP_REMOVE -> List.of(station, "g");
             case SCHEMA_ATTACH -> List.of(station, station);
             case SCHEMA_ACTIVATE -> List.of(station, "2");
@@ -203,11 +203,11 @@ final class CopiedCommands implements AutoCloseable {
     private void click(Action action, String station) {
         switch (action) {
             case STATION_CREATE -> link.createStation(StationRequest.named(station));
-            case STATION_EDIT ->
+            case STATION_EDIT, STATIONS_EDIT ->
                 link.changeStation(
                         station, new StationChange("messages", 2L, null, null, null, null, null, null, null));
-            case STATION_PURGE -> link.purgeStation(station);
-            case STATION_REMOVE -> link.removeStation(station);
+            case STATION_PURGE, STATIONS_PURGE -> link.purgeStation(station);
+            case STATION_REMOVE, STATIONS_REMOVE -> link.removeStation(station);
             case GROUP_RESET ->
                 link.resetGroups(new GroupReset(List.of(new GroupReset.Name(station, "g")), "back", 2L, null, false));
             case GROUP_PAUSE -> link.changeGroup(station, "g", new GroupChange(true, null, null));
@@ -242,6 +242,7 @@ final class CopiedCommands implements AutoCloseable {
             case NOTIFY_TEST -> link.tryNotification(station);
             case NOTIFY_REMOVE -> link.removeNotification(station);
             case LETTERS_KEEP,
+                    STATIONS_TAG,
                     BUCKET_CREATE,
                     OBJECT_STORE_CREATE,
                     BUCKET_REMOVE,

@@ -87,7 +87,7 @@ public final class ActivityScreen implements Screen {
     private void columns() {
         jobs.getColumns()
                 .setAll(List.of(
-                        Tables.text(t("activity.column.job"), 330, ActivityScreen::what, "strong"),
+                        Tables.text(t("activity.column.job"), 330, ActivityScreen::what, "strong", Tables.NAME),
                         Tables.column(t("activity.column.state"), 110, ActivityScreen::state),
                         Tables.text(t("activity.column.done"), 150, ActivityScreen::progress, "figure"),
                         Tables.text(t("activity.column.failed"), 80, job -> Figures.count(job.failed()), "figure"),

@@ -82,7 +82,7 @@ final class BucketsScreen extends ModelScreen<BucketsModel> {
         TableColumn<Bucket, Bucket> replicas = figure("replicas", bucket -> Figures.count(bucket.replicas()));
         table.getColumns()
                 .setAll(List.of(
-                        Tables.text(t("buckets.column.name"), 240, Bucket::name, "strong"),
+                        Tables.text(t("buckets.column.name"), 240, Bucket::name, "strong", Tables.NAME),
                         Tables.text(
                                 t("buckets.column.kind"),
                                 110,

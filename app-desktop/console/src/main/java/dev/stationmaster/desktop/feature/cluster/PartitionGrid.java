@@ -19,6 +19,7 @@ import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.MouseButton;
@@ -60,6 +61,7 @@ final class PartitionGrid {
                 .with(new VBox(filters, table));
         VBox.setVgrow(table, Priority.ALWAYS);
         table.setPlaceholder(nothing);
+        table.getStyleClass().add("tight");
         table.setOnMouseClicked(event -> {
             Placement chosen = table.getSelectionModel().getSelectedItem();
             if (chosen != null && event.getButton() == MouseButton.PRIMARY && event.getClickCount() == 2) {
@@ -117,16 +119,22 @@ final class PartitionGrid {
     }
 
     private void columns() {
-        table.getColumns().setAll(List.of(Tables.text(t("cluster.column.partition"), 170, PartitionFilter::label)));
+        table.getColumns()
+                .setAll(List.of(Tables.text(t("cluster.column.partition"), 170, PartitionFilter::label, Tables.NAME)));
+        // Short headings leave the names their width.
+        boolean isCrowded = nodes.size() > 3;
         for (int node : nodes) {
-            table.getColumns().add(Tables.column(t("cluster.node", node), 86, (cell, place) -> {
+            String heading = t(isCrowded ? "cluster.node.short" : "cluster.node", node);
+            table.getColumns().add(Tables.column(heading, isCrowded ? 44 : 64, (cell, place) -> {
                 ClusterModel.Copy copy = ClusterModel.copy(place, node, silent);
                 cell.setGraphic(mark(copy));
                 cell.setAccessibleText(t("cluster.copy." + copy));
             }));
         }
-        table.getColumns()
-                .add(Tables.text(t("cluster.column.in"), 90, place -> Figures.rate(place.inPerSecond()), "figure"));
+        TableColumn<Placement, Placement> rate =
+                Tables.text(t("cluster.column.in"), 90, place -> Figures.rate(place.inPerSecond()), "figure");
+        table.getColumns().add(rate);
+        Tables.makeRoom(table, List.of(rate));
     }
 
     private static @Nullable Node mark(ClusterModel.Copy copy) {

@@ -38,9 +38,9 @@ final class LetterColumns {
     private LetterColumns() {}
 
     static void addTo(TableView<Row> table, DeadLettersModel model) {
-        TableColumn<Row, Row> station = column("dead.station", 78, Cause::station, DeadLetter::station);
-        TableColumn<Row, Row> group =
-                column("dead.group", 64, cause -> groups(cause.groups()), letter -> groups(letter.groups()));
+        TableColumn<Row, Row> station = column("dead.station", 78, Cause::station, DeadLetter::station, Tables.NAME);
+        TableColumn<Row, Row> group = column(
+                "dead.group", 64, cause -> groups(cause.groups()), letter -> groups(letter.groups()), Tables.NAME);
         TableColumn<Row, Row> producer = column("dead.producer", 72, _ -> "", DeadLetter::producer);
         TableColumn<Row, Row> size = column("dead.size", 56, _ -> "", letter -> Figures.bytes(letter.size()), "figure");
         TableColumn<Row, Row> last = column(

@@ -6,6 +6,7 @@ import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PayloadView;
 import dev.stationmaster.desktop.control.TabStrip;
+import dev.stationmaster.desktop.control.WrappingRow;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class LetterInspector {
     private final Card card = new Card();
     private final Label title = Labels.text("", "mono-medium");
-    private final HBox head = Labels.row(10);
+    private final WrappingRow head = new WrappingRow(10);
     private final Label awaitingAck = Labels.paragraph("", "tone-text-accent");
     private final PayloadView payload;
     private final VBox reason = new VBox();
@@ -47,7 +48,7 @@ final class LetterInspector {
         this.desk = desk;
         this.compare = compare;
         payload = new PayloadView(desk.runner());
-        head.getStyleClass().add("card-head");
+        head.getStyleClass().addAll("card-head", "chart-head");
         tabs.add("inspect-value", t("messages.value"), payload);
         tabs.add("inspect-reason", t("dead.reason"), reason);
         tabs.add("inspect-headers", t("messages.headers"), headers);
@@ -94,15 +95,13 @@ final class LetterInspector {
         DeadLetter now = whole.letter();
         card.getChildren().setAll(head, tabs, body, foot);
         title.setText(MendModel.name(now));
-        head.getChildren().setAll(title, Labels.pill(kind(now), "bad"), Labels.spring());
+        head.getChildren().setAll(title, Labels.pill(kind(now), "bad"));
         if (now.sequence() > 0) {
-            head.getChildren()
-                    .add(Labels.button(
-                            "act-letter-journey",
-                            t("dead.journey"),
-                            () -> desk.navigator()
-                                    .go(new Place.Journey(now.station(), now.partition(), now.sequence())),
-                            "link"));
+            head.addTrailing(Labels.button(
+                    "act-letter-journey",
+                    t("dead.journey"),
+                    () -> desk.navigator().go(new Place.Journey(now.station(), now.partition(), now.sequence())),
+                    "link"));
         }
         compare.show(now.id(), letters);
         payload.show(

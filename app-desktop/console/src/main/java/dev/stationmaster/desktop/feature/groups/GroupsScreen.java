@@ -174,7 +174,7 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
         TableColumn<Row, Row> trend = Tables.column(t("groups.trend"), 120, GroupsScreen::trend);
         table.getColumns()
                 .setAll(List.of(
-                        Tables.column(t("groups.group"), 170, this::name),
+                        Tables.column(t("groups.group"), 170, this::name, Tables.NAME),
                         members,
                         Tables.text(t("groups.lag"), 76, GroupWords::lag, "figure", "strong"),
                         oldest,
@@ -183,7 +183,7 @@ public final class GroupsScreen extends ModelScreen<GroupsModel> {
                         trend,
                         Tables.text(t("groups.catch-up"), 130, GroupWords::catchUp),
                         Tables.column(t("groups.diagnosis"), 230, this::diagnosis)));
-        Tables.makeRoom(table, List.of(line, recent, members, oldest));
+        Tables.makeRoom(table, List.of(line, recent, members, oldest, trend));
         table.getStyleClass().add("tight");
         table.setOnMouseClicked(event -> {
             if (event.getButton() == MouseButton.PRIMARY && event.getClickCount() == 2) {

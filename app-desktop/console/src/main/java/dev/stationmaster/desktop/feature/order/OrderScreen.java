@@ -76,7 +76,7 @@ final class OrderScreen implements TabScreen {
         groups.setId("order-group");
         groups.setAccessibleText(t("order.group"));
         groups.setConverter(Labels.choices(name -> t("order.group.name", VisibleText.line(name))));
-        groups.setMaxWidth(240);
+        groups.setMaxWidth(380);
         groups.setVisible(false);
         Button run = desk.actions().button(check);
         run.setMinWidth(Region.USE_PREF_SIZE);

@@ -67,7 +67,7 @@ final class MovesDialog {
 
     private static TableView<StreamMove> table(ObservableList<StreamMove> moves) {
         TableView<StreamMove> table = Tables.table("moves");
-        table.getColumns().add(Tables.text(t("scale.column.partition"), 180, MovesDialog::name));
+        table.getColumns().add(Tables.text(t("scale.column.partition"), 180, MovesDialog::name, Tables.NAME));
         table.getColumns().add(Tables.text(t("scale.column.from"), 80, StreamMove::from));
         table.getColumns().add(Tables.text(t("scale.column.to"), 80, StreamMove::to));
         table.getColumns().add(Tables.text(t("scale.column.size"), 90, move -> size(move.bytesTotal()), "figure"));

@@ -87,7 +87,7 @@ final class ScaleDialog {
     }
 
     private void addColumns() {
-        moves.getColumns().add(Tables.text(t("scale.column.station"), 240, ScalePlan.Move::name));
+        moves.getColumns().add(Tables.text(t("scale.column.station"), 240, ScalePlan.Move::name, Tables.NAME));
         moves.getColumns()
                 .add(Tables.text(
                         t("scale.column.partitions"), 110, move -> Figures.count(move.partitions()), "figure"));

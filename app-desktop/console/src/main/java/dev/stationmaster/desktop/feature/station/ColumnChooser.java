@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.station;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.preferences.Preferences;
@@ -15,7 +16,9 @@ import javafx.geometry.Side;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 
 /// The menu in which payload fields and headers are chosen as columns. The choice is saved per station.
 final class ColumnChooser {
@@ -23,7 +26,6 @@ final class ColumnChooser {
     private final String key;
     private final Supplier<List<Message>> messages;
     private final Runnable onChange;
-    private final Button button;
 
     /// @param messages those whose fields are offered
     ColumnChooser(Desk desk, String station, Supplier<List<Message>> messages, Runnable onChange) {
@@ -31,10 +33,12 @@ final class ColumnChooser {
         this.key = "columns." + desk.session().keptAs() + "." + station;
         this.messages = messages;
         this.onChange = onChange;
-        button = Labels.button("messages-columns", t("messages.columns"), this::open, "link");
     }
 
-    Button button() {
+    /// Its menu has the table's own columns too.
+    Button button(DataTable<?> table) {
+        Button button = Labels.button("messages-columns", t("messages.columns"), () -> {}, "link");
+        button.setOnAction(_ -> open(button, table));
         return button;
     }
 
@@ -55,8 +59,12 @@ final class ColumnChooser {
         return items;
     }
 
-    private void open() {
-        new ContextMenu(menuItems().toArray(MenuItem[]::new)).show(button, Side.TOP, 0, -4);
+    private void open(Button button, DataTable<?> table) {
+        Menu shown = new Menu(t("messages.columns.shown"));
+        shown.getItems().setAll(table.columnMenuItems());
+        ContextMenu menu = new ContextMenu(shown, new SeparatorMenuItem());
+        menu.getItems().addAll(menuItems());
+        menu.show(button, Side.TOP, 0, -4);
     }
 
     private MenuItem item(String field) {

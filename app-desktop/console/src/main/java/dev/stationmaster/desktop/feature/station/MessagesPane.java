@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Inspected;
@@ -115,7 +116,8 @@ final class MessagesPane {
         order.setTooltip(new Tooltip(t("messages.order.why")));
         order.setGraphic(new Icon(Glyph.RIGHT, 11, "tone-faint"));
         more.setMinWidth(Region.USE_PREF_SIZE);
-        FlowPane foot = new FlowPane(12, 4, follow.node(), chooser.button(), deeds.take(), deeds.delete(), more, order);
+        FlowPane foot = new FlowPane(
+                12, 4, follow.node(), chooser.button((DataTable<?>) table), deeds.take(), deeds.delete(), more, order);
         foot.getStyleClass().add("flowing-foot");
         VBox.setVgrow(table, Priority.ALWAYS);
         Card rows = new Card(table, foot);
@@ -356,7 +358,7 @@ final class MessagesPane {
                 Tables.text(t("messages.size"), 60, row -> Figures.bytes(row.size()), "figure", "muted");
         TableColumn<Message, Message> delivery = Tables.column(t("messages.delivery"), 66, MessagesPane::delivery);
         TableColumn<Message, Message> preview =
-                Tables.text(t("messages.preview"), 160, MessagesPane::preview, "mono", "muted");
+                Tables.text(t("messages.preview"), 160, MessagesPane::preview, "mono", "muted", Tables.PREVIEW);
         List<TableColumn<Message, Message>> columns = new ArrayList<>(List.of(
                 deeds.column(),
                 Tables.text(t("messages.part"), 46, row -> String.valueOf(row.partition()), "figure"),

@@ -16,7 +16,6 @@ import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -165,12 +164,7 @@ final class ChangeStation {
             throw new InvalidInputException(t("change.window.long"));
         }
         String copiedTo = dlsStation.getText().strip().toLowerCase(Locale.ROOT);
-        List<String> wantedTags = Arrays.stream(
-                        tags.getText().toLowerCase(Locale.ROOT).split(","))
-                .map(String::strip)
-                .filter(tag -> !tag.isEmpty())
-                .distinct()
-                .toList();
+        List<String> wantedTags = TagForm.parse(tags.getText());
         return new StationChange(
                 isKeptOtherwise ? type : null,
                 isKeptOtherwise ? (Long) value : null,

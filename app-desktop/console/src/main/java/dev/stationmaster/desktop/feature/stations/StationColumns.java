@@ -15,27 +15,41 @@ import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.StationsView.Row;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
-import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.HBox;
+import org.jspecify.annotations.Nullable;
 
 /// The columns of the stations table and how each of them sorts.
 final class StationColumns {
-    private StationColumns() {}
+    private interface Painter {
+        void draw(TableCell<?, ?> cell, StationLine line, Row row);
+    }
 
-    static List<TableColumn<Row, Row>> all() {
+    private final Function<StationLine, @Nullable Row> figures;
+
+    /// @param figures returns null for a row that has just left the table
+    StationColumns(Function<StationLine, @Nullable Row> figures) {
+        this.figures = figures;
+    }
+
+    List<TableColumn<StationLine, StationLine>> all() {
         return List.of(
-                sorted(Tables.column("stations.name", 200, StationColumns::name, "strong"), comparing(Row::name)),
+                column("stations.name", 200, comparing(Row::name), StationColumns::name, "strong", Tables.NAME),
                 figure(
                         "stations.partitions",
                         80,
                         comparingInt(Row::partitions),
-                        row -> String.valueOf(row.partitions())),
-                figure("stations.copies", 64, comparingInt(Row::replicas), row -> String.valueOf(row.replicas())),
+                        row -> Figures.count(row.partitions())),
+                figure(
+                        "stations.copies",
+                        64,
+                        comparingInt(Row::replicas),
+                        row -> row.replicas() == 0 ? "" : String.valueOf(row.replicas())),
                 figure("stations.messages", 96, by(Row::messages), row -> Figures.count(row.messages())),
                 figure("stations.bytes", 78, by(Row::bytes), row -> Figures.bytes(row.bytes())),
                 figure("stations.in", 66, by(Row::inPerSecond), row -> Figures.rate(row.inPerSecond())),
@@ -45,24 +59,25 @@ final class StationColumns {
                         64,
                         by(Row::groups),
                         row -> row.groups() == null ? Figures.UNKNOWN : String.valueOf(row.groups())),
-                sorted(Tables.column("stations.lag", 150, StationColumns::lag, "figure"), by(Row::maxLag)),
-                sorted(Tables.column("stations.dead", 60, StationColumns::dead, "figure"), by(Row::deadLetters)),
-                sorted(Tables.text("stations.retention", 92, Row::retention, "muted"), comparing(Row::retention)),
-                sorted(Tables.text("stations.schema", 92, Row::schema, "muted"), comparing(Row::schema)));
+                column("stations.lag", 150, by(Row::maxLag), (cell, _, row) -> lag(cell, row), "figure", Tables.NAME),
+                column("stations.dead", 60, by(Row::deadLetters), (cell, _, row) -> dead(cell, row), "figure"),
+                text("stations.retention", Row::retention),
+                text("stations.schema", Row::schema),
+                text("stations.tags", row -> String.join(", ", row.tags())));
     }
 
     /// Those that a small window does without, the first to go first.
-    static List<TableColumn<Row, Row>> leaving(List<TableColumn<Row, Row>> all) {
-        return Stream.of("schema", "retention", "copies", "partitions", "bytes", "groups", "out")
+    static List<TableColumn<StationLine, StationLine>> leaving(List<TableColumn<StationLine, StationLine>> all) {
+        return Stream.of("schema", "copies", "partitions", "retention", "bytes", "groups", "tags", "out", "in")
                 .flatMap(name -> all.stream().filter(column -> column.getId().equals("column-stations." + name)))
                 .toList();
     }
 
     /// The order that the table's headers ask for; by name where they ask for none.
     @SuppressWarnings("unchecked")
-    static Comparator<Row> order(TableView<Row> table) {
+    static Comparator<Row> order(TableView<StationLine> table) {
         Comparator<Row> order = null;
-        for (TableColumn<Row, ?> column : table.getSortOrder()) {
+        for (TableColumn<StationLine, ?> column : table.getSortOrder()) {
             Comparator<Row> next = (Comparator<Row>) column.getUserData();
             if (column.getSortType() == TableColumn.SortType.DESCENDING) {
                 next = next.reversed();
@@ -72,35 +87,53 @@ final class StationColumns {
         return order == null ? comparing(Row::name) : order.thenComparing(Row::name);
     }
 
-    private static <C extends Comparable<C>> Comparator<Row> by(
-            java.util.function.Function<Row, @org.jspecify.annotations.Nullable C> figure) {
+    private static <C extends Comparable<C>> Comparator<Row> by(Function<Row, @Nullable C> figure) {
         return comparing(figure, nullsFirst(naturalOrder()));
     }
 
-    private static TableColumn<Row, Row> figure(
-            String key, double width, Comparator<Row> order, java.util.function.Function<Row, String> text) {
-        return sorted(Tables.text(key, width, text, "figure"), order);
+    private TableColumn<StationLine, StationLine> figure(
+            String key, double width, Comparator<Row> order, Function<Row, String> text) {
+        return column(key, width, order, (cell, _, row) -> cell.setText(text.apply(row)), "figure");
     }
 
-    private static TableColumn<Row, Row> sorted(TableColumn<Row, Row> column, Comparator<Row> order) {
-        column.setId("column-" + column.getText());
-        column.setText(t(column.getText()));
+    private TableColumn<StationLine, StationLine> text(String key, Function<Row, String> text) {
+        return column(key, 92, comparing(text), (cell, _, row) -> cell.setText(text.apply(row)), "muted");
+    }
+
+    private TableColumn<StationLine, StationLine> column(
+            String key, double width, Comparator<Row> order, Painter painter, String... styles) {
+        TableColumn<StationLine, StationLine> column = Tables.column(
+                t(key),
+                width,
+                (cell, line) -> {
+                    Row row = figures.apply(line);
+                    if (row != null) {
+                        painter.draw(cell, line, row);
+                    }
+                },
+                styles);
+        column.setId("column-" + key);
         column.setUserData(order);
         column.setSortable(true);
         return column;
     }
 
-    private static void name(TableCell<Row, Row> cell, Row row) {
+    private static void name(TableCell<?, ?> cell, StationLine line, Row row) {
+        if (line instanceof StationLine.Heading heading) {
+            cell.setGraphic(Labels.row(
+                    8,
+                    Labels.text(heading.title(), "strong"),
+                    Labels.text(t("stations.section.count", heading.stations()), "key-value")));
+            return;
+        }
         boolean idle = row.inPerSecond() != null && row.inPerSecond() == 0;
         Icon icon = new Icon(Glyph.STATIONS, 13, idle ? "tone-faint" : "tone-accent");
         cell.setText(StationName.of(row.name()));
         cell.setGraphic(StationName.isStream(row.name()) ? Labels.pill(t("stations.stream"), "plain") : icon);
         cell.setGraphicTextGap(8);
-        // Long names mostly differ at their end.
-        cell.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
     }
 
-    private static void lag(TableCell<Row, Row> cell, Row row) {
+    private static void lag(TableCell<?, ?> cell, Row row) {
         if (row.maxLagGroup().isEmpty()) {
             cell.setText(Figures.UNKNOWN);
             return;
@@ -116,7 +149,7 @@ final class StationColumns {
         cell.setGraphic(box);
     }
 
-    private static void dead(TableCell<Row, Row> cell, Row row) {
+    private static void dead(TableCell<?, ?> cell, Row row) {
         boolean some = row.deadLetters() != null && row.deadLetters() > 0;
         cell.getStyleClass().remove("tone-text-bad");
         if (some) {

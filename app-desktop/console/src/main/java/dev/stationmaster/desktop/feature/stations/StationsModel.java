@@ -41,6 +41,10 @@ public final class StationsModel extends LiveModel<StationsView> {
         republish();
     }
 
+    Comparator<Row> order() {
+        return order;
+    }
+
     /// The rows to show, in order.
     public List<Row> rows(StationsView view) {
         return view.stations().stream()
@@ -112,7 +116,7 @@ public final class StationsModel extends LiveModel<StationsView> {
         if (view.stations().isEmpty()) {
             return ViewState.Reason.NONE_EXIST;
         }
-        return rows(view).isEmpty() ? ViewState.Reason.NONE_MATCH : null;
+        return view.stations().stream().noneMatch(StationFilter.of(filter.get())) ? ViewState.Reason.NONE_MATCH : null;
     }
 
     @Override

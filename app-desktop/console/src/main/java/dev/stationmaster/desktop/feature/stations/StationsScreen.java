@@ -9,7 +9,7 @@ import dev.stationmaster.desktop.control.Glyph;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PageHead;
 import dev.stationmaster.desktop.control.StatePane;
-import dev.stationmaster.desktop.control.Tables;
+import dev.stationmaster.desktop.control.WrappingRow;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
@@ -21,14 +21,15 @@ import dev.stationmaster.gateway.contract.StationsView;
 import dev.stationmaster.gateway.contract.StationsView.Row;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.MouseButton;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -39,7 +40,8 @@ public final class StationsScreen implements Screen {
     private final StationsModel model;
     private final StationDeeds doing;
     private final IntSupplier nodes;
-    private final TableView<Row> table = Tables.table("stations-table");
+    private final BulkActions bulk;
+    private final StationsTable table;
     private final TextField filter = new TextField();
     private final Label found = Labels.text("", "key-value");
     private final VBox root;
@@ -50,13 +52,16 @@ public final class StationsScreen implements Screen {
         this.doing = doing;
         this.nodes = nodes;
         PageHead head = new PageHead(t("nav.stations"), List.of(new PageHead.Crumb(t("nav.stations"), () -> {})));
-        ObservableValue<Row> selected = table.getSelectionModel().selectedItemProperty();
+        bulk = new BulkActions(desk, model);
+        StationLayout layout = new StationLayout(desk.clusterPreferences());
+        table = new StationsTable(life, model, layout, name -> desk.navigator().go(new Place.Station(name)));
         head.actions(
-                desk.actions().button(life, Action.STATION_EDIT, selected.map(row -> doing.edit(row.name()))),
-                desk.actions().button(life, Action.STATION_PURGE, selected.map(doing::purge), "danger"),
-                desk.actions().button(life, Action.STATION_REMOVE, selected.map(doing::remove), "danger"),
+                button(life, Action.STATION_EDIT, this::edit),
+                button(life, Action.STATIONS_TAG, this::tag),
+                button(life, Action.STATION_PURGE, this::purge, "danger"),
+                button(life, Action.STATION_REMOVE, this::remove, "danger"),
                 desk.actions().button(creation(), "main"));
-        desk.actions().menu(table, this::deeds);
+        desk.actions().menu(table.node(), this::deeds);
         filter.setId("stations-filter");
         filter.setPromptText(t("stations.filter"));
         filter.setAccessibleText(t("stations.filter"));
@@ -67,11 +72,12 @@ public final class StationsScreen implements Screen {
         life.follow(
                 model.filterProperty(),
                 typed -> wrong.setText(StationFilter.of(typed).problem()));
-        table();
-        Card card = new Card().with(table);
+        wrong.managedProperty().bind(wrong.textProperty().isNotEmpty());
+        Card card = new Card().with(table.node());
+        card.getChildren().add(foot(life));
         StatePane<StationsView> states = new StatePane<>(life, card, model, offers());
         VBox.setVgrow(states, Priority.ALWAYS);
-        root = new VBox(12, head, Labels.row(12, filter, found, wrong), states);
+        root = new VBox(12, head, toolbar(life, layout.grouping(), wrong), states);
         root.setId("screen-stations");
         life.follow(model.stateProperty(), state -> state.best().ifPresent(view -> show(view, state)));
     }
@@ -98,24 +104,42 @@ public final class StationsScreen implements Screen {
         return filtered;
     }
 
-    private void table() {
-        List<TableColumn<Row, Row>> columns = StationColumns.all();
-        table.getColumns().setAll(columns);
-        Tables.makeRoom(table, StationColumns.leaving(columns));
-        table.setSortPolicy(sorted -> {
-            model.sortBy(StationColumns.order(sorted));
-            return true;
-        });
-        table.setOnMouseClicked(event -> {
-            if (event.getButton() == MouseButton.PRIMARY && event.getClickCount() == 2) {
-                openSelected();
-            }
-        });
-        table.setOnKeyPressed(event -> {
-            if (event.getCode() == KeyCode.ENTER) {
-                openSelected();
-            }
-        });
+    private Button button(Lifetime life, Action action, Function<List<Row>, Deed> deed, String... styles) {
+        ObservableValue<Deed> current = table.selection().map(rows -> rows.isEmpty() ? null : deed.apply(rows));
+        return desk.actions().button(life, action, current, styles);
+    }
+
+    private Node toolbar(Lifetime life, StationGrouping initial, Label problem) {
+        ComboBox<StationGrouping> grouping = new ComboBox<>();
+        grouping.setId("stations-grouping");
+        grouping.setAccessibleText(t("stations.grouping"));
+        grouping.setConverter(Labels.choices(choice -> t("stations.grouping." + choice)));
+        grouping.getItems().setAll(StationGrouping.values());
+        grouping.setValue(initial);
+        grouping.setOnAction(_ -> table.groupBy(grouping.getValue()));
+        HBox sections = Labels.row(
+                12,
+                Labels.button("stations-collapse", t("stations.collapse"), table::collapseAll, "link"),
+                Labels.button("stations-expand", t("stations.expand"), table::expandAll, "link"));
+        life.follow(grouping.valueProperty(), choice -> sections.setVisible(choice != StationGrouping.NONE));
+        sections.managedProperty().bind(sections.visibleProperty());
+        return new WrappingRow(12, filter, grouping, sections, problem);
+    }
+
+    private Node foot(Lifetime life) {
+        Label selected = Labels.text("", "strong");
+        selected.setId("stations-selected");
+        life.follow(
+                table.selection(),
+                rows -> selected.setText(rows.isEmpty() ? "" : t("stations.selected", Figures.count(rows.size()))));
+        Button columns = Labels.button("stations-columns", "", table.node()::showColumnMenu, "link");
+        life.follow(
+                table.node().hiddenColumnsProperty(),
+                hidden -> columns.setText(
+                        hidden.longValue() == 0 ? t("tables.columns") : t("tables.columns.hidden", hidden)));
+        HBox foot = Labels.row(12, found, selected, Labels.spring(), columns);
+        foot.getStyleClass().add("table-foot");
+        return foot;
     }
 
     private Map<ViewState.Reason, StatePane.Offer> offers() {
@@ -138,7 +162,7 @@ public final class StationsScreen implements Screen {
 
     private void show(StationsView view, ViewState<StationsView> state) {
         List<Row> rows = model.rows(view);
-        Tables.update(table, rows, Row::name);
+        table.show(rows);
         String floor = state instanceof ViewState.Partial ? "≥ " : "";
         found.setText(
                 rows.size() == view.stations().size()
@@ -147,13 +171,6 @@ public final class StationsScreen implements Screen {
                                 "stations.found",
                                 Figures.count(rows.size()),
                                 Figures.count(view.stations().size())));
-    }
-
-    private void openSelected() {
-        Row row = table.getSelectionModel().getSelectedItem();
-        if (row != null) {
-            desk.navigator().go(new Place.Station(row.name()));
-        }
     }
 
     /// Opens the dialog that creates a station.
@@ -166,10 +183,36 @@ public final class StationsScreen implements Screen {
 
     @Override
     public List<Deed> deeds() {
-        Row row = table.getSelectionModel().getSelectedItem();
-        return row == null
+        List<Row> rows = table.selection().getValue();
+        return rows.isEmpty()
                 ? List.of(creation())
-                : List.of(doing.edit(row.name()), doing.purge(row), doing.remove(row), creation());
+                : List.of(edit(rows), tag(rows), purge(rows), remove(rows), creation());
+    }
+
+    private Deed edit(List<Row> rows) {
+        return rows.size() == 1 ? doing.edit(rows.getFirst().name()) : bulk.edit(names(rows));
+    }
+
+    private Deed tag(List<Row> rows) {
+        return bulk.tag(
+                names(rows),
+                rows.stream()
+                        .flatMap(row -> row.tags().stream())
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    private Deed purge(List<Row> rows) {
+        return rows.size() == 1 ? doing.purge(rows.getFirst()) : bulk.purge(names(rows));
+    }
+
+    private Deed remove(List<Row> rows) {
+        return rows.size() == 1 ? doing.remove(rows.getFirst()) : bulk.remove(names(rows));
+    }
+
+    private static List<String> names(List<Row> rows) {
+        return rows.stream().map(Row::name).toList();
     }
 
     private Deed creation() {

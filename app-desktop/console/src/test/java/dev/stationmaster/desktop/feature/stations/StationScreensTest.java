@@ -8,7 +8,6 @@ import dev.stationmaster.desktop.shell.WindowTest;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationRequest;
-import dev.stationmaster.gateway.contract.StationsView.Row;
 import java.util.List;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -145,7 +144,7 @@ class StationScreensTest extends WindowTest {
     @Test
     void aStationIsPurgedOnlyOnceItsNameIsTyped(FxRobot robot) {
         go(robot, new Place.Stations());
-        TableView<Row> table = filled(robot, "#stations-table");
+        TableView<StationLine.Station> table = filled(robot, "#stations-table");
         robot.interact(() -> table.getSelectionModel().select(0));
         String name = table.getSelectionModel().getSelectedItem().name();
         fire(robot, "#act-station-purge");
@@ -171,7 +170,7 @@ class StationScreensTest extends WindowTest {
     @Test
     void aFilterThatCanNotBeReadSaysSo(FxRobot robot) {
         go(robot, new Place.Stations());
-        TableView<Row> table = filled(robot, "#stations-table");
+        TableView<StationLine.Station> table = filled(robot, "#stations-table");
         int all = table.getItems().size();
         robot.clickOn("#stations-filter").write("lag>x");
         assertThat(text(robot, "#stations-filter-problem")).contains("Invalid number");
