@@ -69,6 +69,11 @@ public final class Budgets {
                         new Budget("switch to the slowest screen, first frame", 150, "ms"),
                         new Budget("… with data", 500, "ms")),
                 Row.of(
+                        "stations",
+                        Screens::manyStations,
+                        new Budget("2,000 stations, open the slowest screen", 300, "ms"),
+                        new Budget("… longest frame", 100, "ms")),
+                Row.of(
                         "scroll",
                         Screens::scroll,
                         new Budget("scroll 100,000 rows × 8 columns, frame p95", 20, "ms"),

@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
+import dev.stationmaster.desktop.preview.ManyStations;
 import dev.stationmaster.desktop.preview.PreviewLink;
 import dev.stationmaster.desktop.shots.Camera;
 import dev.stationmaster.desktop.theme.Theme;
@@ -48,6 +49,16 @@ final class Screens {
             new Place.Order("orders", "billing"),
             new Place.Journey("orders", 2, 12_377),
             new Place.DeadLetters(""),
+            new Place.Ordering("orders", ""),
+            new Place.Scheduled("orders"),
+            new Place.Drills(),
+            new Place.Schemas(""),
+            new Place.Buckets(),
+            new Place.KeyValue("flags"),
+            new Place.ObjectStore("invoices"),
+            new Place.Logs("", 0),
+            new Place.Users(),
+            new Place.Connections(),
             new Place.Activity(),
             new Place.Connect(),
             new Place.Settings());
@@ -81,6 +92,32 @@ final class Screens {
         }
         System.err.println("switch: the slowest screen is " + slowest);
         return new double[] {frame, data};
+    }
+
+    /// Each screen of a cluster with 2,000 stations, after two visits that warm up. The frames include its opening and
+    /// one refresh.
+    static double[] manyStations() throws Exception {
+        double open = 0;
+        double frame = 0;
+        try (Console console = new Console(new ManyStations(2_000))) {
+            for (int visit = 0; visit < 2; visit++) {
+                for (Place place : PLACES) {
+                    console.open(place);
+                }
+            }
+            for (Place place : PLACES) {
+                Frames frames = Frames.begin(() -> {});
+                Frames.untilSeen(console.scene(), () -> {}, () -> true);
+                double opened = console.open(place);
+                TimeUnit.MILLISECONDS.sleep(1_200);
+                double longest = percentile(frames.end(), 100);
+                System.err.printf(
+                        "stations: %s opens in %.0f ms, longest frame %.0f ms%n", place.address(), opened, longest);
+                open = Math.max(open, opened);
+                frame = Math.max(frame, longest);
+            }
+        }
+        return new double[] {open, frame};
     }
 
     /// Three rows further with each frame.
