@@ -179,7 +179,7 @@ final class StationCommand extends CommandGroup {
             })
     int edit(
             @Mixin Remote remote,
-            @Mixin StationNames names,
+            @Mixin StationArguments names,
             @Mixin StationEdit edit,
             @Mixin StreamEdit streamEdit,
             @Option(names = "--yes", description = "Confirm a change that deletes messages.") boolean yes,
@@ -249,7 +249,7 @@ final class StationCommand extends CommandGroup {
     @Command(name = "purge", mixinStandardHelpOptions = true, description = "Delete all messages in a station.")
     int purge(
             @Mixin Remote remote,
-            @Mixin StationNames names,
+            @Mixin StationArguments names,
             @Option(names = "--yes", description = "Confirm the deletion.") boolean yes,
             @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
                     boolean dryRun) {
@@ -275,7 +275,7 @@ final class StationCommand extends CommandGroup {
     @Command(name = "rm", mixinStandardHelpOptions = true, description = "Delete a station and its messages.")
     int remove(
             @Mixin Remote remote,
-            @Mixin StationNames names,
+            @Mixin StationArguments names,
             @Option(names = "--yes", description = "Confirm the deletion.") boolean yes,
             @Option(names = "--dry-run", description = "Show what would be deleted, without deleting it.")
                     boolean dryRun) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Parameters;
 
 /// The stations that a command acts on, one after another.
-final class StationNames {
+final class StationArguments {
     @Parameters(index = "0", paramLabel = "NAME", description = "Station name.")
     private String first = "";
 
