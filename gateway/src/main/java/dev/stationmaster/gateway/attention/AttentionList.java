@@ -34,10 +34,10 @@ public final class AttentionList {
             .toList();
 
     private final Supplier<Picture> picture;
-    private final List<Check> checks;
+    private final List<AttentionCheck> checks;
     private final Dismissals dismissals;
 
-    public AttentionList(Supplier<Picture> picture, List<Check> checks, SettingsStore settings, Clock clock) {
+    public AttentionList(Supplier<Picture> picture, List<AttentionCheck> checks, SettingsStore settings, Clock clock) {
         this.picture = picture;
         this.checks = List.copyOf(checks);
         this.dismissals = new Dismissals(settings, clock);
@@ -87,8 +87,8 @@ public final class AttentionList {
         Picture now = picture.get();
         List<Item> items = new ArrayList<>();
         List<String> unchecked = new ArrayList<>();
-        for (Check check : checks) {
-            Check.Result result = check.run(now, rights);
+        for (AttentionCheck check : checks) {
+            AttentionCheck.Result result = check.run(now, rights);
             items.addAll(result.items());
             if (!result.isComplete()) {
                 unchecked.add(check.name());

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /// Finds the stations with a dead letter from the last day.
-public final class DeadLetterCheck implements Check {
+public final class DeadLetterCheck implements AttentionCheck {
     private static final Duration NEW_FOR = Duration.ofDays(1);
 
     /// A station's latest dead letter is read when its count changes, and this often in case one replaced another.

@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /// Finds the consumer groups that lose unread messages, are stuck or lag. A group gets one item, for the worst of
 /// these.
-public final class GroupCheck implements Check {
+public final class GroupCheck implements AttentionCheck {
     private final Function<Rights, GroupsView> groups;
 
     /// @param groups returns the groups that a user may read

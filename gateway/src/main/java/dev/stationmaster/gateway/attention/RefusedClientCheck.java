@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /// Sums up the recently refused connections in one item, for the users who may list connections.
-public final class RefusedClientCheck implements Check {
+public final class RefusedClientCheck implements AttentionCheck {
     private static final Duration RECENT = Duration.ofMinutes(5);
 
     private final Cached<ClosedConnectionsView> refused;

@@ -18,7 +18,7 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /// Finds the stations whose schema rejects messages. The nodes count those whether or not they become dead letters.
-public final class RejectionCheck implements Check {
+public final class RejectionCheck implements AttentionCheck {
     private static final Duration TIMEOUT = Duration.ofMillis(1500);
 
     private final Cached<Optional<RejectionsReply>> rejections;

@@ -23,7 +23,7 @@ import tools.jackson.core.JacksonException;
 ///
 /// A cluster of one node has no item, because it is not meant to survive that. Replicated stations that are at risk
 /// because a node is already down are part of the cluster's health.
-public final class ReplicaCheck implements Check {
+public final class ReplicaCheck implements AttentionCheck {
     private static final int NAMED_MAX = 3;
     private static final Duration TIMEOUT = Duration.ofMillis(1500);
 

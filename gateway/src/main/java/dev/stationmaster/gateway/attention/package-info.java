@@ -1,4 +1,5 @@
-/// The list of problems that need attention, which the console, the dashboard and `status` show. Each [Check] finds the
+/// The list of problems that need attention, which the console, the dashboard and `status` show. Each [AttentionCheck]
+/// finds the
 /// problems of one source, on the thread of the request.
 @NullMarked
 package dev.stationmaster.gateway.attention;

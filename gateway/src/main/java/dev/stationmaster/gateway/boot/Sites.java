@@ -5,8 +5,8 @@ import dev.stationmaster.gateway.GatewayConfig;
 import dev.stationmaster.gateway.NodeAddresses;
 import dev.stationmaster.gateway.SupervisorClient;
 import dev.stationmaster.gateway.api.DashboardEndpoints;
+import dev.stationmaster.gateway.attention.AttentionCheck;
 import dev.stationmaster.gateway.attention.AttentionList;
-import dev.stationmaster.gateway.attention.Check;
 import dev.stationmaster.gateway.attention.DeadLetterCheck;
 import dev.stationmaster.gateway.attention.GroupCheck;
 import dev.stationmaster.gateway.attention.RefusedClientCheck;
@@ -272,7 +272,7 @@ final class Sites {
     private AttentionRoutes attentionRoutes(
             GroupsQuery groups, DeadLetterAdmin deadLetters, ConnzReader connz, Clock clock) {
         ClosedConnectionsQuery closed = new ClosedConnectionsQuery(connz::readClosed);
-        List<Check> checks = List.of(
+        List<AttentionCheck> checks = List.of(
                 new GroupCheck(rights -> groups.view(Optional.empty(), GroupsQuery.LIMIT_MAX, rights)),
                 new RejectionCheck(brokers.internal()),
                 new RefusedClientCheck(

@@ -278,7 +278,7 @@ class AttentionListTest {
     /// A new one has nothing cached, like another gateway on the same database.
     private AttentionList list() {
         Clock clock = Clock.fixed(now, ZoneOffset.UTC);
-        List<Check> checks = List.of(
+        List<AttentionCheck> checks = List.of(
                 new GroupCheck(this::groups),
                 new RejectionCheck(link()),
                 new RefusedClientCheck(() -> new ClosedConnectionsView(refused, refused.size(), silentNodes), clock),

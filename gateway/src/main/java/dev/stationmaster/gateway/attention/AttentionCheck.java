@@ -6,7 +6,7 @@ import dev.stationmaster.gateway.watch.Picture;
 import java.util.List;
 
 /// Finds the problems of one source. Thread-safe; may block while the source responds.
-public interface Check {
+public interface AttentionCheck {
     /// @param items within a kind, the worst first
     /// @param isComplete false if there may be problems that were not found
     record Result(List<AttentionView.Item> items, boolean isComplete) {
