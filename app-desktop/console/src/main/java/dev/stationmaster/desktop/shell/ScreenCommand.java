@@ -73,6 +73,8 @@ record ScreenCommand(
                     case STATION_CREATE -> at(action, new Place.Stations(), Trigger.RUN);
                     case STATION_EDIT, STATION_PURGE, STATION_REMOVE ->
                         each(action, Scope.STATION, _ -> new Place.Stations(), Trigger.IN_PLACE);
+                    case STATIONS_EDIT, STATIONS_TAG, STATIONS_PURGE, STATIONS_REMOVE ->
+                        at(action, new Place.Stations(), Trigger.SELECT);
                     case GROUP_STRICT, GROUP_RELAX, GROUP_PAUSE, GROUP_RESUME, GROUP_REMOVE ->
                         each(action, Scope.GROUP, ScreenCommand::group, Trigger.RUN);
                     case GROUP_RESET ->
