@@ -24,8 +24,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
@@ -140,10 +140,10 @@ final class ChangeStream {
         return box;
     }
 
-    private static Label boundText(String id, Callable<String> text, Observable[] observed, String... styles) {
+    private static Label boundText(String id, Supplier<String> text, Observable[] observed, String... styles) {
         Label label = Labels.paragraph("", styles);
         label.setId(id);
-        label.textProperty().bind(Bindings.createStringBinding(text, observed));
+        label.textProperty().bind(Bindings.createStringBinding(text::get, observed));
         label.managedProperty().bind(label.textProperty().isNotEmpty());
         return label;
     }
