@@ -8,10 +8,13 @@ import java.util.Optional;
 /// readings would take each step for a change of the rate. This one goes through the readings that end a step.
 final class FallingLag {
     /// Steps are seen up to a reading late, so a shorter measurement is mostly error.
-    private static final double MEASURED_SECONDS_MIN = 2.5;
+    private static final double MEASURED_SECONDS_MIN = 2.2;
 
     /// The lag has stopped falling after twice the longest recent pause between steps, plus this much.
     private static final double LATE_SECONDS = 3;
+
+    /// A remainder of less than this part of a turn is the error of the rate.
+    private static final double TURN_TOLERANCE = 0.15;
 
     private final LagWindow steps = new LagWindow();
     private final RecentMax pause = new RecentMax();
@@ -19,6 +22,7 @@ final class FallingLag {
     private long stepSize;
     private long lagBeforeStep;
     private double stepSeconds;
+    private double turnSeconds;
     private double readSeconds;
 
     void add(double atSeconds, long next) {
@@ -29,6 +33,7 @@ final class FallingLag {
             // A single step was at some time since the previous reading; a lag that keeps falling is exact.
             boolean isSingle = stepSize > 0 && stepSeconds < readSeconds;
             steps.add(isSingle ? (readSeconds + atSeconds) / 2 : atSeconds, next);
+            turnSeconds = isSingle ? atSeconds - stepSeconds : 0;
             stepSeconds = atSeconds;
             stepSize = lag - next;
             lagBeforeStep = lag;
@@ -58,6 +63,19 @@ final class FallingLag {
                 silence > 2 * pause.value() + LATE_SECONDS || (silence > LATE_SECONDS && lag > lagBeforeStep);
         return hasStopped
                 ? Optional.empty()
-                : steps.trendOver(MEASURED_SECONDS_MIN, nowSeconds).filter(trend -> trend.perSecond() < 0);
+                : steps.trendOver(MEASURED_SECONDS_MIN, nowSeconds)
+                        .filter(trend -> trend.perSecond() < 0)
+                        .map(this::inWholeTurns);
+    }
+
+    /// The last batch waits for its turn however small it is, so the lag is rounded up to whole turns.
+    private LagTrend inWholeTurns(LagTrend trend) {
+        if (turnSeconds == 0) {
+            return trend;
+        }
+        double perTurn = -trend.perSecond() * turnSeconds;
+        double turns = Math.ceil((lagBeforeStep - stepSize) / perTurn - TURN_TOLERANCE);
+        double rest = Math.max(0, turns * perTurn - (lagBeforeStep - stepSize));
+        return new LagTrend(trend.perSecond(), trend.margin(), trend.lag() + rest, trend.isNewHigh());
     }
 }
