@@ -125,10 +125,12 @@ class MemoryLeakTest {
             Notices notices = new Notices();
             Stage stage = new Stage();
             stage.setScene(new Scene(notices.node()));
-            notices.calling("first", "", () -> {});
-            track("notice", notices.node().getChildrenUnmodifiable().getFirst());
             for (int i = 0; i < 50; i++) {
-                notices.calling("later", "", () -> {});
+                notices.calling("new dead letters", "", () -> {});
+                // A parent that is never rendered keeps the first 20 children that it lost.
+                if (i == 30) {
+                    track("notice", notices.node().getChildrenUnmodifiable().getLast());
+                }
             }
             return stage;
         });
