@@ -1,6 +1,5 @@
 package dev.stationmaster.gateway.deadletter;
 
-import dev.stationmaster.desktop.link.LocalCluster.Plan;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
