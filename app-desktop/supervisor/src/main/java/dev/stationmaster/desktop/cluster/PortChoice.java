@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 
 /// `--ports auto`: free ports below the ephemeral range, kept in `ports.json` and used again while they are free.
@@ -18,11 +19,15 @@ final class PortChoice {
     private static final int EPHEMERAL_DEFAULT = 32_768;
 
     private final PortCheck check;
-    private final RandomGenerator random;
+    private final int highest = ephemeralStart() - 1;
+
+    /// All ports follow this one. Two clusters that start together cannot see each other's choice, and two ranges
+    /// overlap far less often than two sets of scattered ports.
+    private final int start;
 
     PortChoice(PortCheck check, RandomGenerator random) {
         this.check = check;
-        this.random = random;
+        this.start = random.nextInt(LOWEST, highest + 1);
     }
 
     /// The same ports for the same folder while they are free, so that those of a survey are those of the start.
@@ -51,7 +56,9 @@ final class PortChoice {
                     .map(base -> base + name.offset())
                     .orElse(kept.getOrDefault(name.toString(), 0));
             boolean given = bases.of(name.key()).isPresent();
-            int port = given || (wanted > 0 && !used.contains(wanted) && check.isFree(wanted)) ? wanted : free(used);
+            int port = given || (wanted > 0 && !used.contains(wanted) && check.isFree(wanted))
+                    ? wanted
+                    : free(other -> used.contains(other) || kept.containsValue(other));
             used.add(port);
             ports.put(name.toString(), port);
         }
@@ -65,19 +72,17 @@ final class PortChoice {
         for (ClusterPorts.Name name : ClusterPorts.names(nodes, current.protocols())) {
             int port = Optional.ofNullable(current.byName().get(name.toString()))
                     .or(() -> bases.of(name.key()).map(base -> base + name.offset()))
-                    .orElseGet(() -> free(used));
+                    .orElseGet(() -> free(used::contains));
             used.add(port);
             ports.put(name.toString(), port);
         }
         return new ClusterPorts(ports);
     }
 
-    private int free(Set<Integer> used) {
-        int highest = ephemeralStart() - 1;
-        int start = random.nextInt(LOWEST, highest + 1);
+    private int free(IntPredicate isReserved) {
         for (int i = 0; i <= highest - LOWEST; i++) {
             int port = LOWEST + (start - LOWEST + i) % (highest - LOWEST + 1);
-            if (!used.contains(port) && check.isFree(port)) {
+            if (!isReserved.test(port) && check.isFree(port)) {
                 return port;
             }
         }

@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -140,9 +141,21 @@ class PortsTest {
                 .hasSize(first.byName().size())
                 .allMatch(port -> port < 32_768);
         assertThat(first.of(PortKey.REST)).isEqualTo(4999);
+        // One range, or two where it wraps around.
+        assertThat(first.byName().values())
+                .filteredOn(port -> port != 4999 && !first.byName().containsValue(port - 1))
+                .hasSizeBetween(1, 2);
         JsonFile.write(data.portsFile(), new PortChoice.Kept(first.byName()));
         assertThat(choice.choose(5, Set.of(), PortBases.parse("rest=4999"), data))
                 .isEqualTo(first);
+
+        int taken = first.of(PortKey.CLIENT, 1);
+        ClusterPorts second = new PortChoice(ClusterFixture.taken(taken), new SplittableRandom(TestRun.seed()))
+                .choose(5, Set.of(), PortBases.parse("rest=4999"), data);
+        assertThat(first.byName().entrySet())
+                .filteredOn(port -> !port.getValue().equals(second.byName().get(port.getKey())))
+                .extracting(Map.Entry::getValue)
+                .containsExactly(taken);
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.stationmaster.engine.tls.PeerTls;
 import dev.stationmaster.engine.worker.FailureReport;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -26,6 +27,8 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -165,10 +168,12 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("link", true), NioIoHandler.newFactory());
     }
 
-    /// Binds the link's port and dials the others. A taken port comes out as the `BindException` that binding threw.
+    /// Binds the link's port and dials the others.
+    ///
+    /// @throws UncheckedIOException with a [BindException] if the port is in use
     public void start() throws InterruptedException {
         Refusals refusals = new Refusals();
-        Channel bound = new ServerBootstrap()
+        ChannelFuture binding = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .childOption(ChannelOption.TCP_NODELAY, true)
@@ -188,8 +193,12 @@ public final class Links implements BatchTransport, RemoteDelivery, InterestList
                     }
                 })
                 .bind(host, port)
-                .sync()
-                .channel();
+                .await();
+        if (binding.cause() instanceof BindException cause) {
+            throw new UncheckedIOException(
+                    "Cannot listen on link port " + port + " of " + host + ": " + cause.getMessage(), cause);
+        }
+        Channel bound = binding.sync().channel();
         listener = bound;
         loop.submit(() -> members.start(this, ((InetSocketAddress) bound.localAddress()).getPort()))
                 .sync();

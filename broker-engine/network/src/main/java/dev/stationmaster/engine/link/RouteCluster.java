@@ -45,7 +45,6 @@ public final class RouteCluster implements AutoCloseable {
     }
 
     /// Binds the port and dials.
-    /// A taken port comes out as the `BindException` that binding threw.
     ///
     /// @param clientUrls what clients of the others are told of this broker
     public void start(List<String> clientUrls) throws InterruptedException {

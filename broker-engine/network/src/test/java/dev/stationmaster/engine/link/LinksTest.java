@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.engine.NodeConfig;
@@ -11,6 +12,9 @@ import dev.stationmaster.engine.replication.GroupId;
 import dev.stationmaster.testing.IntegrationTest;
 import dev.stationmaster.testing.TestPorts;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +49,20 @@ class LinksTest {
         await().atMost(PATIENCE).until(() -> got.size() == 1);
         assertThat(got.peek().payload()).hasSize(1 << 20);
         assertThat(got.peek().reply()).isEqualTo("r");
+    }
+
+    @Test
+    void aTakenPortIsNamed() throws Exception {
+        try (ServerSocket holder = new ServerSocket(TestPorts.next(), 1, InetAddress.getLoopbackAddress())) {
+            int port = holder.getLocalPort();
+            NodeConfig.Member self = new NodeConfig.Member(1, "disk1", "127.0.0.1", 1, 1, port);
+            LinkedNode node = new LinkedNode(1, "secret", port, List.of(self), Duration.ofSeconds(1));
+            nodes.add(node);
+
+            assertThatThrownBy(node.links::start)
+                    .hasMessageContaining("link port " + port + " of 127.0.0.1")
+                    .hasCauseInstanceOf(BindException.class);
+        }
     }
 
     @Test
