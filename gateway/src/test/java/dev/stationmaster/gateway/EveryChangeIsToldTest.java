@@ -12,6 +12,7 @@ import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.api.ScheduleEndpoints;
 import dev.stationmaster.gateway.api.SessionEndpoints;
 import dev.stationmaster.gateway.api.SettingsEndpoints;
+import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.contract.ActivityView;
 import dev.stationmaster.gateway.endpoint.ApiEndpoint;
 import dev.stationmaster.gateway.endpoint.AuditEvent;
@@ -393,6 +394,10 @@ class EveryChangeIsToldTest {
             }
             // These need streams; BucketsTest checks them with real brokers.
             if (route.permission() instanceof Permission.WriteBucket) {
+                continue;
+            }
+            // So do these; StreamEditTest and SchedulingTest check their entries.
+            if (route.equals(StationEndpoints.UPDATE_LIMITS) || route.equals(ScheduleEndpoints.SEND)) {
                 continue;
             }
             String call = route.toString();

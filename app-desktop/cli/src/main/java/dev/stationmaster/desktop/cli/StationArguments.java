@@ -67,6 +67,11 @@ final class StationArguments {
     }
 
     private static int report(Remote remote, String code, String message) {
-        return CommandLineMain.fail(ClusterException.failed(code, message), remote.json(), System.out, System.err);
+        if (remote.json()) {
+            Output.stdout().printJson(new CommandLineMain.ErrorLine("error", code, message));
+        } else {
+            Output.stderr().printNotice(message);
+        }
+        return 1;
     }
 }

@@ -115,6 +115,7 @@ class SchedulingTest {
 
         assertThat(payloads("early")).containsExactlyInAnyOrder("once", "daily");
         assertThat(schedules("early")).containsExactly(daily);
+        assertThat(succeed("audit")).contains("Sent schedule 1/1 of station early ahead of time");
         succeed("produce early contested --delay 24h");
         MessagePlace contested = schedules("early").getFirst().place();
         List<CompletableFuture<Boolean>> requests = Stream.generate(() -> CompletableFuture.supplyAsync(

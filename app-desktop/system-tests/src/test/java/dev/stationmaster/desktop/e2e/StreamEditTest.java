@@ -83,6 +83,7 @@ class StreamEditTest {
                 .isZero();
         assertThat(stored("edited")).isEqualTo(4);
         assertThat(run("station edit stream:edited").out()).containsPattern("Max per subject: +2");
+        assertThat(run("audit").out()).contains("Updated the limits or replicas of stream:edited");
     }
 
     @Test

@@ -161,7 +161,10 @@ final class SchedulesScreen implements TabScreen {
                         Action.SCHEDULE_SEND,
                         List.of(model.station(), id),
                         () -> model.send(row.place(), onSent, desk.notices()::failed))
-                .saying(t(row.publishesOnce() ? "schedules.send.once" : "schedules.send.repeating", nextTime(row)))
+                .saying(
+                        row.publishesOnce()
+                                ? Action.SCHEDULE_SEND.text(".text", nextTime(row))
+                                : t("schedules.send.repeating", nextTime(row)))
                 .unless(row.holdReason().isEmpty() ? "" : t("schedules.held.reason", row.holdReason()));
     }
 

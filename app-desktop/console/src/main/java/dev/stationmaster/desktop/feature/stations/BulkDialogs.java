@@ -42,15 +42,14 @@ final class BulkDialogs {
         count.setId("bulk-progress");
         VBox body = new VBox(10, bar, count);
         Button cancel = Labels.button("dialog-cancel", t("cancel"), desk.dialogs()::close);
+        Lifetime life = desk.dialogs().nextLifetime();
         desk.dialogs().show(title, body, cancel, cancel);
-        Lifetime life = new Lifetime();
         life.follow(batch.completedProperty(), completed -> {
             bar.setProgress(completed.doubleValue() / batch.size());
             count.setText(t("bulk.progress", completed, batch.size()));
         });
-        life.onChange(body.sceneProperty(), batch::cancel);
+        life.onEnd(batch::cancel);
         batch.start(title, outcomes -> {
-            life.end();
             if (!batch.isCanceled()) {
                 desk.dialogs().close();
             }

@@ -49,8 +49,7 @@ final class ChangeFormDialog {
                 problem.setText(VisibleText.line(String.valueOf(invalid.getMessage())));
             }
         };
-        // Needs no end: the fields go with the dialog.
-        Lifetime life = new Lifetime();
+        Lifetime life = desk.dialogs().nextLifetime();
         form.observed().forEach(field -> life.onChange(field, validate));
         validate.run();
         VBox body = new VBox(12, Labels.paragraph(names(stations), "muted"), form.node(), problem);

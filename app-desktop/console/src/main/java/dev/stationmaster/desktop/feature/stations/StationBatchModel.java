@@ -12,7 +12,7 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import org.jspecify.annotations.Nullable;
 
 /// Makes one request for each of several stations, one after another, and records each outcome. It continues after an
-/// error response, and stops when the cluster does not respond. Confined to the runner's thread, except for [#cancel].
+/// error response, and stops when the cluster does not respond. Confined to the runner's thread.
 final class StationBatchModel<R> {
     /// In the order of the report.
     enum Status {
@@ -36,6 +36,8 @@ final class StationBatchModel<R> {
     /// Read by the task between two requests. Interrupting it would leave the outcome of a request unknown.
     private volatile boolean isCanceled;
 
+    private boolean hasEnded;
+
     /// @param request blocks; it is called on a background thread
     StationBatchModel(TaskRunner runner, List<String> stations, Function<String, R> request) {
         this.runner = runner;
@@ -55,6 +57,7 @@ final class StationBatchModel<R> {
     /// @param onEnd gets one outcome for each station, also after a cancellation
     void start(String name, Consumer<List<Outcome<R>>> onEnd) {
         runner.run(BackgroundTask.shown(name, this::run).onFinished(() -> {
+            hasEnded = true;
             stations.stream()
                     .skip(outcomes.size())
                     .forEach(station -> outcomes.add(new Outcome<>(station, Status.NOT_STARTED, null, "")));
@@ -62,9 +65,11 @@ final class StationBatchModel<R> {
         }));
     }
 
-    /// Stops after the request that is in flight.
+    /// Stops after the request that is in flight. Does nothing once the batch has ended.
     void cancel() {
-        isCanceled = true;
+        if (!hasEnded) {
+            isCanceled = true;
+        }
     }
 
     boolean isCanceled() {
