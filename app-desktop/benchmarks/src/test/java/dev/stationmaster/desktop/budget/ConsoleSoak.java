@@ -159,15 +159,20 @@ public final class ConsoleSoak {
         return TextAudit.visibleNodes(window.scene().getRoot());
     }
 
-    /// The second collection takes what the cleaners released after the first.
+    /// The serial collector leaves some garbage in place except in every fourth full collection. Later collections
+    /// also take what the cleaners released after the first.
     private static double liveHeapMegabytes() throws InterruptedException {
-        System.gc();
-        TimeUnit.MILLISECONDS.sleep(200);
-        System.gc();
-        return ManagementFactory.getMemoryPoolMXBeans().stream()
-                        .filter(pool -> pool.getType() == MemoryType.HEAP)
-                        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-                        .sum()
-                / 1e6;
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 4; i++) {
+            System.gc();
+            least = Math.min(
+                    least,
+                    ManagementFactory.getMemoryPoolMXBeans().stream()
+                            .filter(pool -> pool.getType() == MemoryType.HEAP)
+                            .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                            .sum());
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+        return least / 1e6;
     }
 }

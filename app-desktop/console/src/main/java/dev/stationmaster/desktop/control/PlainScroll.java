@@ -9,12 +9,5 @@ public final class PlainScroll extends ScrollPane {
         super(content);
         setFitToWidth(true);
         getStyleClass().add("plain-scroll");
-        skinProperty().subscribe(skin -> {
-            // It keeps a picture of all that it shows, and paints all of that anew for each figure that changes.
-            Node viewport = skin == null ? null : lookup(".viewport");
-            if (viewport != null) {
-                viewport.setCache(false);
-            }
-        });
     }
 }

@@ -73,6 +73,11 @@ class MemoryLeakTest {
                     withPayload.add(place.getClass());
                 }
                 if (round == 0) {
+                    assertThat(Camera.onFx(() -> TextAudit.visibleNodes(page())
+                                    .filter(Node::isCache)
+                                    .toList()))
+                            .as("nodes of %s whose bitmap JavaFX would keep", place)
+                            .isEmpty();
                     openTabs();
                 }
                 console.act(() -> {
