@@ -50,7 +50,7 @@ class OrderScreensTest extends WindowTest {
         assertThat(findings.getItems())
                 .extracting(OrderFinding::kind)
                 .containsExactly(OrderFinding.Kind.LATE_REDELIVERY);
-        assertThat(text(robot, "#order-kind-count")).isEqualTo("1 of 2");
+        assertThat(text(robot, "#order-kind-count")).isEqualTo("1 of 3");
     }
 
     @Test

@@ -71,7 +71,8 @@ class SilentPartitionTest {
         try (OffscreenConsole console = new OffscreenConsole(link, folder)) {
             console.act(() -> console.desk().navigator().go(Place.Messages.newest("orders")));
             assertThat(texts(console))
-                    .contains(BANNER, "all partitions", "checkout", "partition not responding")
+                    .contains(BANNER, "all partitions", "partition not responding")
+                    .anyMatch(text -> text.contains("\"currency\""))
                     .doesNotContain("healthy");
 
             console.act(() -> console.desk().navigator().go(new Place.Messages("payments", 3, "newest", "")));
@@ -82,7 +83,7 @@ class SilentPartitionTest {
             console.act(console.<Button>find("#messages-missing-retry")::fire);
             assertThat(texts(console))
                     .doesNotContain(BANNER, "partition not responding")
-                    .contains("checkout");
+                    .anyMatch(text -> text.contains("\"currency\""));
         }
     }
 
