@@ -42,7 +42,7 @@ class ActionCommandTest {
             case ORDER_CHECK -> List.of("--members=7", "--strict-order");
             case MESSAGES_EXPORT -> List.of("7", "--to=8.csv", "--only=1/2,3/4");
             case MESSAGES_DELETE -> List.of("7", "2", "1/2", "3/4");
-            case SCHEDULE_CANCEL -> List.of("7", "1/2");
+            case SCHEDULE_CANCEL, SCHEDULE_SEND -> List.of("7", "1/2");
             default -> List.of("7", "8");
         };
         ParseResult parsed = parse(action.command(on, where));

@@ -90,7 +90,9 @@ class GroupScreensTest extends WindowTest {
         filled(robot, "#group-partitions");
         robot.clickOn("#act-reset-open");
         seen(robot, "#reset-pane");
-        robot.doubleClickOn("#reset-number").write("400");
+        robot.clickOn("#reset-number");
+        robot.interact(robot.lookup("#reset-number").queryTextInputControl()::selectAll);
+        robot.write("400");
         await().until(() -> link.calls.contains("preview back 400"));
         Button act = robot.lookup("#act-group-reset").queryButton();
         await().until(() -> act.getText().contains("1\u00a0200"));

@@ -72,7 +72,7 @@ class SilentPartitionTest {
             console.act(() -> console.desk().navigator().go(Place.Messages.newest("orders")));
             assertThat(texts(console))
                     .contains(BANNER, "all partitions", "partition not responding")
-                    .anyMatch(text -> text.contains("\"currency\""))
+                    .anyMatch(text -> text != null && text.contains("\"currency\""))
                     .doesNotContain("healthy");
 
             console.act(() -> console.desk().navigator().go(new Place.Messages("payments", 3, "newest", "")));
@@ -83,7 +83,7 @@ class SilentPartitionTest {
             console.act(console.<Button>find("#messages-missing-retry")::fire);
             assertThat(texts(console))
                     .doesNotContain(BANNER, "partition not responding")
-                    .anyMatch(text -> text.contains("\"currency\""));
+                    .anyMatch(text -> text != null && text.contains("\"currency\""));
         }
     }
 
