@@ -50,8 +50,13 @@ final class DrainForecast {
 
     /// The lag of a partition when another one finished.
     ///
+    /// @param lag null until `atSeconds`, while the other's last messages are still being handled
     /// @param sharedPerSecond from this rate on, it has got a part of the other's workers
-    private record Probe(FallingLag partition, double atSeconds, long lag, double sharedPerSecond) {}
+    private record Probe(
+            FallingLag partition,
+            double atSeconds,
+            @Nullable Long lag,
+            double sharedPerSecond) {}
 
     private final FallingLag total = new FallingLag();
     private final Map<Integer, FallingLag> partitions = new HashMap<>();
@@ -88,7 +93,9 @@ final class DrainForecast {
     }
 
     private void observeWorkers(double atSeconds, int backlogsBefore) {
-        if (probe != null && atSeconds - probe.atSeconds >= PROBE_SECONDS) {
+        if (probe != null && probe.lag == null && atSeconds >= probe.atSeconds) {
+            probe = new Probe(probe.partition, atSeconds, probe.partition.lag(), probe.sharedPerSecond);
+        } else if (probe != null && probe.lag != null && atSeconds - probe.atSeconds >= PROBE_SECONDS) {
             if (backlogs.contains(probe.partition)) {
                 double rate = (probe.lag - probe.partition.lag()) / (atSeconds - probe.atSeconds);
                 workers = rate >= probe.sharedPerSecond ? Workers.SHARED : Workers.PER_PARTITION;
@@ -98,8 +105,14 @@ final class DrainForecast {
         if (!backlogs.isEmpty() && backlogsBefore >= PROBE_SPEEDUP_MIN * backlogs.size()) {
             double halfSpeedup = (1 + (double) backlogsBefore / backlogs.size()) / 2;
             FallingLag largest = Collections.max(backlogs, Comparator.comparingLong(FallingLag::lag));
+            long remainder = partitions.values().stream()
+                    .filter(partition -> !backlogs.contains(partition))
+                    .mapToLong(FallingLag::lag)
+                    .max()
+                    .orElse(0);
             probe = largest.trend(atSeconds)
-                    .map(trend -> new Probe(largest, atSeconds, largest.lag(), -trend.perSecond() * halfSpeedup))
+                    .map(trend -> -trend.perSecond())
+                    .map(rate -> new Probe(largest, atSeconds + remainder / rate, null, rate * halfSpeedup))
                     .orElse(null);
         }
     }

@@ -78,6 +78,25 @@ class UnevenDrainTest {
         theRangeHoldsTheTrueTime(new Drain("long turns", true, 1000L * readings.size(), readings));
     }
 
+    /// The last ten messages of a partition take 3 s, during which the others are not faster yet.
+    @Test
+    void aSlowWorkerForAllPartitionsIsRecognized() {
+        long[] lags = {120, 600, 300};
+        List<String> readings = new ArrayList<>();
+        int turn = 0;
+        for (int second = 0; lags[1] > 0; second++) {
+            readings.add(reading(second, lags));
+            for (int handled = 0; handled < 10 && lags[1] > 0; turn = (turn + 1) % lags.length) {
+                if (lags[turn] > 0) {
+                    lags[turn]--;
+                    handled++;
+                }
+            }
+        }
+
+        theRangeHoldsTheTrueTime(new Drain("slow worker", false, 1000L * readings.size(), readings));
+    }
+
     @Test
     void aPartitionThatGetsMoreThanItsTurnTakesIsNeverCaughtUp() {
         List<String> readings = new ArrayList<>();
