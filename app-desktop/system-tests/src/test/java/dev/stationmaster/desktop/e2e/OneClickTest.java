@@ -24,6 +24,7 @@ import dev.stationmaster.desktop.theme.Tone;
 import dev.stationmaster.gateway.contract.ConnectView;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import dev.stationmaster.testing.LongRunOnly;
+import dev.stationmaster.testing.StandstillGuard;
 import dev.stationmaster.testing.StartsProcesses;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
@@ -110,6 +111,7 @@ class OneClickTest {
         }
         snippetsHave(offered);
 
+        StandstillGuard.moved("started");
         aGroupThatDoesNotRead();
         robot.clickOn("#tab-overview");
         seen(robot, "#railway-map", 60);
@@ -118,8 +120,11 @@ class OneClickTest {
             assertThat(map.getAccessibleText()).contains("group readers has a lag of 1");
         });
         anOrderCheckPasses(robot);
+        StandstillGuard.moved("checked the order");
         aClientIsAwaited(robot);
+        StandstillGuard.moved("a client arrived");
         otherDevicesAreAllowed(robot, offered);
+        StandstillGuard.moved("restarted");
     }
 
     /// The ports that were moved stay moved, although the first ones are free again.
