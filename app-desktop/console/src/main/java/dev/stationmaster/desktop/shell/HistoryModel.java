@@ -37,6 +37,7 @@ public final class HistoryModel extends LiveModel<HistoryModel.Snapshot> {
         public List<ChartData.Event> groupEvents(String group) {
             return events(event -> group.equals(event.about().group())
                     || event.about().raftGroup() != null
+                    || event.kind() == EventKind.LEADER
                     || event.kind() == EventKind.STATION_CHANGED);
         }
 
