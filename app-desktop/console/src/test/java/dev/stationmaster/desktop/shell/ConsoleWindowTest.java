@@ -259,12 +259,18 @@ class ConsoleWindowTest extends WindowTest {
     @Test
     void killAsksFirstAndIsCalledOnce(FxRobot robot) {
         seen(robot, "#act-node-3-kill");
-        robot.clickOn("#act-node-3-kill");
+        // A mouse click can miss a button that is still being laid out.
+        robot.interact(() -> robot.lookup("#act-node-3-kill").queryButton().fire());
         seen(robot, "#dialog-act");
         assertThat(robot.lookup("#dialog-cancel").queryButton().isFocused()).isTrue();
         assertThat(robot.lookup(".dialog-text").<Label>query().getText()).startsWith("No station becomes unavailable.");
         assertThat(link.calls).doesNotContain("node 3 KILL");
-        robot.doubleClickOn("#dialog-act");
+        robot.interact(() -> {
+            robot.lookup("#dialog-act").queryButton().fire();
+            assertThat(rooms.shell().lookup("#dialog-act"))
+                    .as("the target of a second click")
+                    .isNull();
+        });
         await().atMost(Duration.ofSeconds(60)).until(() -> link.calls.contains("node 3 KILL"));
         assertThat(link.calls.stream().filter("node 3 KILL"::equals)).hasSize(1);
     }
