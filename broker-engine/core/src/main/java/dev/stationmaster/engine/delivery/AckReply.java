@@ -13,6 +13,9 @@ sealed interface AckReply {
     /// @param delayNanos 0: deliver again at once
     record Nak(long delayNanos) implements AckReply {}
 
+    /// The delivery was never processed, so it does not count. Earlier releases read it as a [Nak].
+    record Release() implements AckReply {}
+
     /// Work goes on: the ack wait starts anew.
     record InProgress() implements AckReply {}
 
@@ -35,7 +38,7 @@ sealed interface AckReply {
             return is(payload, "+ACK") ? ACK : new Unknown();
         }
         if (startsWith(payload, "-NAK")) {
-            return new Nak(delay(rest(payload, 4)));
+            return is(payload, "-NAK unused") ? new Release() : new Nak(delay(rest(payload, 4)));
         }
         if (startsWith(payload, "+TERM")) {
             return new Terminate(rest(payload, 5));

@@ -12,6 +12,7 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
 import dev.stationmaster.engine.metrics.NodeMeter;
+import dev.stationmaster.engine.partition.MessageHead;
 import dev.stationmaster.engine.partition.PartitionView;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.replication.Outcome;
@@ -154,7 +155,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     /// Messages were removed wherever they were.
-    final void onPurgedInside() {
+    void onPurgedInside() {
         state.dropAbsent(partition::has);
         onChanged();
     }
@@ -185,14 +186,50 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             try {
                 return nextWhole();
             } catch (DamagedRecordException damage) {
-                if (damage.isAwaitingRepair()) {
-                    damaged.await(damage);
+                if (!trySkip(damage)) {
                     return null;
                 }
-                skipLost(damage.sequence());
             }
         }
         return null;
+    }
+
+    /// Runs work that reads messages and can be repeated. It stops at a damaged message, as [#candidate] does.
+    final void skippingLost(Runnable work) {
+        while (true) {
+            try {
+                work.run();
+                return;
+            } catch (DamagedRecordException damage) {
+                if (!trySkip(damage)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /// Null if the message is gone or damaged.
+    final @Nullable MessageHead readHeadOrNull(long sequence) {
+        try {
+            return partition.loadHead(sequence, 0);
+        } catch (DamagedRecordException _) {
+            // Its delivery reports the damage.
+            return null;
+        }
+    }
+
+    private boolean trySkip(DamagedRecordException damage) {
+        if (damage.isAwaitingRepair()) {
+            damaged.await(damage);
+            return false;
+        }
+        skipLost(damage.sequence());
+        return true;
+    }
+
+    /// A message that was never delivered is delivered or skipped now.
+    void onTaken(long sequence) {
+        cursor.onDelivered(sequence);
     }
 
     private void skipLost(long sequence) {
@@ -201,7 +238,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
             context.propose(new PartitionCommand.SkipLost(partition.streamId(), name(), sequence), _ -> {});
         }
         if (!state.drop(sequence)) {
-            cursor.onDelivered(sequence);
+            onTaken(sequence);
             state.stepOver(sequence);
         }
         damaged.onSkipped(sequence);
@@ -216,7 +253,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return retired;
     }
 
-    private boolean isPaused() {
+    final boolean isPaused() {
         return retired || pauseLeftNanos() > 0;
     }
 
@@ -225,7 +262,8 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         return pausedUntilNanos == 0 ? 0 : Math.max(0, pausedUntilNanos - context.leaderTimeNanos());
     }
 
-    private @Nullable StoredMessage nextWhole() {
+    @Nullable
+    StoredMessage nextWhole() {
         for (long again = state.firstAgain(); again != 0; again = state.firstAgain()) {
             StoredMessage message = partition.load(again);
             if (message != null) {
@@ -254,7 +292,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         }
     }
 
-    private boolean isStalled() {
+    final boolean isStalled() {
         if (!isFull()) {
             return false;
         }
@@ -280,21 +318,35 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         }
     }
 
-    final boolean hasCandidate() {
+    /// Called before its state is reported.
+    public void refresh() {
+        dropRemoved();
+    }
+
+    /// How many messages could be delivered now, redeliveries included.
+    long available() {
+        return cursor.undelivered() + state.waitingAgain();
+    }
+
+    /// The count in the ack subject of this message's next delivery.
+    long remainingAfter(long sequence) {
+        return undelivered() - (state.entry(sequence) == null ? 1 : 0);
+    }
+
+    boolean hasCandidate() {
         return !isPaused() && (state.waitingAgain() > 0 || (!isStalled() && cursor.undelivered() > 0));
     }
 
     /// The message as it would be sent now.
     final Message frame(StoredMessage message) {
         int deliveries = state.nextDeliveries(message.sequence());
-        long pending = undelivered() - (deliveries == 1 ? 1 : 0);
         String reply = AckSubject.format(
                 ackPrefix,
                 deliveries,
                 message.sequence(),
                 state.deliveredConsumer() + 1,
                 message.timeNanos(),
-                Math.max(0, pending));
+                Math.max(0, remainingAfter(message.sequence())));
         return config.headersOnly()
                 ? withoutPayload(message, reply)
                 : new Message(message.subject(), reply, HeaderBlock.orNone(message.headers()), message.payload());
@@ -318,9 +370,9 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     /// @param reader who gets it, null when nobody can tell
     final void recordDelivery(long sequence, long nowTicks, @Nullable Reader reader, boolean sent) {
         int deliveries = state.nextDeliveries(sequence);
-        if (deliveries == 1) {
-            cursor.onDelivered(sequence);
-        } else {
+        if (state.entry(sequence) == null) {
+            onTaken(sequence);
+        } else if (deliveries > 1) {
             redeliveryCount++;
         }
         state.delivered(sequence, nowTicks, reader, sent);
@@ -353,6 +405,14 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
         stream.note(kind, name(), reader, sequence, deliveries, ticks);
     }
 
+    /// Records that a pending message is returned to the group.
+    final void noteNak(long sequence) {
+        DeliveryState.Entry entry = state.entry(sequence);
+        if (entry != null && !state.isWaitingAgain(sequence)) {
+            note(Kind.NAKED, entry.reader, sequence, entry.deliveries, context.ticker());
+        }
+    }
+
     /// A client's word about a delivery.
     public void onAck(AckSubject subject, Message message, ClientIdentity from) {
         AckReply reply = AckReply.parse(message.payload());
@@ -379,6 +439,13 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
                     note(Kind.NAKED, reader, sequence, entry.deliveries, lastActiveTicks);
                 }
                 state.nak(sequence, lastActiveTicks, delay, context.leaderTimeNanos() + delay);
+                mayFreeDelivery = true;
+            }
+            case AckReply.Release _ -> {
+                if (entry != null) {
+                    note(Kind.NAKED, reader, sequence, entry.deliveries, lastActiveTicks);
+                }
+                state.release(sequence);
                 mayFreeDelivery = true;
             }
             case AckReply.InProgress _ -> state.extend(sequence, lastActiveTicks);
@@ -453,7 +520,7 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     /// The answer must name the message's time, which only those know who got it, and the message must be younger
     /// than the consumer: an older one may have been delivered by a removed consumer of the same name. A mirror's
     /// times are those of its origin and tell nothing.
-    private boolean wasDeliveredByAnother(long sequence, String ackSubject) {
+    final boolean wasDeliveredByAnother(long sequence, String ackSubject) {
         if (!recorder.isReplicated()
                 || config.ackPolicy() == AckPolicy.NONE
                 || partition.config().mirror() != null) {
@@ -614,8 +681,18 @@ public abstract sealed class ConsumerDelivery permits PullDelivery, PushDelivery
     }
 
     /// Messages that this consumer has never delivered.
-    public final long undelivered() {
+    public long undelivered() {
         return cursor.undelivered() - state.settledAhead(partition::has);
+    }
+
+    /// How many of the [#undelivered] messages lie at or below the delivered mark.
+    public long passedOver() {
+        return 0;
+    }
+
+    /// The highest stream sequence with everything at or below it settled.
+    public long ackFloorStream() {
+        return state.ackFloorStream();
     }
 
     /// False for one that lives on the leader only.

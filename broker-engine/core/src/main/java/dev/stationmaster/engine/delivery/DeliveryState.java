@@ -12,17 +12,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A consumer's working state on the leader: what was delivered, what is ack pending, what is due again. It runs
 /// ahead of the replicated state, which follows through the [ProgressDraft] that each change writes into. Pure: no
 /// clock, no I/O. Confined to the group loop.
 ///
-/// `pending` holds delivered, unsettled messages. New messages are delivered in ascending order and a redelivery keeps
-/// its place, so insertion order is order of sequence and the first entry is the lowest: the ack floor lies just
-/// below it.
+/// `pending` holds delivered, unsettled messages in order of sequence, so the ack floor lies just below its first
+/// entry.
+/// That is the order of insertion, except in a queue, which can deliver a message before older ones.
 public final class DeliveryState {
     /// One delivered and unsettled message. `due` is in ticks: when its ack wait is over, [Long#MAX_VALUE] when it
     /// waits in
@@ -57,7 +60,7 @@ public final class DeliveryState {
     /// more: who leads next would deliver it again, and so nothing is lost between the two words.
     private record GivenUp(int deliveries, long untilTicks) {}
 
-    private final LinkedHashMap<Long, Entry> pending = new LinkedHashMap<>();
+    private final SequencedMap<Long, Entry> pending;
     private final TreeSet<Long> again = new TreeSet<>();
     private final LinkedHashMap<Long, GivenUp> givenUp = new LinkedHashMap<>();
 
@@ -73,14 +76,33 @@ public final class DeliveryState {
     private int redeliveredCount;
     private MaxDeliveries onMaxDeliveries = (sequence, deliveries) -> {};
 
+    private Observer observer = new Observer() {};
+
+    /// Is notified when a pending message changes hands.
+    interface Observer {
+        /// It waits for another delivery.
+        default void onDueAgain(long sequence) {}
+
+        default void onNoLongerDue(long sequence) {}
+
+        /// No client holds it any more: it is settled, gone or delayed.
+        default void onReleased(long sequence) {}
+    }
+
     /// A consumer that has delivered nothing.
     ///
     /// @param startSequence first stream sequence it may deliver
     DeliveryState(ConsumerConfig config, long startSequence, ProgressDraft draft) {
-        this(config, startSequence, new SequenceSet(), draft);
+        this(config, startSequence, new SequenceSet(), new LinkedHashMap<>(), draft);
     }
 
-    private DeliveryState(ConsumerConfig config, long startSequence, SequenceSet ahead, ProgressDraft draft) {
+    private DeliveryState(
+            ConsumerConfig config,
+            long startSequence,
+            SequenceSet ahead,
+            SequencedMap<Long, Entry> pending,
+            ProgressDraft draft) {
+        this.pending = pending;
         this.ahead = ahead;
         this.config = config;
         this.draft = draft;
@@ -89,23 +111,108 @@ public final class DeliveryState {
 
     /// Takes over from the replicated state: ack waits start anew, delayed naks keep their due time.
     DeliveryState(ConsumerView view, ProgressDraft draft, long nowTicks, long groupTimeNanos) {
-        this(view.config(), Math.max(1, view.startSequence()), view.settledAhead(), draft);
-        this.deliveredStream = Math.max(deliveredStream, view.deliveredStreamSequence());
-        this.deliveredConsumer = view.deliveredConsumerSequence();
-        long consumerSequence = view.ackFloorConsumerSequence();
-        for (Map.Entry<Long, Pending> item : view.pending().entrySet()) {
-            Entry entry = new Entry(++consumerSequence, item.getValue().deliveries());
-            entry.sentTicks = nowTicks;
-            pending.put(item.getKey(), entry);
-            if (entry.deliveries > 1) {
-                redeliveredCount++;
+        this(view.config(), Math.max(1, view.startSequence()), view.settledAhead(), new LinkedHashMap<>(), draft);
+        takeOver(view, _ -> true, nowTicks, groupTimeNanos);
+    }
+
+    /// Takes over for a queue. Only the messages that were redelivered or delayed become pending: the others may never
+    /// have been delivered, and there can be millions.
+    static DeliveryState ofQueue(ConsumerView view, ProgressDraft draft, long nowTicks, long groupTimeNanos) {
+        DeliveryState state = new DeliveryState(
+                view.config(), Math.max(1, view.startSequence()), new SequenceSet(), new TreeMap<>(), draft);
+        state.takeOver(view, item -> item.deliveries() > 1 || item.dueGroupTimeNanos() > 0, nowTicks, groupTimeNanos);
+        return state;
+    }
+
+    private void takeOver(ConsumerView view, Predicate<Pending> isTaken, long nowTicks, long groupTimeNanos) {
+        deliveredStream = Math.max(deliveredStream, view.deliveredStreamSequence());
+        deliveredConsumer = view.deliveredConsumerSequence();
+        view.forEachPending((sequence, item) -> {
+            if (isTaken.test(item)) {
+                Entry entry = new Entry(view.ackFloorConsumerSequence() + pending.size() + 1, item.deliveries());
+                entry.sentTicks = nowTicks;
+                pending.put(sequence, entry);
+                if (entry.deliveries > 1) {
+                    redeliveredCount++;
+                }
+                long due = item.dueGroupTimeNanos();
+                entry.delayedUntil = due;
+                setDue(
+                        sequence,
+                        entry,
+                        nowTicks + (due > 0 ? Math.max(0, due - groupTimeNanos) : ackWait(entry.deliveries)));
             }
-            long due = item.getValue().dueGroupTimeNanos();
-            entry.delayedUntil = due;
-            setDue(
-                    item.getKey(),
-                    entry,
-                    nowTicks + (due > 0 ? Math.max(0, due - groupTimeNanos) : ackWait(entry.deliveries)));
+        });
+    }
+
+    void observe(Observer next) {
+        observer = next;
+    }
+
+    /// Makes a message pending that an earlier leader has delivered, or may have.
+    void adopt(long sequence, long nowTicks) {
+        Entry entry = new Entry(Math.max(1, deliveredConsumer), 1);
+        entry.sentTicks = nowTicks;
+        pending.put(sequence, entry);
+        skipTo(sequence);
+        setDue(sequence, entry, nowTicks + ackWait(1));
+    }
+
+    /// A client reports that it holds the message.
+    ///
+    /// @return false if it is not pending
+    boolean tryClaim(long sequence, long nowTicks, Reader reader) {
+        Entry entry = pending.get(sequence);
+        if (entry != null) {
+            entry.naked = false;
+            entry.reader = reader;
+            extend(sequence, nowTicks);
+        }
+        return entry != null;
+    }
+
+    /// The deliveries of earlier leaders that no client has claimed or delayed.
+    List<Long> unclaimed() {
+        return pending.entrySet().stream()
+                .filter(item -> item.getValue().reader == null && item.getValue().delayedUntil == 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// Makes a pending message due again, even after its last allowed delivery.
+    void makeDue(long sequence) {
+        Entry entry = pending.get(sequence);
+        if (entry != null) {
+            entry.due = Long.MAX_VALUE;
+            addAgain(sequence);
+        }
+    }
+
+    /// Takes back a delivery that was never processed: it does not count, and the message is due again.
+    void release(long sequence) {
+        Entry entry = pending.get(sequence);
+        if (entry != null && entry.delayedUntil == 0 && !again.contains(sequence)) {
+            entry.due = Long.MAX_VALUE;
+            notSent(sequence);
+        }
+    }
+
+    /// Forgets a message without settling it; the caller replicates what becomes of it.
+    void withdraw(long sequence) {
+        remove(sequence);
+    }
+
+    private boolean addAgain(long sequence) {
+        boolean isAdded = again.add(sequence);
+        if (isAdded) {
+            observer.onDueAgain(sequence);
+        }
+        return isAdded;
+    }
+
+    private void removeAgain(long sequence) {
+        if (!again.isEmpty() && again.remove(sequence)) {
+            observer.onNoLongerDue(sequence);
         }
     }
 
@@ -269,7 +376,7 @@ public final class DeliveryState {
             if (before != null) {
                 trails.add(sequence, before);
             }
-            again.remove(sequence);
+            removeAgain(sequence);
             entry.naked = false;
             entry.delayedUntil = 0;
             if (entry.deliveries++ == 1) {
@@ -314,7 +421,7 @@ public final class DeliveryState {
     /// Nobody was there any more when the delivery could be sent: it counts as not made, and the message is due again.
     void notSent(long sequence) {
         Entry entry = pending.get(sequence);
-        if (entry != null && entry.due == Long.MAX_VALUE && again.add(sequence)) {
+        if (entry != null && entry.due == Long.MAX_VALUE && addAgain(sequence)) {
             entry.ours = false;
             if (entry.deliveries-- == 2) {
                 redeliveredCount--;
@@ -394,16 +501,17 @@ public final class DeliveryState {
         if (isLast(entry)) {
             giveUp(sequence, entry, Outcome.REFUSED);
         } else if (delayNanos > 0) {
-            again.remove(sequence);
+            removeAgain(sequence);
             entry.naked = false;
             entry.delayedUntil = dueGroupTimeNanos;
+            observer.onReleased(sequence);
             setDue(sequence, entry, nowTicks + Math.min(delayNanos, Long.MAX_VALUE / 2));
             draft.delayed(sequence, entry.deliveries, dueGroupTimeNanos);
         } else {
             entry.due = Long.MAX_VALUE;
             entry.delayedUntil = 0;
             entry.naked = true;
-            again.add(sequence);
+            addAgain(sequence);
         }
     }
 
@@ -438,7 +546,7 @@ public final class DeliveryState {
     void extend(long sequence, long nowTicks) {
         Entry entry = pending.get(sequence);
         if (entry != null && !entry.naked) {
-            again.remove(sequence);
+            removeAgain(sequence);
             entry.delayedUntil = 0;
             setDue(sequence, entry, nowTicks + ackWait(entry.deliveries));
         }
@@ -482,7 +590,7 @@ public final class DeliveryState {
                     giveUp(sequence, entry, outcome(entry));
                 } else {
                     entry.due = Long.MAX_VALUE;
-                    again.add(sequence);
+                    addAgain(sequence);
                 }
             }
         }
@@ -511,9 +619,8 @@ public final class DeliveryState {
     }
 
     private void forget(long sequence, Entry entry) {
-        if (!again.isEmpty()) {
-            again.remove(sequence);
-        }
+        removeAgain(sequence);
+        observer.onReleased(sequence);
         if (entry.deliveries > 1) {
             redeliveredCount--;
         }

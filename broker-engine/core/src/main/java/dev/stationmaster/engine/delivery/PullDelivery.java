@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Serves pulls: first come, first served, in rotation while they want more, unless a priority policy selects among
 /// them. A pull whose inbox nobody listens to is dropped before a message is spent on it. Confined to the group loop.
-public final class PullDelivery extends ConsumerDelivery {
+public sealed class PullDelivery extends ConsumerDelivery permits QueueDelivery {
     private static final long GRACE_RETRY_NANOS = 10_000_000;
 
     private static final Comparator<WaitingPull> BY_RANK =
@@ -170,18 +170,18 @@ public final class PullDelivery extends ConsumerDelivery {
         for (WaitingPull pull : waiting) {
             wanted += pull.left;
         }
-        long available = wanted == 0 ? 0 : cursor.undelivered() + state.waitingAgain();
+        long available = wanted == 0 ? 0 : available();
         return available > 0 && available < wanted;
     }
 
     @Override
     public void deliver() {
-        if ((waiting.isEmpty() && watchers.isEmpty()) || isClosed() || !stream.mayServe(this)) {
+        if ((!hasReceivers() && watchers.isEmpty()) || isClosed() || !stream.mayServe(this)) {
             return;
         }
         long now = context.ticker();
         boolean more = true;
-        for (int turn = 0; more && !waiting.isEmpty(); turn++) {
+        for (int turn = 0; more && hasReceivers(); turn++) {
             StoredMessage message = candidate();
             if (message == null) {
                 more = false;
@@ -196,7 +196,7 @@ public final class PullDelivery extends ConsumerDelivery {
             endNoWaiters(now);
         }
         if (!watchers.isEmpty() && waiting.isEmpty() && hasCandidate()) {
-            watchers.onAvailable(cursor.undelivered() + state.waitingAgain(), now);
+            watchers.onAvailable(available(), now);
         }
         if (!held.isEmpty()) {
             List<Held> batch = held;
@@ -207,8 +207,13 @@ public final class PullDelivery extends ConsumerDelivery {
         wake();
     }
 
+    /// Whether a message could be sent now.
+    boolean hasReceivers() {
+        return !waiting.isEmpty();
+    }
+
     /// Gives the message to the first pull that can take it.
-    private boolean serve(StoredMessage message, long now) {
+    boolean serve(StoredMessage message, long now) {
         Message frame = frame(message);
         long sequence = message.sequence();
         return switch (config().priority().policy()) {

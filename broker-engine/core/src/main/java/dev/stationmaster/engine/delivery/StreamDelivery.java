@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.delivery;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.contract.DeliveryEvents;
 import dev.stationmaster.engine.copying.StreamCopiers;
 import dev.stationmaster.engine.delivery.ConsumerDelivery.CloseReason;
@@ -15,6 +16,7 @@ import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -139,12 +141,23 @@ public final class StreamDelivery {
         if (desk == null) {
             openReplicated(view);
             tell(view.config(), Advisories.Action.CREATED);
+        } else if (needsReopening(desk.config(), view.config())) {
+            if (!desk.isRetired()) {
+                desk.retireForRestart(() -> reopen(name));
+            }
         } else {
             if (desk.config().maxAckPending() != view.config().maxAckPending()) {
                 noteReconfigured(name);
             }
             configure(desk, view.config());
         }
+    }
+
+    /// A [QueueDelivery] cannot change its policy or filter.
+    private static boolean needsReopening(ConsumerConfig before, ConsumerConfig after) {
+        Optional<QueuePolicy> policy = QueuePolicy.of(after);
+        return !policy.equals(QueuePolicy.of(before))
+                || (policy.isPresent() && !before.filters().equals(after.filters()));
     }
 
     /// Opens a replicated consumer again after it was moved or reset, or after the attempt failed.
@@ -201,6 +214,13 @@ public final class StreamDelivery {
 
     private ConsumerDelivery openReplicated(ConsumerView view) {
         ProgressRecorder recorder = new ProgressRecorder(context(), partition, view.name(), true);
+        Optional<QueuePolicy> policy = QueuePolicy.of(view.config());
+        if (policy.isPresent()) {
+            DeliveryState state = DeliveryState.ofQueue(
+                    view, recorder.draft(), context().ticker(), context().groupTimeNanos());
+            Opening opening = opening(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
+            return add(new QueueDelivery(this, opening, policy.get(), view));
+        }
         DeliveryState state = new DeliveryState(
                 view, recorder.draft(), context().ticker(), context().groupTimeNanos());
         return open(view.config(), view.createdNanos(), state, recorder, StartPosition.of(view));
@@ -225,17 +245,28 @@ public final class StreamDelivery {
             DeliveryState state,
             ProgressRecorder recorder,
             StartPosition start) {
+        Opening opening = opening(config, createdNanos, state, recorder, start);
+        return add(config.isPush() ? new PushDelivery(this, opening) : new PullDelivery(this, opening));
+    }
+
+    private Opening opening(
+            ConsumerConfig config,
+            long createdNanos,
+            DeliveryState state,
+            ProgressRecorder recorder,
+            StartPosition start) {
         recorder.follow(state);
-        ConsumerCursor cursor = new ConsumerCursor(partition, state, config, start);
-        Opening opening = new Opening(config, createdNanos, state, recorder, cursor);
-        ConsumerDelivery desk = config.isPush() ? new PushDelivery(this, opening) : new PullDelivery(this, opening);
-        ConsumerDelivery replaced = consumers.put(config.name(), desk);
+        return new Opening(config, createdNanos, state, recorder, new ConsumerCursor(partition, state, config, start));
+    }
+
+    private ConsumerDelivery add(ConsumerDelivery consumer) {
+        ConsumerDelivery replaced = consumers.put(consumer.name(), consumer);
         if (replaced != null) {
             index.remove(replaced);
         }
-        index.put(desk);
-        desk.wake();
-        return desk;
+        index.put(consumer);
+        consumer.wake();
+        return consumer;
     }
 
     public void onConsumerDeleted(String name) {

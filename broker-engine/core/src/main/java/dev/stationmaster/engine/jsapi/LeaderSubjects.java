@@ -23,6 +23,9 @@ public final class LeaderSubjects {
     /// A [ReadRequest]; the response is a [ReadPage].
     public static final String READ = PREFIX + "READ.";
 
+    /// A [QueueRequest].
+    public static final String QUEUE = PREFIX + "QUEUE.";
+
     /// Hands leadership to the node whose number follows.
     public static final String HAND_OVER = PREFIX + "HANDOVER.";
 

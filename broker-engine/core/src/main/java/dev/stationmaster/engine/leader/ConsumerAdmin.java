@@ -244,7 +244,9 @@ final class ConsumerAdmin {
                 to.delivered() + 1,
                 count(partition, to.delivered(), delivered, filters)
                         + to.unsettled().countRange(0, Math.min(delivered, to.delivered())),
-                count(partition, delivered, to.delivered(), filters) + unsettled[0],
+                count(partition, delivered, to.delivered(), filters)
+                        + unsettled[0]
+                        + (to.delivered() >= delivered ? consumer.passedOver() : 0),
                 new byte[0]);
     }
 

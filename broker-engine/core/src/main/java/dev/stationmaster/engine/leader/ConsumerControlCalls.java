@@ -101,7 +101,7 @@ final class ConsumerControlCalls {
     private static long firstUnacknowledged(ConsumerDelivery consumer) {
         ConsumerView replicated = consumer.isReplicated() ? consumer.partition().consumer(consumer.name()) : null;
         return replicated == null
-                ? consumer.state().ackFloorStream() + 1
+                ? consumer.ackFloorStream() + 1
                 : Math.max(replicated.ackFloorStreamSequence() + 1, replicated.startSequence());
     }
 

@@ -389,6 +389,9 @@ public final class GroupLeader implements LeaderSide {
         } else if (message.subject().startsWith(LeaderSubjects.GIVEN_UP)) {
             // Counts through the log as well, and comes right after an acknowledgement that it belongs to.
             handle(request);
+        } else if (message.subject().startsWith(LeaderSubjects.QUEUE)) {
+            // These keep their order with the acks, and deliver nothing without the lease.
+            handle(request);
         } else if (backlog.size() < BACKLOG_MAX) {
             backlog.addLast(request);
             serveBacklog();

@@ -125,7 +125,7 @@ final class GroupStats {
                 .put("redelivered", state.redelivered())
                 .put("waiting", desk.waiting())
                 .put("deliveredSeq", state.deliveredStream())
-                .put("ackFloorSeq", state.ackFloorStream())
+                .put("ackFloorSeq", desk.ackFloorStream())
                 .put("deliveredConsumerSeq", state.deliveredConsumer())
                 .put("ackFloorConsumerSeq", state.ackFloorConsumer())
                 .put("delivered", desk.deliveredCount())
@@ -187,7 +187,7 @@ final class GroupStats {
         if (desk.state().ackPending() == 0 && desk.undelivered() == 0) {
             return 0;
         }
-        long next = desk.state().ackFloorStream() + 1;
+        long next = desk.ackFloorStream() + 1;
         return desk.partition().timeOfNext(next, desk.config().selection());
     }
 }

@@ -155,14 +155,14 @@ final class InfoAnswers {
 
     /// Adds everything about a consumer.
     ObjectNode consumer(ObjectNode json, ConsumerDelivery desk) {
-        desk.dropRemoved();
+        desk.refresh();
         DeliveryState state = desk.state();
         json.put("stream_name", desk.partition().config().name());
         json.put("name", desk.name());
         json.put("created", ApiTimes.format(desk.createdNanos()));
         json.set("config", ApiMetadata.addToConsumer(ConsumerConfigJson.write(desk.config())));
         json.set("delivered", sequences(state.deliveredConsumer(), state.deliveredStream(), desk.lastDeliveredNanos()));
-        json.set("ack_floor", sequences(state.ackFloorConsumer(), state.ackFloorStream(), desk.lastAckedNanos()));
+        json.set("ack_floor", sequences(state.ackFloorConsumer(), desk.ackFloorStream(), desk.lastAckedNanos()));
         json.put("num_ack_pending", state.ackPending());
         json.put("num_redelivered", state.redelivered());
         json.put("num_waiting", desk.waiting());

@@ -7,6 +7,7 @@ import dev.stationmaster.engine.contract.ScheduleListRequest;
 import dev.stationmaster.engine.contract.ScheduleSendRequest;
 import dev.stationmaster.engine.delivery.ConsumerDelivery;
 import dev.stationmaster.engine.delivery.PushDelivery;
+import dev.stationmaster.engine.delivery.QueueDelivery;
 import dev.stationmaster.engine.delivery.StatusFrame;
 import dev.stationmaster.engine.delivery.StreamDelivery;
 import dev.stationmaster.engine.error.JetStreamError;
@@ -16,6 +17,7 @@ import dev.stationmaster.engine.jsapi.Answers;
 import dev.stationmaster.engine.jsapi.ApiRefusal;
 import dev.stationmaster.engine.jsapi.ApiSubject;
 import dev.stationmaster.engine.jsapi.LeaderSubjects;
+import dev.stationmaster.engine.jsapi.QueueRequest;
 import dev.stationmaster.engine.jsapi.ReadRequest;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.jsapi.RequestShape;
@@ -48,6 +50,7 @@ final class LeaderApi {
             LeaderSubjects.CREATED,
             LeaderSubjects.UPDATED,
             LeaderSubjects.READ,
+            LeaderSubjects.QUEUE,
             LeaderSubjects.GIVEN_UP);
 
     private final GroupLeader leader;
@@ -96,8 +99,23 @@ final class LeaderApi {
             new ScheduleSender(leader).handle(request.message());
         } else if (subject.startsWith(ConsumerAdmin.SUBJECTS)) {
             admin.handle(request.message());
+        } else if (subject.startsWith(LeaderSubjects.QUEUE)) {
+            handleQueue(subject.substring(LeaderSubjects.QUEUE.length()), request);
         } else if (subject.startsWith(LeaderSubjects.PREFIX)) {
             handleInternal(subject, request.message());
+        }
+    }
+
+    /// A stream that is restarting does not respond; the request is repeated.
+    private void handleQueue(String name, GroupRequest request) {
+        Message message = request.message();
+        QueueRequest parsed = QueueRequest.parse(message.payload());
+        StreamDelivery stream = leader.stream(name);
+        ConsumerDelivery consumer = stream == null ? null : stream.consumer(parsed.group());
+        if (stream != null && consumer instanceof QueueDelivery queue) {
+            stream.guard(() -> queue.onRequest(parsed, message.reply(), request.from()));
+        } else if (!leader.isResting(name) && (consumer == null || !consumer.isRetired())) {
+            answers.sendStatus(message.reply(), "503");
         }
     }
 

@@ -21,7 +21,7 @@ final class LedgerStats {
         }
         long waiting = consumer.undelivered();
         long inFlight =
-                partition.backlogThrough(consumer.name(), consumer.state().deliveredStream());
+                partition.backlogThrough(consumer.name(), consumer.state().deliveredStream()) - consumer.passedOver();
         ObjectNode removed = figures.putObject("ledger")
                 .put("sinceTs", NANOSECONDS.toMillis(ledger.sinceNanos()))
                 .put("sinceCreation", ledger.isSinceCreation())

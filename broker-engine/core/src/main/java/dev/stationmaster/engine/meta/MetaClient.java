@@ -34,6 +34,14 @@ public interface MetaClient {
     CompletableFuture<Result<StationRef>> createStation(
             String name, StationRef.Settings settings, List<StreamConfig> partitions, String createdBy);
 
+    /// As [#createStation], but a station with one replica goes to this node if that accepts streams.
+    ///
+    /// @param node 0 for any
+    default CompletableFuture<Result<StationRef>> createStationOn(
+            int node, String name, StationRef.Settings settings, List<StreamConfig> partitions, String createdBy) {
+        return createStation(name, settings, partitions, createdBy);
+    }
+
     /// Creates a station from a backup. Its partitions are sealed until they are loaded. An existing one is refused.
     default CompletableFuture<Result<StationRef>> restoreStation(
             String name, StationRef.Settings settings, StreamConfig template, String createdBy, long createdNanos) {

@@ -152,6 +152,12 @@ public final class NameChanges implements MetaClient {
     @Override
     public CompletableFuture<Result<StationRef>> createStation(
             String name, StationRef.Settings settings, List<StreamConfig> partitions, String createdBy) {
+        return createStationOn(0, name, settings, partitions, createdBy);
+    }
+
+    @Override
+    public CompletableFuture<Result<StationRef>> createStationOn(
+            int node, String name, StationRef.Settings settings, List<StreamConfig> partitions, String createdBy) {
         Placement placement = placements.get();
         if (!placement.allows(settings.replicas())) {
             return failed(placement.refusal(settings.replicas()));
@@ -160,7 +166,12 @@ public final class NameChanges implements MetaClient {
         long now = System.currentTimeMillis() * 1_000_000
                 + ThreadLocalRandom.current().nextInt(1_000_000);
         ChangeSteps steps = steps(patience.stations());
-        return steps.inTime(candidates(placement, settings.replicas(), settings.partitionCount())
+        String local = "r1-" + node;
+        CompletableFuture<List<String>> candidates =
+                placement.candidates(settings.replicas(), groups).contains(local)
+                        ? CompletableFuture.completedFuture(List.of(local))
+                        : candidates(placement, settings.replicas(), settings.partitionCount());
+        return steps.inTime(candidates
                 .thenApply(allowed ->
                         new MetaCommand.CreateStation(name, settings, partitions.getFirst(), allowed, createdBy, now))
                 .thenCompose(create ->

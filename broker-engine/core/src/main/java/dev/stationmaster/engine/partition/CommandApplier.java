@@ -26,6 +26,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
 import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
 import dev.stationmaster.engine.replication.PartitionCommand.SkipLost;
+import dev.stationmaster.engine.replication.PartitionCommand.SkipMessages;
 import dev.stationmaster.engine.replication.PartitionCommand.Tick;
 import dev.stationmaster.engine.replication.PartitionCommand.UpdateStream;
 import dev.stationmaster.engine.replication.PartitionCommand.UploadBegin;
@@ -149,6 +150,10 @@ final class CommandApplier {
                         ? change(
                                 skip.streamId(),
                                 stream -> stream.partition().skipLost(skip.consumer(), skip.sequence()))
+                        : GroupMoves.MOVING;
+            case SkipMessages skip ->
+                moves.acceptsProgress(skip.streamId())
+                        ? change(skip.streamId(), stream -> stream.partition().skipMessages(skip))
                         : GroupMoves.MOVING;
             case Progress progress -> progress(progress, groupTimeNanos);
             case OutboxDone done -> {

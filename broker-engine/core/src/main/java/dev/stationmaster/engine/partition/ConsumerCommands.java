@@ -15,6 +15,7 @@ import dev.stationmaster.engine.stream.StreamConfig.Retention;
 import dev.stationmaster.engine.stream.StreamState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -125,15 +126,29 @@ final class ConsumerCommands {
     }
 
     Outcome skipLost(String name, long sequence) {
+        return skip(name, RemovalCause.LOST, List.of(new ConsumerProgress.Range(sequence, sequence)));
+    }
+
+    Outcome skip(String name, RemovalCause cause, List<ConsumerProgress.Range> ranges) {
         ConsumerEntry entry = consumers.find(name);
-        if (entry != null && backlogs.contains(entry, sequence)) {
+        if (entry != null) {
+            for (ConsumerProgress.Range range : ranges) {
+                for (long sequence = range.first(); sequence <= range.last(); sequence++) {
+                    skip(entry, cause, sequence);
+                }
+            }
+        }
+        return Outcome.Done.EMPTY;
+    }
+
+    private void skip(ConsumerEntry entry, RemovalCause cause, long sequence) {
+        if (backlogs.contains(entry, sequence)) {
             entry.state().skip(sequence);
-            ledgers.onLost(entry);
+            ledgers.onSkipped(entry, cause);
             if (stream.config().retention() != Retention.LIMITS) {
                 removeUnlessNeeded(sequence);
             }
         }
-        return Outcome.Done.EMPTY;
     }
 
     void applyProgress(ConsumerEntry entry, ConsumerProgress progress, Predicate<ExhaustedMessage> letters) {

@@ -9,6 +9,7 @@ import dev.stationmaster.engine.sequence.SequenceSet;
 import dev.stationmaster.engine.stream.SubjectFilter;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// One consumer of a partition with its filter ready to match. Confined to the group loop.
@@ -112,8 +113,13 @@ final class ConsumerEntry implements ConsumerView {
     @Override
     public NavigableMap<Long, Pending> pending() {
         NavigableMap<Long, Pending> pending = new TreeMap<>();
-        state.forEachPending(
-                sequence -> pending.put(sequence, new Pending(state.deliveries(sequence), state.dueNanos(sequence))));
+        forEachPending(pending::put);
         return pending;
+    }
+
+    @Override
+    public void forEachPending(BiConsumer<Long, Pending> action) {
+        state.forEachPending(
+                sequence -> action.accept(sequence, new Pending(state.deliveries(sequence), state.dueNanos(sequence))));
     }
 }

@@ -350,6 +350,11 @@ public final class Partition implements PartitionView {
         return change(() -> consumerCommands.skipLost(name, sequence));
     }
 
+    /// Ignores the messages that are not in the consumer's backlog.
+    Outcome skipMessages(PartitionCommand.SkipMessages command) {
+        return change(() -> consumerCommands.skip(command.consumer(), command.cause(), command.ranges()));
+    }
+
     /// Takes in what a consumer's leader did. Twice, or after a later record, it changes nothing. A consumer that is
     /// gone meanwhile is passed over.
     ///

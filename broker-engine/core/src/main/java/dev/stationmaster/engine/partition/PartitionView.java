@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Read side of one stream with its consumers. Confined to the group loop.
@@ -204,6 +205,11 @@ public interface PartitionView {
 
         /// Delivered and not settled, by stream sequence; a copy.
         NavigableMap<Long, Pending> pending();
+
+        /// Visits [#pending] in order, without a copy.
+        default void forEachPending(BiConsumer<Long, Pending> action) {
+            pending().forEach(action);
+        }
     }
 
     /// @param deliveries times sent so far, from 1

@@ -107,6 +107,10 @@ final class StreamLedgers implements RemovalObserver {
         }
     }
 
+    void onSkipped(ConsumerEntry consumer, RemovalCause cause) {
+        addRemoved(consumer, cause, 1);
+    }
+
     void onLost(ConsumerEntry consumer) {
         addRemoved(consumer, RemovalCause.LOST, 1);
     }

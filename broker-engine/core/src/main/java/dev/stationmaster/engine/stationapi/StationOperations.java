@@ -75,13 +75,27 @@ public final class StationOperations {
     /// @return false if the station exists already
     public boolean createStation(
             String name, StationRef.Settings settings, List<StreamConfig> partitions, ClientIdentity from) {
-        Problem problem = stations.create(name, settings, partitions, from.user(), from);
+        return createStation(name, settings, partitions, from, 0);
+    }
+
+    /// @param node where a station with one replica should be; 0 for any
+    public boolean createStation(
+            String name, StationRef.Settings settings, List<StreamConfig> partitions, ClientIdentity from, int node) {
+        Problem problem = stations.create(name, settings, partitions, from.user(), from, node);
         if (problem.error() == StationError.STATION_EXISTS) {
             stations.awaitShown(name);
             return false;
         }
         require(problem);
         return true;
+    }
+
+    /// Removes the limits on age and length from the streams of an ack-based station.
+    public void removeStreamLimits(StationRef station) {
+        // The streams take on new limits only when the retention value changes, which ack-based retention ignores.
+        for (long value : new long[] {1, 0}) {
+            require(stations.setAckBasedRetention(station, value));
+        }
     }
 
     public void deleteStation(StationRef station, ClientIdentity from) {

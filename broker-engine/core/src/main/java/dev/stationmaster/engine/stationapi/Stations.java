@@ -68,11 +68,17 @@ final class Stations {
 
     /// Creates a station, and its dead-letter station where that is missing.
     Problem create(String name, StationRef.Settings settings, String user, ClientIdentity from) {
-        return create(name, settings, StationPlan.streams(name, settings), user, from);
+        return create(name, settings, StationPlan.streams(name, settings), user, from, 0);
     }
 
+    /// @param node where a station with one replica should be; 0 for any
     Problem create(
-            String name, StationRef.Settings settings, List<StreamConfig> streams, String user, ClientIdentity from) {
+            String name,
+            StationRef.Settings settings,
+            List<StreamConfig> streams,
+            String user,
+            ClientIdentity from,
+            int node) {
         String dls = settings.dlsStation();
         if (!dls.isEmpty() && find(dls) == null) {
             Problem problem = createAutomatically(dls, user, from);
@@ -81,7 +87,7 @@ final class Stations {
             }
         }
         Result<StationRef> result =
-                meta.createStation(name, settings, streams, user).join();
+                meta.createStationOn(node, name, settings, streams, user).join();
         return switch (result) {
             case Result.Done<StationRef> _ -> {
                 changes.tellOfStation(from, "station-create", name, "Created station " + name);
@@ -153,6 +159,14 @@ final class Stations {
                 }
                 yield Problem.NONE;
             }
+            case Result.Failed<StationRef> failed -> Problem.of(failed.error());
+        };
+    }
+
+    Problem setAckBasedRetention(StationRef station, long value) {
+        StationRef.Keeping keeping = new StationRef.Keeping("ack_based", value, null);
+        return switch (await(ask(station, new StationRef.Change(null, null, null, null, keeping, null, null)))) {
+            case Result.Done<StationRef> _ -> Problem.NONE;
             case Result.Failed<StationRef> failed -> Problem.of(failed.error());
         };
     }

@@ -36,7 +36,7 @@ public final class Credit {
         if (isLower) {
             pump.cancelWaitingPulls();
         }
-        pump.schedule();
+        pump.onWindowsChanged();
     }
 
     public int limit() {
@@ -53,6 +53,12 @@ public final class Credit {
         return parent == null ? own : Math.min(own, parent.available());
     }
 
+    /// How many more deliveries may be handed over.
+    int room() {
+        int own = limit == UNLIMITED ? UNLIMITED : limit - held;
+        return parent == null ? own : Math.min(own, parent.room());
+    }
+
     boolean mayHoldMore() {
         return held < limit && (parent == null || parent.mayHoldMore());
     }
@@ -66,6 +72,9 @@ public final class Credit {
         for (Credit credit = this; credit != null; credit = credit.parent) {
             credit.held += heldChange;
             credit.reserved += reservedChange;
+            if (heldChange != 0 && credit.limit != UNLIMITED && (credit.partitions > 1 || !credit.equals(this))) {
+                pump.onWindowsChanged();
+            }
         }
         if (heldChange + reservedChange < 0) {
             pump.schedule();

@@ -46,6 +46,10 @@ public final class Delivery {
         return ackSubject.isEmpty() ? 0 : AckSubject.pendingOf(ackSubject);
     }
 
+    long consumerSequence() {
+        return ackSubject.isEmpty() ? 0 : AckSubject.consumerSequenceOf(ackSubject);
+    }
+
     int partition() {
         return partition;
     }
@@ -62,6 +66,11 @@ public final class Delivery {
     /// Has it delivered again, or after its last delivery made a dead letter. A resent dead letter stays one.
     public void retry() {
         member.settle(this, Settlement.RETRY, "");
+    }
+
+    /// Returns a message that was never processed. Unlike [#retry], this does not use up a delivery.
+    public void release() {
+        member.release(this);
     }
 
     /// Makes it a dead letter, if the station keeps those.

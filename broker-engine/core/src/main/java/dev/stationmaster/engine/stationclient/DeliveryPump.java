@@ -11,13 +11,21 @@ final class DeliveryPump {
     private static final int WAITING_PULLS_MAX = 8;
     private static final int FETCHES_MAX = 8;
 
+    /// What the leaders of all its queues may send to a client that has stopped reading, and the bounds for each.
+    private static final int TRANSIT_BYTES_MAX = 16 << 20;
+
+    private static final int QUEUE_TRANSIT_BYTES_MIN = 16 << 10;
+    private static final int QUEUE_TRANSIT_BYTES_MAX = 1 << 20;
+
     private final Executor executor;
+    private final Set<Member> subscribed = new LinkedHashSet<>();
     private final Set<PartitionPuller> idle = new LinkedHashSet<>();
     private final Set<PartitionPuller> waiting = new LinkedHashSet<>();
     private final Set<Member> withBacklog = new LinkedHashSet<>();
     private int fetches;
     private boolean isPaused;
     private boolean isScheduled;
+    private boolean areWindowsStale;
 
     DeliveryPump(Executor executor) {
         this.executor = executor;
@@ -34,6 +42,25 @@ final class DeliveryPump {
 
     void onIdle(PartitionPuller puller) {
         idle.add(puller);
+        schedule();
+    }
+
+    void onSubscribed(Member member) {
+        subscribed.add(member);
+    }
+
+    void onUnsubscribed(Member member) {
+        subscribed.remove(member);
+    }
+
+    int transitBytesMax() {
+        return Math.clamp(
+                TRANSIT_BYTES_MAX / Math.max(1, subscribed.size()), QUEUE_TRANSIT_BYTES_MIN, QUEUE_TRANSIT_BYTES_MAX);
+    }
+
+    /// A limit or a shared credit has changed, which the leaders of queues must learn.
+    void onWindowsChanged() {
+        areWindowsStale = true;
         schedule();
     }
 
@@ -81,6 +108,10 @@ final class DeliveryPump {
             if (member.handOver()) {
                 withBacklog.remove(member);
             }
+        }
+        if (areWindowsStale) {
+            areWindowsStale = false;
+            List.copyOf(subscribed).forEach(Member::onCreditChanged);
         }
         for (PartitionPuller puller : List.copyOf(idle)) {
             if (puller.tryRequest()) {

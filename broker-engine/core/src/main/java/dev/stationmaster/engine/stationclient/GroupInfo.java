@@ -5,4 +5,10 @@ package dev.stationmaster.engine.stationclient;
 /// @param deliveriesMax -1 for no limit
 /// @param waitingMembers requests of members that wait for messages; a member without credit has none
 /// @param returned of the unacknowledged messages, those that wait for redelivery; 0 unless the group is kept
-public record GroupInfo(long undelivered, long unacknowledged, int deliveriesMax, int waitingMembers, long returned) {}
+/// @param isQueue whether it has a queue policy
+public record GroupInfo(
+        long undelivered, long unacknowledged, int deliveriesMax, int waitingMembers, long returned, boolean isQueue) {
+    public GroupInfo(long undelivered, long unacknowledged, int deliveriesMax, int waitingMembers, long returned) {
+        this(undelivered, unacknowledged, deliveriesMax, waitingMembers, returned, false);
+    }
+}

@@ -1,12 +1,14 @@
 package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.jsapi.ConsumerDraft;
 import dev.stationmaster.engine.meta.StreamRef;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The settings of a consumer group. Only `filters` and `isKept` change a group that exists.
 ///
@@ -15,18 +17,30 @@ import java.util.Map;
 /// @param ackWait how long a message stays with a member whose node is lost
 /// @param deliveriesMax after which a message becomes a dead letter; -1 for no limit
 /// @param isKept whether it stays when the last member of a Memphis SDK leaves
+/// @param queue makes the group a queue, and then also sets `deliveriesMax` of a group that exists
 public record GroupSpec(
         String name,
         List<KeyFilter> filters,
         boolean startsAtEnd,
         Duration ackWait,
         int deliveriesMax,
-        boolean isKept) {
+        boolean isKept,
+        Optional<QueuePolicy> queue) {
     public GroupSpec {
         filters = List.copyOf(filters);
         if (!filters.isEmpty() && !isKept) {
             throw new IllegalArgumentException("Group " + name + " has filters, so it must be kept");
         }
+    }
+
+    public GroupSpec(
+            String name,
+            List<KeyFilter> filters,
+            boolean startsAtEnd,
+            Duration ackWait,
+            int deliveriesMax,
+            boolean isKept) {
+        this(name, filters, startsAtEnd, ackWait, deliveriesMax, isKept, Optional.empty());
     }
 
     /// With the SDKs' defaults: from the first message, 30 s, 10 deliveries.
@@ -36,7 +50,7 @@ public record GroupSpec(
 
     /// @param draft a new one has no `maxWaiting` yet
     void applyTo(ConsumerDraft draft, StreamRef partition, String protocol) {
-        if (draft.maxWaiting == 0) {
+        if (draft.maxWaiting == 0 || queue.isPresent()) {
             draft.maxDeliver = deliveriesMax;
         }
         if (!filters.isEmpty()) {
@@ -46,6 +60,7 @@ public record GroupSpec(
         if (isKept) {
             Map<String, String> metadata = new HashMap<>(draft.metadata);
             metadata.putIfAbsent(ConsumerConfig.KEPT, protocol);
+            queue.ifPresent(policy -> metadata.put(QueuePolicy.METADATA_KEY, policy.format()));
             draft.metadata = metadata;
         }
     }

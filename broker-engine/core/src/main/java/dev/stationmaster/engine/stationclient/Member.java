@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.stationclient;
 
 import dev.stationmaster.engine.consumer.ConsumerConfig;
+import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.jsapi.AckSubject;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.Message;
@@ -23,12 +24,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// A client's membership in a consumer group. It pulls from all partitions within its [Credit], renews what it holds,
-/// receives resent dead letters, and skips expired messages. Confined to the client's executor.
+/// A client's membership in a consumer group. It pulls from all partitions within its [Credit], or subscribes if the
+/// group is a queue. It renews what it holds, receives resent dead letters, and skips expired messages. Confined to the
+/// client's executor.
 public final class Member {
     private static final long TICK_MILLIS = 500;
     private static final int RESENT_BYTES_MAX = 16 << 20;
     private static final byte[] IN_PROGRESS = "+WPI".getBytes(StandardCharsets.UTF_8);
+
+    private static final byte[] RELEASE = "-NAK unused".getBytes(StandardCharsets.UTF_8);
 
     /// No settlement: the leader only records its progress and responds.
     private static final byte[] FLUSH = "+FLUSH".getBytes(StandardCharsets.UTF_8);
@@ -55,6 +59,10 @@ public final class Member {
     private final Map<Integer, String> unflushed = new HashMap<>();
 
     private @Nullable Future<?> ticker;
+
+    /// Only in a queue, where it replaces the pulls of a started member.
+    private @Nullable QueueSubscription subscription;
+
     private @Nullable Subscription resentSubscription;
     private @Nullable Poll poll;
     private int nextPolled;
@@ -107,6 +115,9 @@ public final class Member {
         for (StreamRef partition : station.partitions()) {
             pullers.add(new PartitionPuller(this, partition, client.pump(), credit, reclaims));
         }
+        if (pullers.size() == 1 && QueuePolicy.of(group).isPresent()) {
+            subscription = new QueueSubscription(this, inbox, client, partition(1), group.name());
+        }
         inbox.open();
         client.services().countPullers(pullers.size());
         ticker = client.scheduler()
@@ -115,6 +126,11 @@ public final class Member {
 
     /// Begins to deliver. Until then the member can only [#poll].
     public void start() {
+        start(0);
+    }
+
+    /// @param priority in a queue, members with a higher one are served first
+    public void start(int priority) {
         if (isPulling || hasLeft) {
             return;
         }
@@ -125,21 +141,70 @@ public final class Member {
         }
         resentSubscription =
                 inbox.subscribe("$memphis_dls_" + station.internalName() + "." + group.name(), group.name());
-        pullers.forEach(client.pump()::onIdle);
+        if (subscription == null) {
+            pullers.forEach(client.pump()::onIdle);
+        } else {
+            client.pump().onSubscribed(this);
+            subscription.start(priority);
+        }
     }
 
     /// Stops delivering for good. What was handed over can still be settled, and is renewed until [#leave].
     public void stop() {
+        suspend();
+        if (subscription != null) {
+            subscription.stop();
+        }
+    }
+
+    /// As [#stop], but a queue's single active consumer is replaced only when it leaves, after its messages are back.
+    public void suspend() {
         if (isPulling) {
             isPulling = false;
             credit.addPartitions(-pullers.size());
             Optional.ofNullable(resentSubscription).ifPresent(client.backend().router()::unsubscribe);
             pullers.forEach(PartitionPuller::cancel);
+            client.pump().onUnsubscribed(this);
         }
+        if (subscription == null) {
+            releaseBacklog();
+        } else {
+            subscription.suspend();
+            dropBacklog();
+        }
+    }
+
+    /// Returns what was never handed over to the group.
+    private void releaseBacklog() {
         for (Arrival arrival = backlog.poll(); arrival != null; arrival = backlog.poll()) {
             credit.add(1, -1);
-            arrival.delivery().retry();
+            reportHandedOver(arrival.delivery(), arrival.message(), 0);
+            arrival.delivery().release();
         }
+    }
+
+    /// Forgets what was never handed over, because the queue's leader takes it back by itself.
+    private void dropBacklog() {
+        for (Arrival arrival = backlog.poll(); arrival != null; arrival = backlog.poll()) {
+            credit.add(1, -1);
+            tryRelease(arrival.delivery(), Settlement.RETRY);
+        }
+    }
+
+    /// As [Delivery#retry] for each. A queue takes them back together, before it delivers any of them again.
+    public void retryAll(List<Delivery> deliveries) {
+        if (subscription == null) {
+            deliveries.forEach(Delivery::retry);
+            return;
+        }
+        List<Long> sequences = new ArrayList<>(deliveries.size());
+        for (Delivery delivery : deliveries) {
+            if (tryRelease(delivery, Settlement.RETRY)) {
+                unflushed.put(delivery.partition(), delivery.ackSubject);
+                sequences.add(delivery.sequence());
+            }
+        }
+        subscription.requeue(sequences);
     }
 
     /// Stops, and returns all unsettled messages to the group. Completes like [#flush].
@@ -147,8 +212,11 @@ public final class Member {
         if (hasLeft) {
             return CompletableFuture.completedFuture(null);
         }
-        stop();
-        List.copyOf(unsettled.values()).forEach(Delivery::retry);
+        suspend();
+        retryAll(List.copyOf(unsettled.values()));
+        if (subscription != null) {
+            subscription.leave();
+        }
         hasLeft = true;
         client.onLeft(this);
         client.backend().operations().removeMember(row);
@@ -208,7 +276,9 @@ public final class Member {
     private void onFrame(Message frame) {
         long number = inbox.numberOf(frame);
         if (number != 0) {
-            List.copyOf(pullers).forEach(puller -> puller.onStatus(number, frame));
+            if (subscription == null || !subscription.onStatus(number, frame)) {
+                List.copyOf(pullers).forEach(puller -> puller.onStatus(number, frame));
+            }
         } else if (frame.hasReply()) {
             onMessage(frame);
         } else {
@@ -219,7 +289,8 @@ public final class Member {
     private void onMessage(Message frame) {
         AckSubject ack = frame.reply().startsWith(AckSubject.PREFIX) ? AckSubject.parse(frame.reply()) : null;
         int partition = ack == null ? 0 : partitionOf(ack.stream());
-        if (ack == null || partition == 0) {
+        boolean isTakenBack = subscription != null && subscription.wasStarted() && !isPulling;
+        if (ack == null || partition == 0 || isTakenBack) {
             return;
         }
         pullers.get(partition - 1).onMessage();
@@ -227,6 +298,10 @@ public final class Member {
         if (held != null) {
             held.ackSubject = frame.reply();
             credit.add(0, -1);
+            if (subscription != null) {
+                subscription.onHandedOver(
+                        frame.size() + frame.reply().length(), AckSubject.consumerSequenceOf(frame.reply()));
+            }
             return;
         }
         StationMessage message = new StationMessage(
@@ -278,7 +353,7 @@ public final class Member {
         Poll current = hasLeft ? null : poll;
         if (current == null && !isPulling) {
             credit.add(1, -1);
-            delivery.retry();
+            delivery.release();
         } else if (current != null) {
             current.isDelivered |= deliver(delivery, message);
         } else {
@@ -293,9 +368,52 @@ public final class Member {
     boolean handOver() {
         while (!backlog.isEmpty() && credit.mayHoldMore() && !client.pump().isPaused()) {
             Arrival arrival = backlog.removeFirst();
-            deliver(arrival.delivery(), arrival.message());
+            Delivery delivery = arrival.delivery();
+            reportHandedOver(delivery, arrival.message(), subscription == null ? 0 : delivery.consumerSequence());
+            deliver(delivery, arrival.message());
+        }
+        if (subscription != null
+                && !backlog.isEmpty()
+                && !credit.mayHoldMore()
+                && backlog.stream().allMatch(arrival -> arrival.delivery().resent == null)) {
+            // Another queue has used the shared credit; other members may have room for these.
+            subscription.onCreditChanged();
+            releaseBacklog();
         }
         return backlog.isEmpty();
+    }
+
+    private void reportHandedOver(Delivery delivery, StationMessage message, long consumerSequence) {
+        if (subscription != null && delivery.resent == null) {
+            subscription.onHandedOver(message.size() + delivery.ackSubject.length(), consumerSequence);
+        }
+    }
+
+    /// How many of the queue's messages this member has room for, including those that it holds.
+    int window() {
+        long held = unsettled.size() - backlog.size();
+        return Math.clamp(held + credit.room(), 0, Integer.MAX_VALUE);
+    }
+
+    void onCreditChanged() {
+        if (subscription != null) {
+            subscription.onCreditChanged();
+        }
+    }
+
+    boolean holdsMessages() {
+        return !unsettled.isEmpty();
+    }
+
+    boolean hasBacklog() {
+        return !backlog.isEmpty();
+    }
+
+    List<Long> heldSequences() {
+        return unsettled.values().stream()
+                .filter(delivery -> delivery.resent == null)
+                .map(Delivery::sequence)
+                .toList();
     }
 
     private boolean deliver(Delivery delivery, StationMessage message) {
@@ -312,6 +430,13 @@ public final class Member {
         if (tryRelease(delivery, settlement)) {
             unflushed.put(delivery.partition(), delivery.ackSubject);
             inbox.send(partition(delivery.partition()), delivery.ackSubject, 0, settlement.payload(reason));
+        }
+    }
+
+    void release(Delivery delivery) {
+        if (tryRelease(delivery, Settlement.RETRY)) {
+            unflushed.put(delivery.partition(), delivery.ackSubject);
+            inbox.send(partition(delivery.partition()), delivery.ackSubject, 0, RELEASE);
         }
     }
 
@@ -353,6 +478,9 @@ public final class Member {
         long now = System.nanoTime();
         inbox.onTick(now);
         List.copyOf(pullers).forEach(puller -> puller.onTick(now));
+        if (subscription != null) {
+            subscription.onTick(now);
+        }
         for (Delivery delivery : unsettled.values()) {
             if (delivery.resent == null && now - delivery.renewedNanos >= group.ackWaitNanos() / 3) {
                 delivery.renewedNanos = now;

@@ -61,6 +61,7 @@ public final class MessageHeaders {
             headers.add(new Header(MESSAGE_ID, TopicKeys.toHeader(publication.messageId())));
         }
         headers.addAll(timing);
+        publication.queue().addTo(headers);
         if (publication.expiresAtMillis() != 0 && !TimingProperties.schedules(timing)) {
             headers.add(new Header(EXPIRES, Long.toString(publication.expiresAtMillis())));
         }

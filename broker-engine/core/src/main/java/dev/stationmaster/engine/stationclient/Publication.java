@@ -16,6 +16,7 @@ import java.util.Optional;
 ///     that is left applies to each occurrence
 /// @param awaitsDeadLetter whether a schema violation is reported only after writing its dead letter, even if the
 ///     station keeps none otherwise
+/// @param queue has an effect only in a station whose group is a queue
 public record Publication(
         String station,
         Optional<String> key,
@@ -25,8 +26,32 @@ public record Publication(
         byte[] payload,
         String messageId,
         long expiresAtMillis,
-        boolean awaitsDeadLetter) {
+        boolean awaitsDeadLetter,
+        QueueHeaders queue) {
     private static final byte[] NONE = new byte[0];
+
+    public Publication(
+            String station,
+            Optional<String> key,
+            boolean isTopicKey,
+            List<Header> headers,
+            byte[] properties,
+            byte[] payload,
+            String messageId,
+            long expiresAtMillis,
+            boolean awaitsDeadLetter) {
+        this(
+                station,
+                key,
+                isTopicKey,
+                headers,
+                properties,
+                payload,
+                messageId,
+                expiresAtMillis,
+                awaitsDeadLetter,
+                QueueHeaders.NONE);
+    }
 
     public static Publication of(String station, byte[] payload) {
         return new Publication(station, Optional.empty(), false, List.of(), NONE, payload, "", 0, false);

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.consumer.QueuePolicy;
 import dev.stationmaster.engine.contract.ConsumerReset;
 import dev.stationmaster.engine.contract.ConsumerResult;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -73,8 +74,9 @@ public final class StationAdministration {
 
     private boolean create(String name, StationSpec spec, ClientIdentity creator) {
         StationRef.Settings settings = spec.settings(backend.replicasMax(), operations::defaultSettings);
+        int node = spec.kind() == StationSpec.Kind.TEMPORARY_QUEUE ? backend.node() : 0;
         return operations.createStation(
-                name, settings, StationPlan.streams(name, settings, spec.ageMax(), spec.messagesMax()), creator);
+                name, settings, StationPlan.streams(name, settings, spec.ageMax(), spec.messagesMax()), creator, node);
     }
 
     /// @return false if it did not exist
@@ -117,6 +119,12 @@ public final class StationAdministration {
         });
     }
 
+    /// Removes the limit on a group's deliveries.
+    public CompletableFuture<Void> removeDeliveryLimit(String stationName, String group) {
+        return run(() -> operations.putGroup(
+                readable(stationName), group, 0, false, (draft, _) -> draft.maxDeliver = -1, () -> {}));
+    }
+
     /// Empty if the group does not exist. Either right on the station suffices.
     public CompletableFuture<Optional<GroupInfo>> describeGroup(String stationName, String group) {
         return call(() -> {
@@ -130,7 +138,8 @@ public final class StationAdministration {
                             state.unacknowledged(),
                             state.config().maxDeliver(),
                             state.waitingPulls(),
-                            state.returned()));
+                            state.returned(),
+                            QueuePolicy.of(state.config()).isPresent()));
         });
     }
 

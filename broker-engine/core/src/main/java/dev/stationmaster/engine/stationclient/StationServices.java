@@ -116,6 +116,15 @@ public final class StationServices implements AutoCloseable {
         return new PeerRequests(backend, name, newInbox(), handler);
     }
 
+    public QueueAdministration queues() {
+        return new QueueAdministration(backend);
+    }
+
+    /// Lets the queues of all nodes send their evicted messages to this one. Call it once.
+    public void serveEvictions(EvictedMessages.Handler handler) {
+        EvictedMessages.serve(backend, thread, handler);
+    }
+
     public NodeLiveness liveness() {
         return liveness;
     }

@@ -22,7 +22,7 @@ public record StationSpec(Kind kind, Duration ageMax, long messagesMax) {
         TOPICS,
         /// Ack-based, up to three replicas.
         QUEUE,
-        /// Ack-based, in memory, one replica.
+        /// Ack-based, in memory, one replica, on the node that creates it.
         TEMPORARY_QUEUE
     }
 

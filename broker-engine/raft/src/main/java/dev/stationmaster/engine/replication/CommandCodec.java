@@ -4,6 +4,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfigCodec;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgressCodec;
 import dev.stationmaster.engine.image.Fields;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.replication.PartitionCommand.Append;
 import dev.stationmaster.engine.replication.PartitionCommand.AppendBatch;
 import dev.stationmaster.engine.replication.PartitionCommand.AppendCopy;
@@ -26,6 +27,7 @@ import dev.stationmaster.engine.replication.PartitionCommand.RestoreConsumer;
 import dev.stationmaster.engine.replication.PartitionCommand.RestoreDone;
 import dev.stationmaster.engine.replication.PartitionCommand.ResumePublishing;
 import dev.stationmaster.engine.replication.PartitionCommand.SkipLost;
+import dev.stationmaster.engine.replication.PartitionCommand.SkipMessages;
 import dev.stationmaster.engine.replication.PartitionCommand.Tick;
 import dev.stationmaster.engine.replication.PartitionCommand.UpdateStream;
 import dev.stationmaster.engine.replication.PartitionCommand.UploadBegin;
@@ -103,13 +105,15 @@ public final class CommandCodec {
     private static final int FIRE_SCHEDULES = 27;
     private static final int RESET_CONSUMER = 30;
     private static final int SKIP_LOST = 31;
+    private static final int SKIP_MESSAGES = 32;
 
     private CommandCodec() {}
 
     /// Whether [#read] knows this kind and version.
     public static boolean understands(int kind, int version) {
         return switch (version) {
-            case VERSION -> (kind >= APPEND && kind <= FIRE_SCHEDULES) || kind == RESET_CONSUMER || kind == SKIP_LOST;
+            case VERSION ->
+                (kind >= APPEND && kind <= FIRE_SCHEDULES) || (kind >= RESET_CONSUMER && kind <= SKIP_MESSAGES);
             case PLAIN_VERSION, TIMED_VERSION ->
                 kind == APPEND || kind == APPEND_COPY || kind == UPLOAD_COMMIT || kind == UPLOAD_COMMIT_COPY;
             case HELD_VERSION -> kind == FIRE_SCHEDULES;
@@ -270,6 +274,11 @@ public final class CommandCodec {
                 Fields.writeText(out, skip.consumer());
                 Fields.writeCount(out, skip.sequence());
             }
+            case SkipMessages skip -> {
+                Fields.writeText(out, skip.consumer());
+                Fields.writeEnum(out, skip.cause());
+                ConsumerProgressCodec.writeRanges(out, skip.ranges());
+            }
             case Progress progress -> {
                 Fields.writeText(out, progress.consumer());
                 ConsumerProgressCodec.write(out, progress.progress());
@@ -351,6 +360,12 @@ public final class CommandCodec {
             case DELETE_MARKED_CONSUMER -> new DeleteMarkedConsumer(streamId, Fields.readText(in), Fields.readText(in));
             case MOVE_CONSUMER -> new MoveConsumer(streamId, Fields.readText(in), ConsumerPosition.read(in));
             case SKIP_LOST -> new SkipLost(streamId, Fields.readText(in), Fields.readCount(in));
+            case SKIP_MESSAGES ->
+                new SkipMessages(
+                        streamId,
+                        Fields.readText(in),
+                        Fields.readEnum(in, RemovalCause.class),
+                        ConsumerProgressCodec.readRanges(in));
             case RESET_CONSUMER -> new ResetConsumer(streamId, Fields.readText(in), Fields.readCount(in));
             case PROGRESS -> new Progress(streamId, Fields.readText(in), ConsumerProgressCodec.read(in));
             case OUTBOX_DONE -> new OutboxDone(readLongs(in));
@@ -456,6 +471,7 @@ public final class CommandCodec {
             case DeleteMarkedConsumer _ -> DELETE_MARKED_CONSUMER;
             case MoveConsumer _ -> MOVE_CONSUMER;
             case SkipLost _ -> SKIP_LOST;
+            case SkipMessages _ -> SKIP_MESSAGES;
             case ResetConsumer _ -> RESET_CONSUMER;
             case Progress _ -> PROGRESS;
             case OutboxDone _ -> OUTBOX_DONE;

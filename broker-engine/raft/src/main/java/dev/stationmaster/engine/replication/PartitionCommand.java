@@ -4,6 +4,7 @@ import dev.stationmaster.engine.consumer.ConsumerConfig;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -92,6 +93,10 @@ public sealed interface PartitionCommand {
 
     /// Settles a message of which no replica has an intact copy, and counts it as lost in the consumer's ledger.
     record SkipLost(long streamId, String consumer, long sequence) implements PartitionCommand {}
+
+    /// Settles the messages that a queue has dropped, and counts them in the consumer's ledger. From feature level 6.
+    record SkipMessages(long streamId, String consumer, RemovalCause cause, List<ConsumerProgress.Range> ranges)
+            implements PartitionCommand {}
 
     /// What the leader delivered and settled since the last record.
     record Progress(long streamId, String consumer, ConsumerProgress progress) implements PartitionCommand {}

@@ -24,11 +24,7 @@ public final class ConsumerProgressCodec {
         out.writeByte(VERSION);
         Fields.writeCount(out, progress.deliveredStreamSequence());
         Fields.writeCount(out, progress.deliveredConsumerSequence());
-        Fields.writeCount(out, progress.settled().size());
-        for (Range range : progress.settled()) {
-            Fields.writeCount(out, range.first());
-            Fields.writeCount(out, range.last() - range.first());
-        }
+        writeRanges(out, progress.settled());
         Fields.writeCount(out, progress.counts().size());
         for (Count count : progress.counts()) {
             Fields.writeCount(out, count.sequence());
@@ -47,15 +43,28 @@ public final class ConsumerProgressCodec {
         }
     }
 
+    public static void writeRanges(DataOutput out, List<Range> ranges) throws IOException {
+        Fields.writeCount(out, ranges.size());
+        for (Range range : ranges) {
+            Fields.writeCount(out, range.first());
+            Fields.writeCount(out, range.last() - range.first());
+        }
+    }
+
+    public static List<Range> readRanges(DataInput in) throws IOException {
+        List<Range> ranges = new ArrayList<>();
+        for (int left = Fields.readSize(in, ENTRIES_MAX); left > 0; left--) {
+            long first = Fields.readCount(in);
+            ranges.add(new Range(first, first + Fields.readCount(in)));
+        }
+        return ranges;
+    }
+
     public static ConsumerProgress read(DataInput in) throws IOException {
         Fields.requireVersion(in, VERSION, "consumer progress record");
         long deliveredStream = Fields.readCount(in);
         long deliveredConsumer = Fields.readCount(in);
-        List<Range> settled = new ArrayList<>();
-        for (int left = Fields.readSize(in, ENTRIES_MAX); left > 0; left--) {
-            long first = Fields.readCount(in);
-            settled.add(new Range(first, first + Fields.readCount(in)));
-        }
+        List<Range> settled = readRanges(in);
         List<Count> counts = new ArrayList<>();
         for (int left = Fields.readSize(in, ENTRIES_MAX); left > 0; left--) {
             counts.add(new Count(Fields.readCount(in), Fields.readSize(in, Integer.MAX_VALUE)));

@@ -17,8 +17,9 @@ import dev.stationmaster.grpc.v1.Settle;
 import dev.stationmaster.grpc.v1.Settled;
 import io.grpc.ServerCall;
 import io.grpc.Status;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +46,8 @@ final class ConsumeCall extends StationCall<ConsumeResponse> implements Member.H
 
     private record Held(Delivery delivery, int bytes) {}
 
-    /// By delivery ID.
-    private final Map<Long, Held> unsettled = new HashMap<>();
+    /// By delivery ID, oldest first.
+    private final SequencedMap<Long, Held> unsettled = new LinkedHashMap<>();
 
     private final Deliveries.Builder unsent = Deliveries.newBuilder();
     private State state = State.AWAITING_JOIN;
@@ -276,6 +277,7 @@ final class ConsumeCall extends StationCall<ConsumeResponse> implements Member.H
         state = State.LEAVING;
         unsent.clear();
         if (member != null) {
+            release(member, List.copyOf(unsettled.values()));
             member.leave()
                     .thenRunAsync(
                             () -> {
@@ -294,11 +296,23 @@ final class ConsumeCall extends StationCall<ConsumeResponse> implements Member.H
     @Override
     void onEnded() {
         unsent.clear();
+        // The oldest may have crashed the client, so it uses up an attempt.
+        unsettled.pollFirstEntry();
+        List<Held> prefetched = List.copyOf(unsettled.values());
         unsettled.clear();
         Member leaving = member;
         if (leaving != null) {
             // In a task: the member may be in the middle of handing over a delivery.
-            login.client().executor().execute(leaving::leave);
+            login.client().executor().execute(() -> {
+                release(leaving, prefetched);
+                leaving.leave();
+            });
         }
+    }
+
+    /// Returns messages without using up their attempts.
+    private static void release(Member member, List<Held> messages) {
+        member.suspend();
+        messages.forEach(held -> held.delivery().release());
     }
 }
