@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a role means for subjects: each needs the right on its own name ([RoleNames]) and on the stream that stores
@@ -62,6 +63,20 @@ public final class RolePermissions implements Permissions {
     /// @param name of a station, a stream or a schema, in any spelling that the broker takes
     public boolean has(Right right, String name) {
         return !name.startsWith(StationsReply.INTERNAL_STREAM) && allows(right, RoleNames.ofStream(name));
+    }
+
+    /// Whether the role may have a right on some name that begins with the prefix. Errs towards yes.
+    public boolean hasAnyUnder(String prefix) {
+        return Stream.of(Right.values())
+                .anyMatch(right -> RoleNames.mayOverlap(right.allowed(user), prefix + "*")
+                        && !NamePatterns.matchAny(right.denied(user), prefix + "*"));
+    }
+
+    /// Whether the role may have a right on some name that does not begin with the prefix. Errs towards yes.
+    public boolean hasAnyOutside(String prefix) {
+        return Stream.of(Right.values())
+                .flatMap(right -> right.allowed(user).stream())
+                .anyMatch(pattern -> !pattern.startsWith(prefix));
     }
 
     /// Whether the right holds for every subject of the pattern, so that single messages need not be looked at.

@@ -87,6 +87,22 @@ public final class StationClient {
         return backend.access().mayWrite(identity, name);
     }
 
+    /// Whether the user's role allows some name that begins with the prefix, which is in lower case.
+    public boolean mayUseAnyUnder(String prefix) {
+        return backend.access()
+                .role(identity)
+                .map(role -> role.hasAnyUnder(prefix))
+                .orElse(true);
+    }
+
+    /// Whether the user's role allows some name that does not begin with the prefix.
+    public boolean mayUseAnyOutside(String prefix) {
+        return backend.access()
+                .role(identity)
+                .map(role -> role.hasAnyOutside(prefix))
+                .orElse(true);
+    }
+
     /// Whatever the user's rights.
     public Optional<Station> station(String stationName) {
         return Optional.ofNullable(backend.station(stationName)).map(Station::of);

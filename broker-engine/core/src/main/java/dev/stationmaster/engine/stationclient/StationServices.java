@@ -83,9 +83,14 @@ public final class StationServices implements AutoCloseable {
 
     /// Why a login must be refused for now; `""` if it need not.
     public String unavailableReason(String protocol) {
-        return backend.groups().features().allows(FEATURE_LEVEL)
+        return unavailableReason(protocol, FEATURE_LEVEL);
+    }
+
+    /// Why a feature that needs this feature level must be refused for now; `""` if it need not.
+    public String unavailableReason(String feature, int level) {
+        return backend.groups().features().allows(level)
                 ? ""
-                : backend.groups().features().refusal(protocol, FEATURE_LEVEL).description();
+                : backend.groups().features().refusal(feature, level).description();
     }
 
     /// @param identity of a logged-in connection; its `lang` is the protocol

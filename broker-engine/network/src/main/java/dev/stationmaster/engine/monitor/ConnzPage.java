@@ -207,6 +207,7 @@ final class ConnzPage implements Page {
         OptionalFields.put(json, "name", report.name());
         OptionalFields.put(json, "lang", report.lang());
         OptionalFields.put(json, "version", report.version());
+        OptionalFields.put(json, "vhost", report.virtualHost());
         report.tls().ifPresent(tls -> describe(json, tls));
     }
 

@@ -48,6 +48,7 @@ public final class ProtocolConnection implements Connection {
     private volatile String connectionId = "";
     private volatile String name = "";
     private volatile String version = "";
+    private volatile String virtualHost = "";
     private volatile long lastInboundNanos;
     private volatile Optional<SessionReport.TlsDetails> tls = Optional.empty();
     private volatile List<SessionReport.Subscribed> subscriptions = List.of();
@@ -131,6 +132,10 @@ public final class ProtocolConnection implements Connection {
     public void describe(String clientName, String protocolVersion) {
         name = clientName;
         version = protocolVersion;
+    }
+
+    public void setVirtualHost(String opened) {
+        virtualHost = opened;
     }
 
     public void onTls(SSLSession session) {
@@ -267,7 +272,8 @@ public final class ProtocolConnection implements Connection {
                 0,
                 subscribed.size(),
                 tls,
-                subscribed);
+                subscribed,
+                virtualHost);
     }
 
     private String address() {

@@ -248,7 +248,8 @@ public final class Session implements Connection {
                 stalls.get(),
                 subscriptions.added(),
                 tls(),
-                subscriptions.reports());
+                subscriptions.reports(),
+                "");
     }
 
     private Optional<SessionReport.TlsDetails> tls() {

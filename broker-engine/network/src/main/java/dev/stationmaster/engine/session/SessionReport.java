@@ -14,6 +14,7 @@ import javax.net.ssl.SSLSession;
 /// @param roundTripNanos 0 when not measured yet
 /// @param stalls how often it was paused for a slow subscriber
 /// @param subscriptionsAdded since it connected
+/// @param virtualHost of an AMQP connection; otherwise `""`
 public record SessionReport(
         long clientId,
         String kind,
@@ -37,7 +38,8 @@ public record SessionReport(
         long stalls,
         long subscriptionsAdded,
         Optional<TlsDetails> tls,
-        List<Subscribed> subscriptions) {
+        List<Subscribed> subscriptions,
+        String virtualHost) {
 
     /// @param max deliveries after which it ends, 0 for none
     public record Subscribed(String subject, String queue, String sid, long delivered, long max) {}

@@ -66,8 +66,8 @@ class AmqpStoredFormatsTest {
 
     @Test
     void aLaterVersionIsNotMisread() {
-        assertThatThrownBy(() -> TopologyFormat.decodeExchange(bytes(EXCHANGE.replace(":1,", ":2,"))))
-                .hasMessage("The record has version 2, but this build reads version 1");
+        assertThatThrownBy(() -> TopologyFormat.decodeExchange(bytes(EXCHANGE.replace(":1,", ":3,"))))
+                .hasMessage("The record has version 3, but this build reads up to version 2");
     }
 
     @Test

@@ -7,7 +7,8 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A request is refused, which closes its channel or its connection. The message is for the client.
+/// A request is refused, which closes its channel or its connection. The message is for the client, and shows
+/// qualified names in single quotes as local ones.
 final class AmqpException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final Logger LOG = LoggerFactory.getLogger(AmqpException.class);
@@ -20,7 +21,7 @@ final class AmqpException extends RuntimeException {
     }
 
     private AmqpException(ReplyCode code, String message, boolean isLimit) {
-        super(message, null, false, false);
+        super(VirtualHost.withLocalNames(message), null, false, false);
         this.code = code;
         this.isLimit = isLimit;
     }

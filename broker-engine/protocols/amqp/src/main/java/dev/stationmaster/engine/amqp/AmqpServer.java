@@ -29,7 +29,7 @@ public final class AmqpServer implements ChannelServer {
         StationClient node = stations.openDetached("", PROTOCOL, PROTOCOL);
         RecordTable table = stations.table(TABLE);
         Topology topology = new Topology();
-        TopologyStore store = new TopologyStore(table, topology);
+        TopologyStore store = new TopologyStore(table, topology, stations);
         this.services = new AmqpServices(
                 context,
                 node,

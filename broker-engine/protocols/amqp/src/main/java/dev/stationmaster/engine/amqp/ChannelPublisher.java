@@ -46,9 +46,9 @@ final class ChannelPublisher {
         if (sent.exchange().isEmpty()) {
             publishToQueues(content);
         } else {
-            Exchange exchange = exchange(sent.exchange());
+            Exchange exchange = exchange(scope.host().qualify(sent.exchange()));
             Optional<TopicAddress> topic = exchange.name().equals(Exchange.TOPICS)
-                    ? MessageMapping.topicOf(sent.routingKey()).map(scope.client()::locate)
+                    ? MessageMapping.topicOf(sent.routingKey()).map(router::locate)
                     : Optional.empty();
             topic.ifPresent(address -> rights.requireWrite(Rights.STATION, address.station()));
             if (topic.isPresent()
@@ -76,11 +76,12 @@ final class ChannelPublisher {
     private void publishToQueues(Content content) {
         List<Queue> queues = new ArrayList<>(1);
         List<String> replyAddresses = new ArrayList<>(0);
-        for (String name : routingKeys(content.envelope())) {
-            if (DirectReplies.isAddress(name)) {
-                replyAddresses.add(name);
+        for (String key : routingKeys(content.envelope())) {
+            if (DirectReplies.isAddress(key)) {
+                replyAddresses.add(key);
                 continue;
             }
+            String name = scope.host().qualify(key);
             Optional<Queue> queue = router.destination(name);
             rights.requireWrite(
                     Rights.STATION,

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 /// What the channels of one logged-in connection share. Confined to its event loop.
 record ConnectionScope(
         AmqpServices services,
+        VirtualHost host,
         StationClient client,
         ProtocolConnection counters,
         FrameWriter out,
@@ -31,6 +32,7 @@ record ConnectionScope(
         ExchangeDeclarations exchanges = new ExchangeDeclarations(services, client, queues);
         return new ConnectionScope(
                 services,
+                handshake.host(),
                 client,
                 counters,
                 out,

@@ -5,7 +5,6 @@ import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.StationClient;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /// One connection's requests about exchanges and bindings, with its user's rights. Thread-safe; the methods block.
@@ -30,24 +29,21 @@ final class ExchangeDeclarations {
         this.user = client.identity().user();
     }
 
-    void declare(AMQP.Exchange.Declare request, FieldTable arguments) {
-        String name = request.getExchange();
+    /// @param name qualified, as in all methods
+    void declare(AMQP.Exchange.Declare request, String name, FieldTable arguments) {
         requireNotDefault(name);
         rights.requireEither(Rights.EXCHANGE, name);
         if (request.getPassive()) {
             existing(name);
             return;
         }
-        QueueArguments.refuseUnknown(arguments, Set.of(), "exchange");
-        if (arguments.get("alternate-exchange").isPresent()) {
-            throw AmqpException.unsupported("exchange argument 'alternate-exchange'");
-        }
         declare(new Exchange(
-                name,
-                Exchange.Type.of(request.getType()),
-                request.getDurable(),
-                request.getAutoDelete(),
-                request.getInternal()));
+                        name,
+                        Exchange.Type.of(request.getType()),
+                        request.getDurable(),
+                        request.getAutoDelete(),
+                        request.getInternal())
+                .withArguments(arguments));
     }
 
     void declare(Exchange wanted) {
@@ -60,6 +56,10 @@ final class ExchangeDeclarations {
             }
             Rights.requireUnreserved("exchange", name);
             rights.requireWrite(Rights.EXCHANGE, name);
+            wanted.alternate().ifPresent(alternate -> {
+                rights.requireRead(Rights.EXCHANGE, name);
+                rights.requireWrite(Rights.EXCHANGE, alternate);
+            });
             requireBelow(topology.exchangeCount(), EXCHANGES_MAX, "exchanges");
             if (services.store().tryCreate(wanted)) {
                 return;
@@ -70,15 +70,20 @@ final class ExchangeDeclarations {
 
     private static Map<String, Object> settingsOf(Exchange exchange) {
         return new TreeMap<>(Map.of(
-                "type", "'" + exchange.type().wireName() + "'",
-                "durable", exchange.isDurable(),
-                "auto_delete", exchange.isAutoDelete(),
-                "internal", exchange.isInternal()));
+                "type",
+                "'" + exchange.type().wireName() + "'",
+                "durable",
+                exchange.isDurable(),
+                "auto_delete",
+                exchange.isAutoDelete(),
+                "internal",
+                exchange.isInternal(),
+                Exchange.ALTERNATE,
+                exchange.alternate().map(name -> "'" + name + "'").orElse("none")));
     }
 
     /// Like RabbitMQ, succeeds if the exchange does not exist.
-    void delete(AMQP.Exchange.Delete request) {
-        String name = request.getExchange();
+    void delete(AMQP.Exchange.Delete request, String name) {
         requireNotDefault(name);
         Rights.requireUnreserved("exchange", name);
         rights.requireWrite(Rights.EXCHANGE, name);
@@ -112,7 +117,8 @@ final class ExchangeDeclarations {
         }
         // The first user stays, so that one with fewer rights cannot stop the copies of a topic.
         if (current.isEmpty()
-                || !services.router().rightsOf(current.get().user()).mayRead(binding.source())) {
+                || !new Rights(services.router().rightsOf(current.get().user()))
+                        .mayRead(Rights.EXCHANGE, binding.source())) {
             services.store().put(binding);
         }
     }
@@ -159,7 +165,7 @@ final class ExchangeDeclarations {
     }
 
     private static void requireNotDefault(String name) {
-        if (name.isEmpty()) {
+        if (VirtualHost.localName(name).isEmpty()) {
             throw new AmqpException(
                     ReplyCode.ACCESS_REFUSED, "the default exchange cannot be declared, deleted or bound");
         }

@@ -20,6 +20,9 @@ final class Handshake {
     static final int CHANNELS_MAX = 2047;
     static final int HEARTBEAT_SECONDS = 60;
 
+    /// The release of RabbitMQ whose behaviour is served. Clients compare it to decide which features they use.
+    private static final String VERSION = "4.2.0";
+
     private static final int LOAD_SECONDS_MAX = 8;
     private static final String CANCEL_NOTICE = "consumer_cancel_notify";
     private static final String BLOCKED_NOTICE = "connection.blocked";
@@ -30,6 +33,7 @@ final class Handshake {
             CANCEL_NOTICE,
             BLOCKED_NOTICE,
             "authentication_failure_close",
+            "consumer_priorities",
             "per_consumer_qos",
             "direct_reply_to");
 
@@ -48,6 +52,7 @@ final class Handshake {
     /// @param name the client's name for the connection; may be `""`
     record Result(
             ClientIdentity identity,
+            VirtualHost host,
             String name,
             Tuning tuning,
             boolean wantsCancelNotice,
@@ -76,8 +81,15 @@ final class Handshake {
                 new AMQP.Connection.Start.Builder()
                         .versionMajor(0)
                         .versionMinor(9)
-                        .serverProperties(
-                                Map.of("product", "Stationmaster", "platform", "Java", "capabilities", capabilities))
+                        .serverProperties(Map.of(
+                                "product",
+                                "Stationmaster",
+                                "version",
+                                VERSION,
+                                "platform",
+                                "Java",
+                                "capabilities",
+                                capabilities))
                         .mechanisms("PLAIN AMQPLAIN")
                         .locales("en_US")
                         .build());
@@ -98,13 +110,9 @@ final class Handshake {
             return AmqpChannel.DONE;
         }
         if (user != null && tuned != null && method instanceof AMQP.Connection.Open open) {
-            if (!open.getVirtualHost().equals("/")) {
-                throw new AmqpException(
-                        ReplyCode.NOT_ALLOWED,
-                        "virtual host '" + open.getVirtualHost() + "' does not exist; the only one is '/'");
-            }
-            Result result =
-                    new Result(user, clientName(), tuned, hasCapability(CANCEL_NOTICE), hasCapability(BLOCKED_NOTICE));
+            VirtualHost host = admit(user, open.getVirtualHost());
+            Result result = new Result(
+                    user, host, clientName(), tuned, hasCapability(CANCEL_NOTICE), hasCapability(BLOCKED_NOTICE));
             return topologyLoaded
                     .copy()
                     .orTimeout(LOAD_SECONDS_MAX, TimeUnit.SECONDS)
@@ -122,6 +130,19 @@ final class Handshake {
         }
         throw new AmqpException(
                 ReplyCode.COMMAND_INVALID, method.protocolMethodName() + " is out of order in the handshake");
+    }
+
+    private VirtualHost admit(ClientIdentity user, String name) {
+        VirtualHost host = VirtualHost.parse(name);
+        new Rights(stations.openDetached(user.user(), AmqpServer.PROTOCOL, "login")).requireAccess(host);
+        String unavailable = host.isDefault()
+                ? ""
+                : stations.unavailableReason("virtual host '" + name + "'", TopologyFormat.EXTENDED_LEVEL);
+        if (!unavailable.isEmpty()) {
+            throw new AmqpException(ReplyCode.NOT_ALLOWED, unavailable);
+        }
+        connection.setVirtualHost(name);
+        return host;
     }
 
     private static Login loginOf(AMQP.Connection.StartOk request) {
@@ -153,8 +174,7 @@ final class Handshake {
         }
         connection.describe(clientName(), "0-9-1");
         return connection.login(login.user(), login.password()).thenAccept(granted -> {
-            identity = granted.orElseThrow(
-                    () -> new AmqpException(ReplyCode.ACCESS_REFUSED, "the user name or password is wrong"));
+            identity = granted.orElseThrow(() -> loginRefusal(login.user()));
             out.method(
                     0,
                     new AMQP.Connection.Tune.Builder()
@@ -163,6 +183,14 @@ final class Handshake {
                             .heartbeat(HEARTBEAT_SECONDS)
                             .build());
         });
+    }
+
+    /// Does not reveal whether the user exists.
+    private static AmqpException loginRefusal(String user) {
+        String advice = user.equals("guest")
+                ? "; 'guest' is not built in: put your own user into the URL, or create one with 'stationmaster user add'"
+                : "";
+        return new AmqpException(ReplyCode.ACCESS_REFUSED, "the user name or password is wrong" + advice);
     }
 
     /// With 0, the client sets no limit of its own.

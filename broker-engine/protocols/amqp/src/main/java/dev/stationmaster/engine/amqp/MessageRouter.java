@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /// Finds the queues that get a message. Thread-safe; does not block.
 final class MessageRouter implements TopicRouter {
@@ -35,13 +34,40 @@ final class MessageRouter implements TopicRouter {
 
     /// Where a queue of this name is, or would be.
     QueueAddress addressOf(String name) {
-        return topology.queue(name)
-                .map(Queue::address)
-                .orElseGet(() ->
-                        QueueAddress.of(name, station -> node.station(station).isPresent()));
+        return topology.queue(name).map(Queue::address).orElseGet(() -> undeclaredAddressOf(name));
     }
 
-    /// The declared queue, or else the station of that name.
+    private QueueAddress undeclaredAddressOf(String name) {
+        QueueAddress address = QueueAddress.of(name, this::isPlainStation);
+        return belongsToAnotherHost(address.station(), name) ? QueueAddress.hashedOf(name) : address;
+    }
+
+    /// As [#addressOf] for a declaration. A queue named like the station of all other topics gets one of its own.
+    QueueAddress addressToDeclare(String name) {
+        return name.equals(TopicAddress.DEFAULT_STATION) && topology.queue(name).isEmpty()
+                ? QueueAddress.hashedOf(name)
+                : addressOf(name);
+    }
+
+    private boolean isPlainStation(String station) {
+        return node.station(station).isPresent() && topology.creatorOf(station).isEmpty();
+    }
+
+    private boolean belongsToAnotherHost(String station, String queue) {
+        return topology.creatorOf(station)
+                .filter(creator -> !VirtualHost.of(creator).equals(VirtualHost.of(queue)))
+                .isPresent();
+    }
+
+    /// Where a topic is stored. A queue's station holds no topics.
+    TopicAddress locate(String topic) {
+        TopicAddress address = node.locate(topic);
+        return topology.creatorOf(address.station()).isPresent()
+                ? new TopicAddress(TopicAddress.DEFAULT_STATION, Optional.of(topic))
+                : address;
+    }
+
+    /// The declared queue, or else, in the default virtual host, the station of that name.
     Optional<Queue> queue(String name) {
         Optional<Queue> declared = topology.queue(name);
         if (declared.isPresent()) {
@@ -49,7 +75,10 @@ final class MessageRouter implements TopicRouter {
             // A station that existed before the declaration takes messages throughout.
             return queue.isReady() || queue.stationId() == Queue.NOT_OWNED ? declared : Optional.empty();
         }
-        if (node.station(name).isPresent()) {
+        if (!VirtualHost.of(name).isDefault()) {
+            return Optional.empty();
+        }
+        if (node.station(name).isPresent() && !belongsToAnotherHost(name, name)) {
             return Optional.of(Queue.undeclared(name, new QueueAddress(name, QueueAddress.GROUP, false)));
         }
         QueueAddress address = addressOf(name);
@@ -61,34 +90,66 @@ final class MessageRouter implements TopicRouter {
         return queue(name).filter(queue -> !queue.address().isGroupOnly());
     }
 
-    /// At most one queue for each station.
+    /// At most one queue for each station. An exchange none of whose bindings match passes the message to its
+    /// alternate exchange. No exchange is visited twice.
     ///
     /// @param topicStation where the message is stored as a topic's, or `""`. The exchange's own bindings
     ///     then apply only if their users may read that station, which gets no second copy.
     Collection<Queue> route(Exchange exchange, List<String> routingKeys, FieldTable headers, String topicStation) {
-        Map<String, Queue> found = new LinkedHashMap<>();
-        ArrayDeque<Exchange> pending = new ArrayDeque<>(1);
-        Set<String> visited = new HashSet<>();
-        for (Exchange next = exchange; next != null; next = pending.poll()) {
-            BindingIndex bindings = topology.bindingsFrom(next.name()).orElse(null);
-            boolean checksUser = !topicStation.isEmpty() && next.equals(exchange);
-            Consumer<Binding> follow = binding -> {
-                String destination = binding.destination();
-                if (checksUser && !rightsOf(binding.user()).mayRead(topicStation)) {
-                    return;
-                }
-                if (!binding.isToExchange()) {
-                    destination(destination).ifPresent(queue -> found.putIfAbsent(queue.station(), queue));
-                } else if (!destination.equals(exchange.name()) && visited.add(destination)) {
-                    topology.exchange(destination).ifPresent(pending::add);
-                }
-            };
+        Route route = new Route(exchange.name(), routingKeys, headers);
+        route.visit(exchange, topicStation);
+        for (Exchange next = route.pending.poll(); next != null; next = route.pending.poll()) {
+            route.visit(next, "");
+        }
+        route.found.remove(topicStation);
+        return route.found.values();
+    }
+
+    /// One message's way through the exchanges.
+    private final class Route {
+        final Map<String, Queue> found = new LinkedHashMap<>();
+        final ArrayDeque<Exchange> pending = new ArrayDeque<>(1);
+        private final Set<String> visited = new HashSet<>();
+        private final String first;
+        private final List<String> routingKeys;
+        private final FieldTable headers;
+        private boolean hasMatch;
+
+        Route(String first, List<String> routingKeys, FieldTable headers) {
+            this.first = first;
+            this.routingKeys = routingKeys;
+            this.headers = headers;
+        }
+
+        void visit(Exchange exchange, String topicStation) {
+            hasMatch = false;
+            BindingIndex bindings = topology.bindingsFrom(exchange.name()).orElse(null);
             for (int i = 0; bindings != null && i < routingKeys.size(); i++) {
-                bindings.forEachMatch(next.type(), routingKeys.get(i), headers, follow);
+                bindings.forEachMatch(
+                        exchange.type(), routingKeys.get(i), headers, binding -> follow(binding, topicStation));
+            }
+            if (!hasMatch) {
+                exchange.alternate().ifPresent(this::enqueue);
             }
         }
-        found.remove(topicStation);
-        return found.values();
+
+        private void follow(Binding binding, String topicStation) {
+            if (!topicStation.isEmpty() && !rightsOf(binding.user()).mayRead(topicStation)) {
+                return;
+            }
+            hasMatch = true;
+            if (binding.isToExchange()) {
+                enqueue(binding.destination());
+            } else {
+                destination(binding.destination()).ifPresent(queue -> found.putIfAbsent(queue.station(), queue));
+            }
+        }
+
+        private void enqueue(String exchange) {
+            if (!exchange.equals(first) && visited.add(exchange)) {
+                topology.exchange(exchange).ifPresent(pending::add);
+            }
+        }
     }
 
     /// Only for asking about the current rights of a user who made a binding or a queue.

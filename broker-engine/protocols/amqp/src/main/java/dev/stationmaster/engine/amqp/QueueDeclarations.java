@@ -40,17 +40,20 @@ final class QueueDeclarations {
         this.connection = client.identity().connectionId();
     }
 
-    /// @param requestedName `""` to have one generated
+    /// @param requestedName qualified; with an empty local name, one is generated
     Status declare(String requestedName, QueueSettings settings) {
-        String name = requestedName.isEmpty() ? GENERATED_PREFIX + UUID.randomUUID() : requestedName;
-        rights.requireEither(Rights.STATION, services.router().addressOf(name).station());
+        String name = VirtualHost.localName(requestedName).isEmpty()
+                ? VirtualHost.of(requestedName).qualify(GENERATED_PREFIX + UUID.randomUUID())
+                : requestedName;
+        rights.requireEither(
+                Rights.STATION, services.router().addressToDeclare(name).station());
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             Optional<Queue> existing = services.queues().awaitStable(name);
             if (existing.isPresent()) {
                 return redeclare(existing.get(), settings);
             }
             Rights.requireUnreserved("queue", requestedName);
-            QueueAddress address = services.router().addressOf(name);
+            QueueAddress address = services.router().addressToDeclare(name);
             if (client.station(address.station()).isEmpty()) {
                 rights.requireWrite(Rights.STATION, address.station());
             } else if (!client.mayRead(address.station())) {

@@ -5,7 +5,6 @@ import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationServices;
-import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -55,9 +54,6 @@ final class QueueLifecycle {
 
     /// @return empty if another client was faster
     Optional<Queue> tryCreate(String name, QueueAddress address, QueueSettings settings, StationClient client) {
-        if (address.station().equals(TopicAddress.DEFAULT_STATION)) {
-            BlockingCalls.await(client.admin().declareTopicStation());
-        }
         Queue.Declarer declarer =
                 new Queue.Declarer(client.identity().user(), client.identity().connectionId(), process);
         long stationId = client.station(address.station()).isPresent() ? Queue.NOT_OWNED : Queue.BEING_CREATED;

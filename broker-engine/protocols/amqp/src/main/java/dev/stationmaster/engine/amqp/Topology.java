@@ -17,6 +17,9 @@ final class Topology implements RecordView.Observer {
     private final Map<String, Queue> queues = new ConcurrentHashMap<>();
     private final Map<String, BindingIndex> indexes = new ConcurrentHashMap<>();
 
+    /// The name of the queue that each station was created for.
+    private final Map<String, String> creators = new ConcurrentHashMap<>();
+
     // By record key.
     private final Map<String, Binding> bindings = new ConcurrentHashMap<>();
     private final Map<String, String> names = new HashMap<>();
@@ -39,6 +42,11 @@ final class Topology implements RecordView.Observer {
             Queue queue = TopologyFormat.decodeQueue(record.value(), record.revision());
             names.put(key, queue.name());
             queues.put(queue.name(), queue);
+            if (queue.stationId() == Queue.NOT_OWNED) {
+                creators.remove(queue.station(), queue.name());
+            } else {
+                creators.put(queue.station(), queue.name());
+            }
         } else if (key.startsWith(TopologyFormat.BINDING)) {
             Binding binding = TopologyFormat.decodeBinding(record.value());
             indexes.computeIfAbsent(binding.source(), _ -> new BindingIndex()).put(key, binding);
@@ -49,8 +57,11 @@ final class Topology implements RecordView.Observer {
     private void remove(String key) {
         String name = names.remove(key);
         Binding binding = bindings.remove(key);
-        if (name != null) {
-            (key.startsWith(TopologyFormat.QUEUE) ? queues : exchanges).remove(name);
+        if (name != null && key.startsWith(TopologyFormat.QUEUE)) {
+            queue(name).ifPresent(queue -> creators.remove(queue.station(), name));
+            queues.remove(name);
+        } else if (name != null) {
+            exchanges.remove(name);
         } else if (binding != null) {
             indexes.computeIfPresent(binding.source(), (_, index) -> {
                 index.remove(key, binding);
@@ -60,12 +71,17 @@ final class Topology implements RecordView.Observer {
     }
 
     Optional<Exchange> exchange(String name) {
-        return Optional.ofNullable(exchanges.getOrDefault(name, Exchange.PREDECLARED.get(name)));
+        return Optional.ofNullable(exchanges.get(name)).or(() -> Exchange.predeclared(name));
     }
 
     /// A declared queue, in any state.
     Optional<Queue> queue(String name) {
         return Optional.ofNullable(queues.get(name));
+    }
+
+    /// The name of the queue that AMQP created, or is creating, this station for.
+    Optional<String> creatorOf(String station) {
+        return Optional.ofNullable(creators.get(station));
     }
 
     Optional<Binding> binding(String recordKey) {

@@ -20,7 +20,13 @@ final class TopologyFormat {
     static final String QUEUE = "queue/";
     static final String BINDING = "binding/";
 
+    /// From this feature level on, every node reads [#EXTENDED_VERSION].
+    static final int EXTENDED_LEVEL = 6;
+
     private static final int VERSION = 1;
+
+    /// Of a record with a qualified name or an alternate exchange, which a reader of version 1 would misread.
+    private static final int EXTENDED_VERSION = 2;
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private TopologyFormat() {}
@@ -34,9 +40,15 @@ final class TopologyFormat {
     }
 
     static String keyOf(Binding binding) {
-        ByteBuf identity = Unpooled.buffer().writeBoolean(binding.isToExchange());
-        WireFormat.writeShortString(identity, binding.source());
-        WireFormat.writeShortString(identity, binding.destination());
+        ByteBuf identity = Unpooled.buffer();
+        VirtualHost host = VirtualHost.of(binding.source());
+        if (!host.isDefault()) {
+            // In the default virtual host, the first byte is 0 or 1.
+            WireFormat.writeShortString(identity.writeByte(2), host.name());
+        }
+        identity.writeBoolean(binding.isToExchange());
+        WireFormat.writeShortString(identity, VirtualHost.localName(binding.source()));
+        WireFormat.writeShortString(identity, VirtualHost.localName(binding.destination()));
         WireFormat.writeShortString(identity, binding.key());
         return BINDING
                 + hash(ByteBufUtil.getBytes(
@@ -52,12 +64,15 @@ final class TopologyFormat {
     }
 
     static byte[] encode(Exchange exchange) {
-        return JSON.writeValueAsBytes(versioned()
+        ObjectNode json = versioned(exchange.name())
                 .put("name", exchange.name())
                 .put("type", exchange.type().wireName())
                 .put("durable", exchange.isDurable())
                 .put("auto_delete", exchange.isAutoDelete())
-                .put("internal", exchange.isInternal()));
+                .put("internal", exchange.isInternal());
+        exchange.alternate()
+                .ifPresent(name -> json.put("version", EXTENDED_VERSION).put("alternate", name));
+        return JSON.writeValueAsBytes(json);
     }
 
     static Exchange decodeExchange(byte[] stored) {
@@ -67,11 +82,12 @@ final class TopologyFormat {
                 Exchange.Type.of(json.required("type").asString()),
                 json.path("durable").asBoolean(false),
                 json.path("auto_delete").asBoolean(false),
-                json.path("internal").asBoolean(false));
+                json.path("internal").asBoolean(false),
+                json.optional("alternate").map(JsonNode::asString));
     }
 
     static byte[] encode(Binding binding) {
-        return JSON.writeValueAsBytes(versioned()
+        return JSON.writeValueAsBytes(versioned(binding.source())
                 .put("source", binding.source())
                 .put("destination", binding.destination())
                 .put("to_exchange", binding.isToExchange())
@@ -96,7 +112,7 @@ final class TopologyFormat {
 
     static byte[] encode(Queue queue) {
         QueueArguments arguments = queue.settings().arguments();
-        ObjectNode json = versioned()
+        ObjectNode json = versioned(queue.name())
                 .put("name", queue.name())
                 .put("station", queue.station())
                 .put("group", queue.group())
@@ -147,15 +163,16 @@ final class TopologyFormat {
                 revision);
     }
 
-    private static ObjectNode versioned() {
-        return JSON.createObjectNode().put("version", VERSION);
+    private static ObjectNode versioned(String name) {
+        return JSON.createObjectNode().put("version", VirtualHost.of(name).isDefault() ? VERSION : EXTENDED_VERSION);
     }
 
     private static JsonNode parse(byte[] stored) {
         JsonNode json = JSON.readTree(stored);
-        if (json.path("version").asInt(0) != VERSION) {
-            throw new IllegalArgumentException(
-                    "The record has version " + json.path("version") + ", but this build reads version " + VERSION);
+        int version = json.path("version").asInt(0);
+        if (version < VERSION || version > EXTENDED_VERSION) {
+            throw new IllegalArgumentException("The record has version " + json.path("version")
+                    + ", but this build reads up to version " + EXTENDED_VERSION);
         }
         return json;
     }

@@ -4,12 +4,16 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Method;
 import java.util.concurrent.CompletableFuture;
 
-/// Handles a channel's methods of the classes `exchange` and `queue`. Confined to the event loop.
+/// Handles a channel's methods of the classes `exchange` and `queue`, and qualifies the names in them. Confined to the
+/// event loop.
 final class TopologyRequests {
     private final ConnectionScope scope;
     private final AmqpChannel channel;
     private final DirectReplies replies;
     private final ExchangeDeclarations exchanges;
+    private final VirtualHost host;
+
+    /// Local.
     private String lastDeclaredQueue = "";
 
     TopologyRequests(ConnectionScope scope, AmqpChannel channel, DirectReplies replies) {
@@ -17,25 +21,35 @@ final class TopologyRequests {
         this.channel = channel;
         this.replies = replies;
         this.exchanges = scope.exchanges();
+        this.host = scope.host();
     }
 
     CompletableFuture<Void> handle(Method method, FieldTable arguments) {
         return switch (method) {
             case AMQP.Exchange.Declare declare ->
                 run(
-                        () -> exchanges.declare(declare, arguments),
+                        () -> exchanges.declare(declare, host.qualify(declare.getExchange()), arguments),
                         declare.getNowait(),
                         new AMQP.Exchange.DeclareOk.Builder().build());
             case AMQP.Exchange.Delete delete ->
-                run(() -> exchanges.delete(delete), delete.getNowait(), new AMQP.Exchange.DeleteOk.Builder().build());
+                run(
+                        () -> exchanges.delete(delete, host.qualify(delete.getExchange())),
+                        delete.getNowait(),
+                        new AMQP.Exchange.DeleteOk.Builder().build());
             case AMQP.Exchange.Bind bind -> {
-                Binding binding =
-                        exchanges.toExchange(bind.getSource(), bind.getDestination(), bind.getRoutingKey(), arguments);
+                Binding binding = exchanges.toExchange(
+                        host.qualify(bind.getSource()),
+                        host.qualify(bind.getDestination()),
+                        bind.getRoutingKey(),
+                        arguments);
                 yield run(() -> exchanges.bind(binding), bind.getNowait(), new AMQP.Exchange.BindOk.Builder().build());
             }
             case AMQP.Exchange.Unbind unbind -> {
                 Binding binding = exchanges.toExchange(
-                        unbind.getSource(), unbind.getDestination(), unbind.getRoutingKey(), arguments);
+                        host.qualify(unbind.getSource()),
+                        host.qualify(unbind.getDestination()),
+                        unbind.getRoutingKey(),
+                        arguments);
                 yield run(
                         () -> exchanges.unbind(binding),
                         unbind.getNowait(),
@@ -82,11 +96,11 @@ final class TopologyRequests {
 
     private CompletableFuture<Void> declareQueue(AMQP.Queue.Declare request, FieldTable arguments) {
         return status(request, arguments).thenAccept(status -> {
-            lastDeclaredQueue = status.name();
+            lastDeclaredQueue = VirtualHost.localName(status.name());
             channel.respond(
                     request.getNowait(),
                     new AMQP.Queue.DeclareOk.Builder()
-                            .queue(status.name())
+                            .queue(lastDeclaredQueue)
                             .messageCount(clamped(status.messages()))
                             .consumerCount(status.consumers())
                             .build());
@@ -94,9 +108,10 @@ final class TopologyRequests {
     }
 
     private CompletableFuture<QueueDeclarations.Status> status(AMQP.Queue.Declare request, FieldTable arguments) {
-        String name = request.getPassive() ? queueName(request.getQueue()) : request.getQueue();
-        if (name.equals(DirectReplies.QUEUE) || DirectReplies.isAddress(name)) {
-            if (!replies.exists(name)) {
+        String name = request.getPassive() ? queueName(request.getQueue()) : host.qualify(request.getQueue());
+        String local = VirtualHost.localName(name);
+        if (local.equals(DirectReplies.QUEUE) || DirectReplies.isAddress(local)) {
+            if (!replies.exists(local)) {
                 throw AmqpException.notFound("queue", name);
             }
             return CompletableFuture.completedFuture(new QueueDeclarations.Status(name, 0, 1));
@@ -112,15 +127,16 @@ final class TopologyRequests {
     /// Without a queue and a key, the last declared queue is bound with its own name.
     private Binding queueBinding(String exchange, String queue, String key, FieldTable arguments) {
         String name = queueName(queue);
-        return exchanges.toQueue(exchange, name, queue.isEmpty() && key.isEmpty() ? name : key, arguments);
+        return exchanges.toQueue(
+                host.qualify(exchange), name, queue.isEmpty() && key.isEmpty() ? lastDeclaredQueue : key, arguments);
     }
 
-    /// An empty name stands for the queue that the channel declared last.
+    /// The qualified name. An empty name stands for the queue that the channel declared last.
     String queueName(String given) {
         if (given.isEmpty() && lastDeclaredQueue.isEmpty()) {
             throw new AmqpException(ReplyCode.NOT_FOUND, "no queue was named, and this channel has declared none");
         }
-        return given.isEmpty() ? lastDeclaredQueue : given;
+        return host.qualify(given.isEmpty() ? lastDeclaredQueue : given);
     }
 
     private static int clamped(long count) {

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.amqp;
 import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.RecordTable;
 import dev.stationmaster.engine.stationclient.StationException;
+import dev.stationmaster.engine.stationclient.StationServices;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,14 +18,20 @@ final class TopologyStore {
 
     private final RecordTable table;
     private final Topology topology;
+    private final StationServices stations;
 
-    TopologyStore(RecordTable table, Topology topology) {
+    TopologyStore(RecordTable table, Topology topology, StationServices stations) {
         this.table = table;
         this.topology = topology;
+        this.stations = stations;
     }
 
     /// @return false if it exists; the topology then has it
     boolean tryCreate(Exchange exchange) {
+        requireReadable(exchange.name());
+        if (exchange.alternate().isPresent()) {
+            requireExtendedLevel("an alternate exchange");
+        }
         String key = TopologyFormat.exchangeKey(exchange.name());
         return tryWrite(key, table.put(key, TopologyFormat.encode(exchange), RecordTable.ABSENT))
                 .isPresent();
@@ -34,6 +41,7 @@ final class TopologyStore {
     ///
     /// @return the queue with its new revision; empty if the record has changed, which the topology then shows
     Optional<Queue> tryPut(Queue queue) {
+        requireReadable(queue.name());
         String key = TopologyFormat.queueKey(queue.name());
         return tryWrite(key, table.put(key, TopologyFormat.encode(queue), queue.revision()))
                 .map(queue::withRevision);
@@ -59,6 +67,7 @@ final class TopologyStore {
     }
 
     void put(Binding binding) {
+        requireReadable(binding.source());
         awaitEverywhere(table.put(TopologyFormat.keyOf(binding), TopologyFormat.encode(binding), RecordTable.ANY));
     }
 
@@ -97,6 +106,20 @@ final class TopologyStore {
                     .reduce(
                             CompletableFuture.completedFuture(0L),
                             (first, second) -> first.thenCombine(second, Math::max)));
+        }
+    }
+
+    /// Nodes of an earlier release must not meet a record that they cannot read.
+    private void requireReadable(String name) {
+        if (!VirtualHost.of(name).isDefault()) {
+            requireExtendedLevel("a virtual host other than '/'");
+        }
+    }
+
+    private void requireExtendedLevel(String feature) {
+        String reason = stations.unavailableReason(feature, TopologyFormat.EXTENDED_LEVEL);
+        if (!reason.isEmpty()) {
+            throw AmqpException.precondition(reason);
         }
     }
 
