@@ -39,7 +39,9 @@ public record Connz(@JsonProperty("server_id") String serverId, Instant now, Lis
             @Nullable List<ConnectionRoles.Producer> producers,
 
             @JsonProperty("subscriptions_list_detail") @Nullable
-            List<Subscribed> subscriptionDetails) {
+            List<Subscribed> subscriptionDetails,
+
+            @Nullable String vhost) {
 
         /// As a node of an earlier release reports it.
         public Client(
@@ -76,6 +78,7 @@ public record Connz(@JsonProperty("server_id") String serverId, Instant now, Lis
                     outBytes,
                     null,
                     null,
+                    null,
                     null);
         }
 
@@ -102,6 +105,7 @@ public record Connz(@JsonProperty("server_id") String serverId, Instant now, Lis
                     .subscriptions(subscriptions)
                     .pendingBytes(pendingBytes)
                     .protocol(orEmpty(type))
+                    .vhost(orEmpty(vhost))
                     .roles(index.roles(node, this));
         }
 

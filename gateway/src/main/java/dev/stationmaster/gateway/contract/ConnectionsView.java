@@ -39,6 +39,7 @@ public record ConnectionsView(List<Row> connections, int matching, List<NodeCoun
     /// @param rates null until there are two samples of the connection
     /// @param protocol `nats`, `websocket` (NATS over WebSocket), `mqtt`, `amqp` or `grpc`; `""` if unknown
     /// @param subscriptionList the first 1,000; null in a list of connections, and from an earlier gateway
+    /// @param vhost the virtual host of an AMQP connection; `""` for other connections, and if unknown
     public record Row(
             int node,
             long id,
@@ -53,11 +54,47 @@ public record ConnectionsView(List<Row> connections, int matching, List<NodeCoun
             @Nullable Traffic rates,
             String protocol,
             ConnectionRoles roles,
-            @Nullable List<Subscription> subscriptionList) {
+            @Nullable List<Subscription> subscriptionList,
+            String vhost) {
         public Row {
+            vhost = Objects.requireNonNullElse(vhost, "");
             protocol = Objects.requireNonNullElse(protocol, "");
             roles = Objects.requireNonNullElse(roles, ConnectionRoles.UNKNOWN);
             subscriptionList = subscriptionList == null ? null : List.copyOf(subscriptionList);
+        }
+
+        /// A connection whose virtual host is unknown. New code uses [#builder].
+        public Row(
+                int node,
+                long id,
+                String user,
+                String name,
+                String sdk,
+                String address,
+                boolean internal,
+                long sinceMillis,
+                int subscriptions,
+                long pendingBytes,
+                @Nullable Traffic rates,
+                String protocol,
+                ConnectionRoles roles,
+                @Nullable List<Subscription> subscriptionList) {
+            this(
+                    node,
+                    id,
+                    user,
+                    name,
+                    sdk,
+                    address,
+                    internal,
+                    sinceMillis,
+                    subscriptions,
+                    pendingBytes,
+                    rates,
+                    protocol,
+                    roles,
+                    subscriptionList,
+                    "");
         }
 
         /// A connection whose roles are unknown. New code uses [#builder].
@@ -135,6 +172,7 @@ public record ConnectionsView(List<Row> connections, int matching, List<NodeCoun
             private long pendingBytes;
             private @Nullable Traffic rates;
             private String protocol = "";
+            private String vhost = "";
             private ConnectionRoles roles = ConnectionRoles.UNKNOWN;
             private @Nullable List<Subscription> subscriptionList;
 
@@ -193,6 +231,11 @@ public record ConnectionsView(List<Row> connections, int matching, List<NodeCoun
                 return this;
             }
 
+            public Builder vhost(String value) {
+                vhost = value;
+                return this;
+            }
+
             public Builder roles(ConnectionRoles value) {
                 roles = value;
                 return this;
@@ -218,7 +261,8 @@ public record ConnectionsView(List<Row> connections, int matching, List<NodeCoun
                         rates,
                         protocol,
                         roles,
-                        subscriptionList);
+                        subscriptionList,
+                        vhost);
             }
         }
     }

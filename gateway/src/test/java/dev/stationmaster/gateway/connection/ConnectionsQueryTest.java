@@ -39,6 +39,34 @@ class ConnectionsQueryTest {
     }
 
     @Test
+    void anAmqpConnectionHasItsVirtualHost() {
+        nodes.add(List.of(
+                client(1, "shop", START, 0),
+                new Connz.Client(
+                        2,
+                        "amqp",
+                        "shop",
+                        null,
+                        "amqp",
+                        "0-9-1",
+                        "10.0.0.5",
+                        2,
+                        START,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        null,
+                        null,
+                        null,
+                        "eu")));
+
+        assertThat(listAfter(1).connections()).extracting(Row::vhost).containsExactly("", "eu");
+    }
+
+    @Test
     void ratesNeedTwoRecentSamplesOfTheSameConnection() {
         nodes.add(List.of(client(1, "shop", START, 100)));
         assertThat(listAfter(1).connections().getFirst().rates()).isNull();

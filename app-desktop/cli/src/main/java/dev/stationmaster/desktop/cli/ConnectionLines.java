@@ -23,7 +23,9 @@ final class ConnectionLines {
                         row.node(),
                         row.id(),
                         row.internal() ? "(internal)" : row.user(),
-                        row.sdk(),
+                        row.vhost().isEmpty() || row.vhost().equals("/")
+                                ? row.sdk()
+                                : row.sdk() + " (" + row.vhost() + ")",
                         row.address(),
                         row.rates() == null ? "-" : rate(row.rates().inMessages()),
                         row.rates() == null ? "-" : rate(row.rates().outMessages()),
@@ -78,6 +80,9 @@ final class ConnectionLines {
                 DETAIL.formatted("SDK", orDash(row.sdk())),
                 DETAIL.formatted("Address", row.address()),
                 DETAIL.formatted("Since", time(row.sinceMillis()))));
+        if (!row.vhost().isEmpty()) {
+            lines.add(DETAIL.formatted("Virtual host", row.vhost()));
+        }
         for (ConnectionRoles.Producer producer : row.roles().producers()) {
             lines.add(DETAIL.formatted("Producer", orDash(producer.name()) + " on " + producer.station()));
         }

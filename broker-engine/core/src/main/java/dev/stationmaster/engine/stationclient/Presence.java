@@ -6,6 +6,9 @@ import dev.stationmaster.engine.router.Subscription;
 /// Counts the users of something on all linked nodes, without a log write. Each is a member of a queue group, so
 /// other nodes learn of it within the link's latency and forget it when the link breaks. Thread-safe.
 public final class Presence {
+    /// The key of the nodes that have had an MQTT client since they started, or keep MQTT sessions.
+    public static final String TOPIC_SERVERS = "topic-servers";
+
     private static final String PREFIX = "_SM.PRESENT.";
     private static final String QUEUE = "present";
 

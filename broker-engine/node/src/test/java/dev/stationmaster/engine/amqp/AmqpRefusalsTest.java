@@ -76,10 +76,29 @@ class AmqpRefusalsTest {
         CONNECTIONS.put(ROOT, Clients.connect(cluster, 1, ROOT));
         root = Clients.confirming(CONNECTIONS.get(ROOT));
         cluster.createStation("r-station", 1);
+        cluster.createStation("secret", 1);
         declare(root, "r-queue");
         declare(root, "hidden");
         root.exchangeDeclare("r-exchange", "fanout");
         root.queueDeclare("with-dlx", true, false, false, Map.of("x-dead-letter-exchange", "r-exchange"));
+        prepareShop(names);
+    }
+
+    /// @param outside patterns of the default virtual host, which must not count
+    private static void prepareShop(List<String> outside) throws Exception {
+        List<String> names = List.of("vhost.shop.r-*", "vhost.shop.amq.*");
+        List<String> other =
+                Stream.concat(outside.stream(), Stream.of("vhost.shop.other")).toList();
+        cluster.addUser("shop-neither", other, other);
+        cluster.addUser("shop-reader", names, outside);
+        cluster.addUser("shop-writer", outside, names);
+        cluster.addUser("shop-both", names, names);
+        for (String user : USERS) {
+            CONNECTIONS.put("shop-" + user, connectToShop("shop-" + user));
+        }
+        Channel channel = CONNECTIONS.get("shop-both").createChannel();
+        declare(channel, "r-queue");
+        channel.exchangeDeclare("r-exchange", "fanout");
     }
 
     @AfterAll
@@ -105,7 +124,7 @@ class AmqpRefusalsTest {
                                 "m")),
                 row("publish to an exchange", "writer both", c -> publish(c, "r-exchange", "", "m")),
                 row("publish to a topic", "writer both", c -> publish(c, "amq.topic", "r-station.a", "m")),
-                row("publish to another's topic", "", c -> publish(c, "amq.topic", "hidden.a", "m")),
+                row("publish to another's topic", "", c -> publish(c, "amq.topic", "secret.a", "m")),
                 row("consume", "reader both", c -> consume(c, "r-queue")),
                 row("consume a group", "reader both", c -> consume(c, "r-station/group")),
                 row("get", "reader both", c -> c.basicGet("r-queue", false)),
@@ -143,6 +162,8 @@ class AmqpRefusalsTest {
                         "declare an existing exchange",
                         "reader writer both",
                         c -> c.exchangeDeclare("r-exchange", "fanout")),
+                row("declare with an alternate exchange", "both", c -> declareAlternate(c, "r-exchange")),
+                row("declare with another's alternate exchange", "", c -> declareAlternate(c, "hidden")),
                 row("declare an exchange passively", "reader writer both", c -> c.exchangeDeclarePassive("r-exchange")),
                 row("delete an exchange", "writer both", c -> c.exchangeDelete("r-gone")),
                 row("bind a queue", "both", c -> c.queueBind("r-queue", "r-exchange", "")),
@@ -173,6 +194,36 @@ class AmqpRefusalsTest {
         }
     }
 
+    static Stream<Arguments> rightsInAVirtualHost() {
+        return Stream.of(
+                row("publish to a queue", "writer both", c -> publish(c, "", "r-queue", "m")),
+                row("publish to another's queue", "", c -> publish(c, "", "hidden", "m")),
+                row("publish to an exchange", "writer both", c -> publish(c, "r-exchange", "", "m")),
+                row("publish to amq.topic", "writer both", c -> publish(c, "amq.topic", "secret.a", "m")),
+                row("get", "reader both", c -> c.basicGet("r-queue", true)),
+                row("declare a new queue", "writer both", c -> declare(c, unique())),
+                row("declare a server-named queue", "writer both", Channel::queueDeclare),
+                row("purge a queue", "writer both", c -> c.queuePurge("r-queue")),
+                row("declare a new exchange", "writer both", c -> c.exchangeDeclare(unique(), "direct")),
+                row("declare with an alternate exchange", "both", c -> declareAlternate(c, "r-exchange")),
+                row("delete an exchange", "writer both", c -> c.exchangeDelete("r-gone")),
+                row("bind a queue", "both", c -> c.queueBind("r-queue", "r-exchange", "")),
+                row("bind an exchange", "both", c -> c.exchangeBind("amq.direct", "r-exchange", "")));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource
+    void rightsInAVirtualHost(String name, String allowed, Request request) throws Exception {
+        for (String user : USERS) {
+            Channel channel = Clients.confirming(CONNECTIONS.get("shop-" + user));
+
+            assertThat(outcomeOf(() -> request.send(channel)))
+                    .as("%s as %s", name, user)
+                    .startsWith(allowed.contains(user) ? "ok" : "403 ACCESS_REFUSED - user shop-" + user + " may not");
+            channel.abort();
+        }
+    }
+
     @Test
     void aBindingCopiesWithItsCreatorsRights() throws Exception {
         Channel binder = CONNECTIONS.get("both").createChannel();
@@ -184,8 +235,8 @@ class AmqpRefusalsTest {
         assertThat(Clients.publishTopic(cluster, 1, "reader", "r-station/copied", "refused"))
                 .isInstanceOf(PublishResult.Refused.class);
         Clients.publishTopic(cluster, 1, "writer", "r-station/copied", "readable");
-        Clients.publishTopic(cluster, 1, ROOT, "with-dlx/copied", "secret");
-        publish(root, "amq.topic", "with-dlx.copied", "secret");
+        Clients.publishTopic(cluster, 1, ROOT, "secret/copied", "secret");
+        publish(root, "amq.topic", "secret.copied", "secret");
         publish(Clients.confirming(CONNECTIONS.get("writer")), "amq.direct", "copied", "routed");
 
         assertThat(drain(root, "r-copies")).containsExactly("readable");
@@ -217,7 +268,7 @@ class AmqpRefusalsTest {
 
     static Stream<Arguments> refusals() {
         return Stream.of(
-                row("540", "transactions", Channel::txSelect),
+                row("406", "from confirm to tx mode", Channel::txSelect),
                 row("540", "'immediate'", c -> {
                     c.basicPublish("", "r-queue", false, true, null, bytes("m"));
                     c.waitForConfirms();
@@ -241,10 +292,10 @@ class AmqpRefusalsTest {
                         c -> publish(
                                 c, "", "with-dlx", properties().expiration("5").build(), "m")),
                 row(
-                        "540",
-                        "'alternate-exchange'",
-                        c -> c.exchangeDeclare("e", "direct", true, false, Map.of("alternate-exchange", "a"))),
-                row("540", "exchange type 'x-delayed-message'", c -> c.exchangeDeclare("e", "x-delayed-message")),
+                        "406",
+                        "invalid arg 'alternate-exchange'",
+                        c -> c.exchangeDeclare("e", "direct", true, false, Map.of("alternate-exchange", 5))),
+                row("406", "exchange type 'x-delayed-message'", c -> c.exchangeDeclare("e", "x-delayed-message")),
                 row(
                         "540",
                         "consumer argument 'x-priority'",
@@ -362,19 +413,19 @@ class AmqpRefusalsTest {
     }
 
     @Test
-    void aLoginNeedsThePasswordAndTheOnlyVirtualHost() {
+    void aLoginNeedsThePasswordAndAVirtualHost() {
         assertThatThrownBy(() -> Clients.factory(port(), ROOT, "wrong").newConnection())
                 .isInstanceOf(AuthenticationFailureException.class);
         assertThatThrownBy(() -> Clients.factory(port(), "$internal", PASSWORD).newConnection())
                 .isInstanceOf(AuthenticationFailureException.class);
-        ConnectionFactory otherHost = Clients.factory(port(), ROOT, PASSWORD);
-        otherHost.setVirtualHost("other");
-        assertThat(outcomeOf(otherHost::newConnection)).startsWith("530 NOT_ALLOWED - virtual host 'other'");
+        assertThatThrownBy(() -> Clients.factory(port(), "guest", "guest").newConnection())
+                .hasMessageContaining("'stationmaster user add'");
+        assertThat(outcomeOf(() -> connectToShop("both"))).startsWith("530 NOT_ALLOWED - access to vhost 'shop'");
 
         new ClosedGroups(cluster.config(1))
                 .awaitAll(
                         "amqp refused root/: Wrong password",
-                        "amqp refused root/: Protocol error: NOT_ALLOWED - virtual host 'other' does not exist; the only one is '/'");
+                        "amqp refused both/: Protocol error: NOT_ALLOWED - access to vhost 'shop' refused for user 'both'; the role needs a pattern such as vhost.shop.*");
     }
 
     @Test
@@ -419,6 +470,16 @@ class AmqpRefusalsTest {
 
     private static void declareWith(Channel channel, String argument, Object value) throws IOException {
         channel.queueDeclare(unique(), true, false, false, Map.of(argument, value));
+    }
+
+    private static void declareAlternate(Channel channel, String alternate) throws IOException {
+        channel.exchangeDeclare(unique(), "direct", true, false, Map.of("alternate-exchange", alternate));
+    }
+
+    private static Connection connectToShop(String user) throws Exception {
+        ConnectionFactory factory = Clients.factory(port(), user, PASSWORD);
+        factory.setVirtualHost("shop");
+        return factory.newConnection();
     }
 
     private static String unique() {

@@ -75,8 +75,10 @@ final class ConnectionTable {
     private static void drawUser(TableCell<Row, Row> cell, Row row) {
         if (row.internal() || row.user().isEmpty()) {
             cell.setGraphic(Labels.pill(t(row.internal() ? "connections.internal" : "connections.anonymous"), "plain"));
-        } else {
+        } else if (row.vhost().isEmpty() || row.vhost().equals("/")) {
             cell.setText(row.user());
+        } else {
+            cell.setText(t("connections.user.vhost", row.user(), row.vhost()));
         }
     }
 

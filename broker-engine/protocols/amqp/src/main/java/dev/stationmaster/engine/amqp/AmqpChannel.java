@@ -26,6 +26,7 @@ final class AmqpChannel {
     private final DirectReplies replies;
     private final ChannelPublisher publisher;
     private final ChannelConsumers consumers;
+    private final Transaction transaction;
     private final TopologyRequests topology;
     private boolean isOpen = true;
 
@@ -45,8 +46,9 @@ final class AmqpChannel {
                 () -> scope.client().executor().execute(this::onEvicted));
         this.confirms = new Confirms(scope, this);
         this.replies = new DirectReplies(scope, this, unacked);
-        this.publisher = new ChannelPublisher(scope, this, confirms, replies);
         this.consumers = new ChannelConsumers(scope, this, unacked);
+        this.transaction = new Transaction(scope, this, confirms, consumers, unacked);
+        this.publisher = new ChannelPublisher(scope, this, confirms, replies, transaction);
         this.topology = new TopologyRequests(scope, this, replies);
     }
 
@@ -103,7 +105,7 @@ final class AmqpChannel {
             long tag = fields.readLong();
             boolean isMultiple = (fields.readByte() & 1) != 0;
             WireFormat.requireEnd(fields, "basic.ack");
-            consumers.settle(unacked.remove(tag, isMultiple), Settlement.ACK);
+            transaction.settle(unacked.remove(tag, isMultiple), Settlement.ACK);
             return DONE;
         }
         MethodCodec.Request decoded = MethodCodec.decode(methodId, fields);
@@ -144,9 +146,10 @@ final class AmqpChannel {
             // Clients of AMQP 0-8 ask for a ticket, which nothing checks.
             case AMQP.Access.Request _ -> send(new AMQP.Access.RequestOk.Builder().build());
             case AMQP.Basic.CancelOk _ -> {}
-            case AMQP.Tx.Select _, AMQP.Tx.Commit _, AMQP.Tx.Rollback _ ->
-                throw new AmqpException(
-                        ReplyCode.NOT_IMPLEMENTED, "transactions are not supported; use publisher confirms");
+            case AMQP.Tx.Rollback _ -> {
+                transaction.rollback();
+                send(new AMQP.Tx.RollbackOk.Builder().build());
+            }
             default -> {
                 return false;
             }
@@ -155,7 +158,7 @@ final class AmqpChannel {
     }
 
     private void reject(List<UnackedDeliveries.Unacked> deliveries, boolean requeues) {
-        consumers.settle(deliveries, requeues ? Settlement.RETRY : Settlement.GIVE_UP);
+        transaction.settle(deliveries, requeues ? Settlement.RETRY : Settlement.GIVE_UP);
     }
 
     private void recover(boolean requeues) {
@@ -173,6 +176,12 @@ final class AmqpChannel {
                 consumers
                         .get(topology.queueName(get.getQueue()), get)
                         .thenAccept(isFound -> respond(isFound, new AMQP.Basic.GetEmpty.Builder().build()));
+            case AMQP.Tx.Select _ -> {
+                transaction.select();
+                send(new AMQP.Tx.SelectOk.Builder().build());
+                yield DONE;
+            }
+            case AMQP.Tx.Commit _ -> transaction.commit().thenRun(() -> send(new AMQP.Tx.CommitOk.Builder().build()));
             default -> topology.handle(method, arguments);
         };
     }
@@ -258,7 +267,8 @@ final class AmqpChannel {
             replies.cancel();
             consumers.stop();
             // A request in progress may still add a member.
-            released = request.thenCompose(_ -> CompletableFuture.allOf(confirms.drained(), consumers.close()))
+            released = request.thenRun(transaction::discard)
+                    .thenCompose(_ -> CompletableFuture.allOf(confirms.drained(), consumers.close()))
                     .handle((_, _) -> {
                         isOpen = false;
                         return null;

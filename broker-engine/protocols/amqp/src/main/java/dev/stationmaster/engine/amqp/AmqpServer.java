@@ -20,6 +20,7 @@ public final class AmqpServer implements ChannelServer {
 
     private final AmqpServices services;
     private final Sweeper sweeper;
+    private final GroupQueueMigration migration;
     private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
 
@@ -38,8 +39,10 @@ public final class AmqpServer implements ChannelServer {
                 new MessageRouter(topology, stations, node),
                 new QueueLifecycle(topology, store, node, stations),
                 new QueueUsage(stations),
+                new TransactionBudget(),
                 stations.newReplyInboxes());
         this.sweeper = new Sweeper(services);
+        this.migration = new GroupQueueMigration(services);
         this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
         this.loaded = table.view().loaded();
@@ -54,6 +57,7 @@ public final class AmqpServer implements ChannelServer {
     public synchronized void sweep() {
         if (loaded.isDone()) {
             sweeper.sweep();
+            migration.sweep();
         }
     }
 

@@ -15,4 +15,5 @@ record AmqpServices(
         MessageRouter router,
         QueueLifecycle queues,
         QueueUsage usage,
+        TransactionBudget transactions,
         ReplyInboxes replies) {}

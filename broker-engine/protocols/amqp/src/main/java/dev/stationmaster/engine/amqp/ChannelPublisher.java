@@ -26,14 +26,21 @@ final class ChannelPublisher {
     private final AmqpChannel channel;
     private final Confirms confirms;
     private final DirectReplies replies;
+    private final Transaction transaction;
     private final MessageRouter router;
     private final Rights rights;
 
-    ChannelPublisher(ConnectionScope scope, AmqpChannel channel, Confirms confirms, DirectReplies replies) {
+    ChannelPublisher(
+            ConnectionScope scope,
+            AmqpChannel channel,
+            Confirms confirms,
+            DirectReplies replies,
+            Transaction transaction) {
         this.scope = scope;
         this.channel = channel;
         this.confirms = confirms;
         this.replies = replies;
+        this.transaction = transaction;
         this.router = scope.services().router();
         this.rights = new Rights(scope.client());
     }
@@ -95,14 +102,27 @@ final class ChannelPublisher {
                 && !MessageMapping.timingHeaders(envelope.properties()).isEmpty()) {
             throw AmqpException.precondition("a direct reply is not stored, so it cannot have a schedule or TTL");
         }
-        boolean isReplied = false;
-        for (String address : replyAddresses) {
-            isReplied |= replies.send(address, envelope, content.body());
+        runOrHold(content, queues, () -> {
+            boolean isReplied = false;
+            for (String address : replyAddresses) {
+                isReplied |= replies.send(address, envelope, content.body());
+            }
+            if (queues.isEmpty() && !isReplied) {
+                onUnroutable(content);
+            }
+            store(envelope, content.body(), queues, Optional.empty());
+        });
+    }
+
+    /// As in RabbitMQ, a transaction's message is checked and routed when it arrives.
+    private void runOrHold(Content content, Collection<Queue> queues, Runnable publish) {
+        if (transaction.isSelected()) {
+            // An invalid expiration must not fail in the middle of the commit.
+            expiryOf(content.envelope().properties(), queues);
+            transaction.hold(content, queues.size(), publish);
+        } else {
+            publish.run();
         }
-        if (queues.isEmpty() && !isReplied) {
-            onUnroutable(content);
-        }
-        store(envelope, content.body(), queues, Optional.empty());
     }
 
     private void publishToExchange(Content content, Exchange exchange, Optional<TopicAddress> topic) {
@@ -112,10 +132,12 @@ final class ChannelPublisher {
                 routingKeys(content.envelope()),
                 envelope.properties().headers(),
                 topic.map(TopicAddress::station).orElse(""));
-        if (queues.isEmpty() && topic.isEmpty()) {
-            onUnroutable(content);
-        }
-        store(envelope, content.body(), queues, topic);
+        runOrHold(content, queues, () -> {
+            if (queues.isEmpty() && topic.filter(router::mayHaveReaders).isEmpty()) {
+                onUnroutable(content);
+            }
+            store(envelope, content.body(), queues, topic);
+        });
     }
 
     /// With those in the headers `CC` and `BCC`, RabbitMQ's sender-selected distribution.
@@ -191,7 +213,7 @@ final class ChannelPublisher {
                                     queue.station(),
                                     Optional.empty(),
                                     false,
-                                    headers,
+                                    PlainHeaders.forQueue(queue, headers),
                                     stored,
                                     body,
                                     "",

@@ -1,8 +1,10 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.session.ProtocolMeters.Refusal;
 import dev.stationmaster.engine.stationclient.PublishResult;
 import dev.stationmaster.engine.stationclient.StationException;
 import java.util.ArrayDeque;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +13,15 @@ import org.jspecify.annotations.Nullable;
 /// those of an event loop turn. Without confirm mode, a failure closes the channel, so that it is not silent.
 /// Confined to the event loop.
 final class Confirms {
+    /// The errors of a stream that discards new messages.
+    private static final Set<String> QUEUE_FULL_REASONS = Set.of("maximum messages exceeded", "maximum bytes exceeded");
+
     private final ConnectionScope scope;
     private final AmqpChannel channel;
     private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>(1);
     private boolean isEnabled;
+    private boolean isTransactional;
+    private boolean hasClosedChannel;
     private long lastNumber;
     private long storedThrough;
     private long sentThrough;
@@ -62,17 +69,35 @@ final class Confirms {
             if (refused.kind() == StationException.Kind.NOT_FOUND && isDeleted(queue)) {
                 return;
             }
+            if (isRejectedByQueue(refused)) {
+                onRejected(queue);
+                return;
+            }
             if (refused.kind() == StationException.Kind.LIMIT) {
                 scope.gate().onStorageFull(refused.reason());
             }
             fail(refused.kind(), "a message was not stored: " + refused.reason());
         }
 
+        /// The queue's owner asked for this, so as in RabbitMQ a publisher without confirms is not interrupted.
+        private void onRejected(Queue queue) {
+            if (number != 0 || isTransactional) {
+                fail(AmqpException.limit(
+                        ReplyCode.PRECONDITION_FAILED, "partial tx completion: queue '" + queue.name() + "' is full"));
+            } else {
+                scope.counters().countRefusal(Refusal.LIMIT);
+            }
+        }
+
         private void fail(StationException.Kind kind, String reason) {
+            fail(AmqpException.of(kind, reason));
+        }
+
+        private void fail(AmqpException failure) {
             hasFailed = true;
-            AmqpException failure = AmqpException.of(kind, reason);
             if (number == 0) {
-                channel.fail(failure, MethodCodec.BASIC_PUBLISH);
+                hasClosedChannel = true;
+                channel.fail(failure, isTransactional ? MethodCodec.TX_COMMIT : MethodCodec.BASIC_PUBLISH);
             } else {
                 failure.refusal().ifPresent(scope.counters()::countRefusal);
             }
@@ -84,8 +109,28 @@ final class Confirms {
         this.channel = channel;
     }
 
+    /// Whether the queue's own length limit refused the message, not the node's storage.
+    static boolean isRejectedByQueue(PublishResult.Refused refused) {
+        return refused.kind() == StationException.Kind.LIMIT && QUEUE_FULL_REASONS.contains(refused.reason());
+    }
+
     void enable() {
+        if (isTransactional) {
+            throw AmqpException.precondition("cannot switch from tx to confirm mode");
+        }
         isEnabled = true;
+    }
+
+    void enableTransactions() {
+        if (isEnabled) {
+            throw AmqpException.precondition("cannot switch from confirm to tx mode");
+        }
+        isTransactional = true;
+    }
+
+    /// Whether a message was not stored, which closed the channel or its connection.
+    boolean hasClosedChannel() {
+        return hasClosedChannel;
     }
 
     InFlight begin() {

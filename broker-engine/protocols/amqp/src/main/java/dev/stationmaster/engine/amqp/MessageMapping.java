@@ -62,6 +62,7 @@ final class MessageMapping {
                 value.text().ifPresent(text -> headers.add(new Header(name, text)));
             }
         });
+        PlainHeaders.trim(headers, properties);
         return headers;
     }
 

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.stationclient.Presence;
 import dev.stationmaster.engine.stationclient.Publication;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationServices;
@@ -67,6 +68,13 @@ final class MessageRouter implements TopicRouter {
                 : address;
     }
 
+    /// Whether a topic's message may reach someone without a queue. The filters of MQTT subscribers are not known
+    /// here, so any use of MQTT counts.
+    boolean mayHaveReaders(TopicAddress topic) {
+        return !topic.station().equals(TopicAddress.DEFAULT_STATION)
+                || stations.presence().count(Presence.TOPIC_SERVERS) > 0;
+    }
+
     /// The declared queue, or else, in the default virtual host, the station of that name.
     Optional<Queue> queue(String name) {
         Optional<Queue> declared = topology.queue(name);
@@ -78,7 +86,9 @@ final class MessageRouter implements TopicRouter {
         if (!VirtualHost.of(name).isDefault()) {
             return Optional.empty();
         }
-        if (node.station(name).isPresent() && !belongsToAnotherHost(name, name)) {
+        if (name.startsWith(VirtualHost.RESERVED_PREFIX)
+                ? isPlainStation(name)
+                : node.station(name).isPresent()) {
             return Optional.of(Queue.undeclared(name, new QueueAddress(name, QueueAddress.GROUP, false)));
         }
         QueueAddress address = addressOf(name);

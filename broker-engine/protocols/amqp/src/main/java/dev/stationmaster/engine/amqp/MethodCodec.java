@@ -29,6 +29,7 @@ final class MethodCodec {
     static final int BASIC_GET_OK = id(60, 71);
     static final int BASIC_ACK = id(60, 80);
     static final int BASIC_NACK = id(60, 120);
+    static final int TX_COMMIT = id(90, 20);
 
     /// The fields of each method that a client may send, except `basic.publish` and `basic.ack`, which their
     /// handlers read. `o`, `h`, `i` and `q` have 1, 2, 4 and 8 bytes; `s` and `S` are a short and a long string;
@@ -63,7 +64,7 @@ final class MethodCodec {
             Map.entry(BASIC_NACK, "qo"),
             Map.entry(id(85, 10), "o"), // confirm.select
             Map.entry(id(90, 10), ""), // tx.select
-            Map.entry(id(90, 20), ""), // tx.commit
+            Map.entry(TX_COMMIT, ""),
             Map.entry(id(90, 30), "")); // tx.rollback
 
     /// @param method its own table is empty

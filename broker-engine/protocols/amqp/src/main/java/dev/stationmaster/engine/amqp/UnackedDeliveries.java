@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.stationclient.Delivery;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -10,7 +11,7 @@ final class UnackedDeliveries {
     private final LinkedHashMap<Long, Unacked> byTag = new LinkedHashMap<>();
     private long lastTag;
 
-    record Unacked(QueueMember member, Delivery delivery) {}
+    record Unacked(long tag, QueueMember member, Delivery delivery) {}
 
     /// For a delivery that is not acknowledged.
     long nextTag() {
@@ -18,8 +19,9 @@ final class UnackedDeliveries {
     }
 
     long add(QueueMember member, Delivery delivery) {
-        byTag.put(++lastTag, new Unacked(member, delivery));
-        return lastTag;
+        long tag = nextTag();
+        byTag.put(tag, new Unacked(tag, member, delivery));
+        return tag;
     }
 
     /// @param isMultiple also all lower tags; with tag 0, all tags
@@ -40,6 +42,14 @@ final class UnackedDeliveries {
         }
         removed.add(last);
         return removed;
+    }
+
+    /// Takes back removed deliveries under their tags, for a rollback.
+    void restore(List<Unacked> removed) {
+        List<Unacked> all = new ArrayList<>(removeAll());
+        all.addAll(removed);
+        all.sort(Comparator.comparingLong(Unacked::tag));
+        all.forEach(each -> byTag.put(each.tag(), each));
     }
 
     List<Unacked> removeAll() {

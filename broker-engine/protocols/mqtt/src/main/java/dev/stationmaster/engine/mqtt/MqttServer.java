@@ -2,6 +2,7 @@ package dev.stationmaster.engine.mqtt;
 
 import dev.stationmaster.engine.protocolserver.ChannelServer;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
+import dev.stationmaster.engine.stationclient.Presence;
 import dev.stationmaster.engine.stationclient.StationServices;
 import io.netty.channel.Channel;
 
@@ -13,6 +14,7 @@ public final class MqttServer implements ChannelServer {
     /// @param anonymousUser whose rights a client without credentials gets; `""` to refuse it
     public MqttServer(ProtocolContext context, String anonymousUser) {
         StationServices stations = context.stations();
+        stations.presence().enter(Presence.TOPIC_SERVERS);
         ClientIdRegistry clients = new ClientIdRegistry(stations);
         RetainedMessages retained =
                 new RetainedMessages(stations.table(RetainedMessages.TABLE), MqttLimits.RETAINED_MESSAGES);
