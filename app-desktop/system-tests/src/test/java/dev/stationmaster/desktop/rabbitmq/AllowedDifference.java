@@ -1,0 +1,23 @@
+package dev.stationmaster.desktop.rabbitmq;
+
+/// The cases in which the broker may differ from RabbitMQ. A scenario leaves them out, and docs/amqp.md lists them.
+///
+/// Everything else that a client receives is compared, except the text of an error and the time in `x-death`.
+enum AllowedDifference {
+    /// A new prefetch count also applies to the channel's running consumers. RabbitMQ applies it only to later ones.
+    PREFETCH_OF_RUNNING_CONSUMERS,
+
+    /// A message expires wherever it waits. RabbitMQ keeps and counts it until it is the first of its queue.
+    EXPIRY_BEHIND_OTHER_MESSAGES,
+
+    /// Requeued messages of a quorum queue keep their place. RabbitMQ redelivers them in the order of their return.
+    ORDER_OF_QUORUM_REQUEUES,
+
+    /// A quorum queue counts only its consumers. RabbitMQ adds channels that hold a message after a get or a cancel.
+    CONSUMER_COUNT_OF_QUORUM_QUEUES;
+
+    /// Returns whether a step or a value is left out, given whether it could show this difference.
+    boolean excludes(boolean couldShow) {
+        return couldShow;
+    }
+}
