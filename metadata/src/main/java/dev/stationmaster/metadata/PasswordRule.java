@@ -5,7 +5,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Which passwords may be set, the same for everybody and wherever it is done.
+/// Which passwords may be set.
 public final class PasswordRule {
     /// Root's until somebody sets another. Everybody knows it, so it is allowed on the loopback alone.
     public static final String DEFAULT = "memphis";
@@ -21,11 +21,16 @@ public final class PasswordRule {
 
     /// What is wrong with it, in a sentence that does not show it; empty for a good one.
     public static Optional<String> fault(String password) {
+        return fault(password, false);
+    }
+
+    /// @param allowsShort whether an administrator has waived the minimum length; an empty password is never valid
+    public static Optional<String> fault(String password, boolean allowsShort) {
         int bytes = password.getBytes(StandardCharsets.UTF_8).length;
-        return bytes >= BYTES_MIN && bytes <= BYTES_MAX
+        int bytesMin = allowsShort ? 1 : BYTES_MIN;
+        return bytes >= bytesMin && bytes <= BYTES_MAX
                 ? Optional.empty()
-                : Optional.of(
-                        "the password must be " + BYTES_MIN + " to " + BYTES_MAX + " bytes long, but is " + bytes);
+                : Optional.of("the password must be " + bytesMin + " to " + BYTES_MAX + " bytes long, but is " + bytes);
     }
 
     /// One that nobody can guess.

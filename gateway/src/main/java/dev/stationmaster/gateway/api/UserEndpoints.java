@@ -15,6 +15,7 @@ import dev.stationmaster.gateway.endpoint.Permission.SetPassword;
 
 /// Users and roles.
 public final class UserEndpoints {
+    private static final String SHORT_PASSWORD = "{allowShortPassword?, allowing a short password}";
 
     public static final ApiEndpoint<Void, Rights> GET_CURRENT = ApiEndpoint.get("/api/console/me", AUTHENTICATED)
             .summary("Get the current user and their permissions")
@@ -25,7 +26,9 @@ public final class UserEndpoints {
             .returns(UsersView.class);
 
     public static final ApiEndpoint<UserRequest, UserRequest.Done> CREATE = ApiEndpoint.post(
-                    "/api/console/users", MANAGE, AuditEvent.of("user-add", "Created user {name}", "name"))
+                    "/api/console/users",
+                    MANAGE,
+                    AuditEvent.of("user-add", "Created user {name}" + SHORT_PASSWORD, "name"))
             .summary("Create a user; a generated password is returned only once")
             .accepts(UserRequest.class)
             .returns(UserRequest.Done.class)
@@ -66,7 +69,7 @@ public final class UserEndpoints {
     public static final ApiEndpoint<UserRequest.Password, UserRequest.Done> SET_PASSWORD = ApiEndpoint.post(
                     "/api/console/users/{name}/password",
                     new SetPassword(path("name")),
-                    AuditEvent.of("user-password", "Changed the password of user {name}", "name"))
+                    AuditEvent.of("user-password", "Changed the password of user {name}" + SHORT_PASSWORD, "name"))
             .summary("Change the password of a user, which revokes their tokens and closes their connections")
             .accepts(UserRequest.Password.class)
             .returns(UserRequest.Done.class)

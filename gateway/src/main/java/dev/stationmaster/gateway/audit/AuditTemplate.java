@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 ///
 /// @param fields returns the values of a field, and none if the request lacks it
 record AuditTemplate(AuditEvent event, Function<String, List<String>> fields) {
-    private static final Pattern FIELD = Pattern.compile("\\{(#?)([A-Za-z_]+)}");
+    private static final Pattern FIELD = Pattern.compile("\\{(#?)([A-Za-z_]+)(?:\\?([^}]*))?}");
     private static final int VALUE_LENGTH_MAX = 100;
 
     /// The entry for one target.
@@ -42,6 +42,9 @@ record AuditTemplate(AuditEvent event, Function<String, List<String>> fields) {
 
     private String value(MatchResult field, String target) {
         String name = field.group(2);
+        if (field.group(3) != null) {
+            return fields.apply(name).contains("true") ? field.group(3) : "";
+        }
         if (!field.group(1).isEmpty()) {
             return String.valueOf(fields.apply(name).size());
         }

@@ -1,8 +1,8 @@
 package dev.stationmaster.gateway.endpoint;
 
 /// The audit log entry that an [ApiEndpoint] writes. `action` and `message` are templates: `{field}` is a path or
-/// declared query parameter or a member of the body, and `{#field}` is the length of an array. Only named fields are
-/// read, so payloads and passwords never reach the log.
+/// declared query parameter or a member of the body, `{#field}` is the length of an array, and `{field?text}` is the
+/// text if the field is `true`. Only named fields are read, so payloads and passwords never reach the log.
 ///
 /// @param action stable identifier for programs
 /// @param target field that names the changed resource, `""` for none; an array produces one entry for each item

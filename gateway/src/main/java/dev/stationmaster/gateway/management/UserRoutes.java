@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.management;
 
+import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.api.UserEndpoints;
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.Role;
@@ -56,6 +57,12 @@ public final class UserRoutes {
     }
 
     private UserRequest.Done setPassword(ApiRequest<UserRequest.Password> request) throws InterruptedException {
-        return admin.setPassword(request.pathValue("name"), request.body());
+        UserRequest.Password change = request.body();
+        if (Boolean.TRUE.equals(change.allowShortPassword())
+                && !request.rights().manages()) {
+            throw Refusal.forbidden(
+                    "User " + request.user() + " may not allow a short password; only a user without a role can");
+        }
+        return admin.setPassword(request.pathValue("name"), change);
     }
 }

@@ -27,7 +27,7 @@ public final class UserAdmin {
     private static final Logger log = LoggerFactory.getLogger(UserAdmin.class);
     private static final Pattern NAME = Pattern.compile("(?!\\.+$)[a-z0-9_.-]{1,60}");
     private static final Pattern STATIONS = Pattern.compile("(\\$srv\\.)?[a-z0-9_.*-]{1,120}");
-    private static final int PATTERNS_MAX = 200;
+    public static final int PATTERNS_MAX = 200;
     private static final int AVATARS = 8;
 
     private final UserStore users;
@@ -91,7 +91,7 @@ public final class UserAdmin {
     /// @param name validated and in lower case
     UserRequest.Done create(String name, UserRequest request, User.Profile profile) throws InterruptedException {
         User valid = validate(name, request, profile);
-        String password = givenOrMade(request.password());
+        String password = givenOrMade(request.password(), Boolean.TRUE.equals(request.allowShortPassword()));
         User user = User.create(name, valid.type(), PasswordHash.of(password));
         if (users.create(user.withProfile(profile).withPermissions(valid.permissions()))
                 .isEmpty()) {
@@ -107,6 +107,14 @@ public final class UserAdmin {
         if (!restored.isEmpty()) {
             news.spread(restored.getLast().name());
         }
+    }
+
+    /// Stores a hash as it is given.
+    public void setPasswordHash(String name, String hash) throws InterruptedException {
+        if (!users.setPasswordHash(name, hash)) {
+            throw unknown(name);
+        }
+        news.spread(name);
     }
 
     public User setAvatar(String name, int avatarId) {
@@ -140,7 +148,11 @@ public final class UserAdmin {
             throw refused(
                     "The default password is not allowed on " + host + "; it can be used only on the loopback address");
         }
-        String password = isDefault ? PasswordRule.DEFAULT : givenOrMade(wish.password());
+        boolean allowsShort = Boolean.TRUE.equals(wish.allowShortPassword());
+        if (allowsShort && user.type() == User.UserType.ROOT) {
+            throw refused("A short password cannot be allowed for the root user");
+        }
+        String password = isDefault ? PasswordRule.DEFAULT : givenOrMade(wish.password(), allowsShort);
         store(user, password);
         news.spread(user.name());
         return new UserRequest.Done(user.name(), wish.password() == null ? password : null);
@@ -183,14 +195,18 @@ public final class UserAdmin {
         }
     }
 
-    private static String givenOrMade(@Nullable String given) {
+    private static String givenOrMade(@Nullable String given, boolean allowsShort) {
         if (given == null) {
             return PasswordRule.make();
         }
-        PasswordRule.fault(given).ifPresent(fault -> {
+        PasswordRule.fault(given, allowsShort).ifPresent(fault -> {
             throw refused(fault);
         });
         return given;
+    }
+
+    public static boolean isValidPattern(String pattern) {
+        return STATIONS.matcher(pattern).matches();
     }
 
     private static Permissions permissions(Role role) {
@@ -200,7 +216,7 @@ public final class UserAdmin {
                         "A permission list of " + patterns.size() + " patterns exceeds the limit of " + PATTERNS_MAX);
             }
             for (String pattern : patterns) {
-                if (!STATIONS.matcher(pattern).matches()) {
+                if (!isValidPattern(pattern)) {
                     throw refused(
                             "Invalid pattern \"" + pattern
                                     + "\" (expected: 1 to 120 characters from a-z, 0-9, _ . - and *, optionally prefixed with $srv.)");

@@ -83,6 +83,11 @@ final class UserCommand extends CommandGroup {
                         + "shown once).")
         private @Nullable String word;
 
+        @Option(
+                names = "--allow-short-password",
+                description = "Accept a password of fewer than 8 bytes, for an application that already has one.")
+        private boolean allowsShort;
+
         Optional<String> read() {
             if (!"-".equals(word)) {
                 return Optional.ofNullable(word);
@@ -147,8 +152,13 @@ final class UserCommand extends CommandGroup {
                     String description,
             @Mixin NewPassword password,
             @Mixin RoleWords words) {
-        UserRequest request = new UserRequest(
-                name, kind, password.read().orElse(null), words.role().orElse(null), description);
+        UserRequest request = UserRequest.builder(name)
+                .kind(kind)
+                .password(password.read().orElse(null))
+                .allowShortPassword(password.allowsShort)
+                .role(words.role().orElse(null))
+                .description(description)
+                .build();
         try (ApiClient api = remote.connect()) {
             UserRequest.Done done = api.send(UserEndpoints.CREATE.call().body(request));
             return say(
@@ -189,6 +199,9 @@ final class UserCommand extends CommandGroup {
             @Mixin Remote remote,
             @Parameters(paramLabel = "NAME", description = "User name.") String name,
             @Mixin NewPassword wish) {
+        if (wish.allowsShort && name.equalsIgnoreCase("root")) {
+            throw ClusterException.wrongUsage("--allow-short-password cannot be used for root");
+        }
         Optional<String> given = wish.read();
         String password = given.orElseGet(PasswordRule::make);
         UserRequest.Done done = new UserRequest.Done(name, given.isPresent() ? null : password);
@@ -201,7 +214,12 @@ final class UserCommand extends CommandGroup {
         }
         // After a reset too: the gateway writes the audit log, and waits for the brokers.
         try (ApiClient api = remote.connect()) {
-            api.execute(UserEndpoints.SET_PASSWORD.call(name).body(new UserRequest.Password(password)));
+            api.execute(UserEndpoints.SET_PASSWORD
+                    .call(name)
+                    .body(UserRequest.Password.builder()
+                            .password(password)
+                            .allowShortPassword(wish.allowsShort)
+                            .build()));
         }
         return say(remote, done, withPassword("Changed the password of " + name + ".", done));
     }

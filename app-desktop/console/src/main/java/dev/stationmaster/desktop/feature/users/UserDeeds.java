@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextField;
@@ -45,14 +46,16 @@ final class UserDeeds {
             TextField name = new TextField();
             TextField description = new TextField();
             TextField password = new PasswordField();
+            CheckBox allowsShort = shortPasswordOption();
             RoleFields role = new RoleFields(Optional.of(Role.NOTHING));
             Runnable add = () -> {
-                UserRequest request = new UserRequest(
-                        name.getText().strip(),
-                        kind,
-                        given(password),
-                        role.role().orElse(null),
-                        description.getText());
+                UserRequest request = UserRequest.builder(name.getText().strip())
+                        .kind(kind)
+                        .password(given(password))
+                        .allowShortPassword(ifSelected(allowsShort))
+                        .role(role.role().orElse(null))
+                        .description(description.getText())
+                        .build();
                 model.change(
                         "add " + request.name(), cluster -> cluster.addUser(request), this::hasPassword, this::failed);
             };
@@ -63,7 +66,7 @@ final class UserDeeds {
                     add,
                     named("name", name),
                     named("description", description),
-                    named("password", password),
+                    new VBox(6, named("password", password), allowsShort),
                     role);
         });
     }
@@ -109,16 +112,30 @@ final class UserDeeds {
     Deed password(String name) {
         return Deed.of(Action.USER_PASSWORD, List.of(name), () -> {
             TextField password = new PasswordField();
+            CheckBox allowsShort = shortPasswordOption();
             Runnable set = () -> {
-                UserRequest.Password wish = new UserRequest.Password(given(password));
+                UserRequest.Password wish = UserRequest.Password.builder()
+                        .password(given(password))
+                        .allowShortPassword(ifSelected(allowsShort))
+                        .build();
                 model.change(
                         "password " + name,
                         cluster -> cluster.setPassword(name, wish),
                         this::hasPassword,
                         this::failed);
             };
-            ask(Action.USER_PASSWORD, name, password, set, named("password", password));
+            VBox fields = new VBox(6, named("password", password));
+            if (desk.session().rights().manages() && !name.equals("root")) {
+                fields.getChildren().add(allowsShort);
+            }
+            ask(Action.USER_PASSWORD, name, password, set, fields);
         });
+    }
+
+    private static CheckBox shortPasswordOption() {
+        CheckBox option = new CheckBox(t("users.password.short"));
+        option.setId("user-password-short");
+        return option;
     }
 
     Deed remove(UsersView.Row user) {
@@ -180,6 +197,10 @@ final class UserDeeds {
         } else {
             problem.setText(Problem.of(failure).message());
         }
+    }
+
+    private static @Nullable Boolean ifSelected(CheckBox option) {
+        return option.isSelected() ? Boolean.TRUE : null;
     }
 
     private static @Nullable String given(TextField password) {

@@ -11,6 +11,7 @@ import dev.stationmaster.gateway.contract.UserRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javafx.scene.control.CheckBox;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
@@ -29,6 +30,24 @@ class UsersScreenTest extends WindowTest {
 
     private static void type(FxRobot robot, String id, String text) {
         robot.interact(() -> robot.lookup(id).queryTextInputControl().setText(text));
+    }
+
+    @Test
+    void aShortPasswordIsAllowedByAnOption(FxRobot robot) {
+        go(robot, new Place.Users());
+        filled(robot, "#applications-table");
+
+        press(robot, "#act-user-add");
+        type(robot, "#user-name", "guest");
+        type(robot, "#user-password", "guest");
+        robot.interact(() ->
+                robot.lookup("#user-password-short").queryAs(CheckBox.class).fire());
+        press(robot, "#dialog-act");
+        seen(robot, "#user-made");
+        press(robot, "#dialog-cancel");
+
+        assertThat(link.calls)
+                .anyMatch(call -> call.contains("name=guest") && call.contains("allowShortPassword=true"));
     }
 
     @Test
