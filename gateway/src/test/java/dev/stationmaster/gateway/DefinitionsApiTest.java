@@ -10,6 +10,21 @@ import org.junit.jupiter.api.Test;
 class DefinitionsApiTest {
 
     @Test
+    void anExportOfRabbitMqIsNotMistakenForOurs() throws IOException {
+        try (RunningGateway gateway = new RunningGateway()) {
+            String request = "{\"definitions\":{\"rabbit_version\":\"4.2.5\",\"policies\":[]}}";
+
+            assertThat(RunningGateway.post(
+                                    gateway.api() + "/api/console/definitions",
+                                    request,
+                                    "Authorization",
+                                    "Bearer " + gateway.adminToken())
+                            .body())
+                    .contains("in the field rabbitmq");
+        }
+    }
+
+    @Test
     void theExportOfAUserWhoSignedUpWithAnEmailAddressCanBeApplied() throws IOException {
         try (RunningGateway gateway = new RunningGateway()) {
             gateway.metadata.users().create(User.create("ann@example.com", User.UserType.MANAGEMENT, ""));

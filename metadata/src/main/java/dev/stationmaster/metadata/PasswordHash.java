@@ -14,8 +14,11 @@ public final class PasswordHash {
         return new String(hasher().hash(COST, bytes(password)), StandardCharsets.US_ASCII);
     }
 
-    /// False also where `hash` is empty or no bcrypt hash.
+    /// False also where `hash` is empty, or neither a bcrypt hash nor an [ImportedHash].
     public static boolean matches(String password, String hash) {
+        if (hash.startsWith(ImportedHash.PREFIX)) {
+            return ImportedHash.matches(password, hash);
+        }
         return !hash.isEmpty() && verifier().verify(bytes(password), hash.getBytes(StandardCharsets.US_ASCII)).verified;
     }
 

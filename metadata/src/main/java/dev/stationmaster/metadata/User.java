@@ -7,7 +7,7 @@ import java.util.Optional;
 ///
 /// @param id given by the store; 0 in one that is not stored yet
 /// @param name lower case, except names of the product's own that begin with `$`
-/// @param passwordHash bcrypt, see [PasswordHash]; `""`: cannot log in with a password
+/// @param passwordHash see [PasswordHash] and [ImportedHash]; `""`: cannot log in with a password
 /// @param alreadyLoggedIn whether the console was used before
 /// @param permissions empty: may do everything
 public record User(

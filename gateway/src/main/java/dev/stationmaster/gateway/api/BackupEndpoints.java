@@ -72,9 +72,12 @@ public final class BackupEndpoints {
             ApiEndpoint.post(
                             "/api/console/definitions",
                             MANAGE,
-                            AuditEvent.of("definitions-apply", "Applied definitions", "")
+                            AuditEvent.of(
+                                            "definitions-apply",
+                                            "Applied definitions{allowShortPasswords?, allowing short passwords}",
+                                            "")
                                     .unless("dryRun"))
-                    .summary("Create and update what the definitions list")
+                    .summary("Create and update what the definitions, or those of RabbitMQ, list")
                     .accepts(DefinitionsRequest.class)
                     .returns(DefinitionsRequest.Changes.class)
                     .errors(400, 406);

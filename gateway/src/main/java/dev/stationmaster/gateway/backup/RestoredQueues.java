@@ -1,5 +1,7 @@
 package dev.stationmaster.gateway.backup;
 
+import static dev.stationmaster.engine.contract.AmqpDefinitions.key;
+
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.AmqpDefinitions.BindingDefinition;
 import dev.stationmaster.engine.contract.StationsReply;
@@ -9,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,15 +29,17 @@ record RestoredQueues(AmqpAdmin amqp) {
         Map<String, String> owned = new HashMap<>(all.ownedStations());
         owned.values().retainAll(new HashSet<>(stations));
         List<BindingDefinition> bindings = all.bindings().stream()
-                .filter(binding -> owned.containsKey(binding.queue()))
+                .filter(binding -> binding.queue() != null && owned.containsKey(key(binding.vhost(), binding.queue())))
                 .toList();
-        Set<String> sources = bindings.stream().map(BindingDefinition::exchange).collect(Collectors.toSet());
+        Set<String> sources = bindings.stream()
+                .map(binding -> key(binding.vhost(), binding.exchange()))
+                .collect(Collectors.toSet());
         return new AmqpDefinitions(
                 all.exchanges().stream()
-                        .filter(exchange -> sources.contains(exchange.name()))
+                        .filter(exchange -> sources.contains(key(exchange.vhost(), exchange.name())))
                         .toList(),
                 all.queues().stream()
-                        .filter(queue -> owned.containsKey(queue.name()))
+                        .filter(queue -> owned.containsKey(key(queue.vhost(), queue.name())))
                         .toList(),
                 bindings,
                 owned);
@@ -59,7 +62,8 @@ record RestoredQueues(AmqpAdmin amqp) {
     private void bind(BindingDefinition binding, AmqpDefinitions selected) {
         if (!amqp.declare(binding, false).missing().isEmpty()) {
             selected.exchanges().stream()
-                    .filter(exchange -> Objects.equals(exchange.name(), binding.exchange()))
+                    .filter(exchange ->
+                            key(exchange.vhost(), exchange.name()).equals(key(binding.vhost(), binding.exchange())))
                     .forEach(exchange -> amqp.declare(exchange, false));
             amqp.declare(binding, false);
         }

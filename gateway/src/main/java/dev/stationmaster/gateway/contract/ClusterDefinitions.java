@@ -5,6 +5,7 @@ import dev.stationmaster.engine.contract.AmqpDefinitions.ExchangeDefinition;
 import dev.stationmaster.engine.contract.AmqpDefinitions.QueueDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,11 @@ public record ClusterDefinitions(
     public static final int FORMAT_VERSION = 1;
 
     /// Of definitions with other kinds, which releases that read only version 1 would ignore.
-    public static final int FORMAT_VERSION_MAX = 2;
+    private static final int FORMAT_VERSION_KINDS = 2;
+
+    /// Of definitions with virtual hosts, exchange arguments, auto-delete queues or passwords, which a reader of
+    /// version 2 would ignore.
+    public static final int FORMAT_VERSION_MAX = 3;
 
     public ClusterDefinitions(
             @Nullable Integer formatVersion,
@@ -37,6 +42,35 @@ public record ClusterDefinitions(
 
     public static Builder builder() {
         return new Builder();
+    }
+
+    /// With the format version raised to 3 if the content needs it, so that an earlier gateway refuses it.
+    public ClusterDefinitions withRequiredVersion() {
+        boolean needsNewest = Stream.of(
+                        entries(users).map(UserDefinition::password),
+                        entries(exchanges).map(ExchangeDefinition::vhost),
+                        entries(exchanges).map(ExchangeDefinition::arguments),
+                        entries(queues).map(QueueDefinition::vhost),
+                        entries(queues).map(QueueDefinition::autoDelete),
+                        entries(bindings).map(BindingDefinition::vhost))
+                .anyMatch(values -> values.anyMatch(Objects::nonNull));
+        return needsNewest && (formatVersion == null || formatVersion < FORMAT_VERSION_MAX)
+                ? new ClusterDefinitions(
+                        FORMAT_VERSION_MAX,
+                        stations,
+                        schemas,
+                        users,
+                        streams,
+                        buckets,
+                        objectStores,
+                        exchanges,
+                        queues,
+                        bindings)
+                : this;
+    }
+
+    private static <T> Stream<T> entries(@Nullable List<T> list) {
+        return list == null ? Stream.empty() : list.stream().filter(Objects::nonNull);
     }
 
     /// Builds definitions of the lowest format version that can hold them.
@@ -99,11 +133,11 @@ public record ClusterDefinitions(
         }
 
         public ClusterDefinitions build() {
-            return Stream.of(streams, buckets, objectStores, exchanges, queues, bindings)
+            ClusterDefinitions definitions = Stream.of(streams, buckets, objectStores, exchanges, queues, bindings)
                             .allMatch(List::isEmpty)
                     ? new ClusterDefinitions(FORMAT_VERSION, stations, schemas, users)
                     : new ClusterDefinitions(
-                            FORMAT_VERSION_MAX,
+                            FORMAT_VERSION_KINDS,
                             stations,
                             schemas,
                             users,
@@ -113,6 +147,7 @@ public record ClusterDefinitions(
                             exchanges,
                             queues,
                             bindings);
+            return definitions.withRequiredVersion();
         }
     }
 
@@ -148,10 +183,67 @@ public record ClusterDefinitions(
             @Nullable String text) {}
 
     /// @param fullAccess true for a user without a role
+    /// @param password for a user that has none yet; never exported
     public record UserDefinition(
             @Nullable String name,
             @Nullable UserKind kind,
             @Nullable String description,
             @Nullable Boolean fullAccess,
-            @Nullable Role role) {}
+            @Nullable Role role,
+            @Nullable String password) {
+        public UserDefinition(
+                @Nullable String name,
+                @Nullable UserKind kind,
+                @Nullable String description,
+                @Nullable Boolean fullAccess,
+                @Nullable Role role) {
+            this(name, kind, description, fullAccess, role, null);
+        }
+
+        public static Builder builder(String name) {
+            return new Builder(name);
+        }
+
+        public static final class Builder {
+            private final String name;
+            private @Nullable UserKind kind;
+            private @Nullable String description;
+            private @Nullable Boolean fullAccess;
+            private @Nullable Role role;
+            private @Nullable String password;
+
+            private Builder(String name) {
+                this.name = name;
+            }
+
+            public Builder kind(@Nullable UserKind value) {
+                kind = value;
+                return this;
+            }
+
+            public Builder description(@Nullable String value) {
+                description = value;
+                return this;
+            }
+
+            public Builder fullAccess(@Nullable Boolean value) {
+                fullAccess = value;
+                return this;
+            }
+
+            public Builder role(@Nullable Role value) {
+                role = value;
+                return this;
+            }
+
+            public Builder password(@Nullable String value) {
+                password = value;
+                return this;
+            }
+
+            public UserDefinition build() {
+                return new UserDefinition(name, kind, description, fullAccess, role, password);
+            }
+        }
+    }
 }

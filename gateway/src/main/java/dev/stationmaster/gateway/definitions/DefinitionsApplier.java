@@ -33,30 +33,48 @@ public final class DefinitionsApplier {
 
     /// @throws Refusal naming the first invalid definition, or the change that failed
     public DefinitionsRequest.Changes apply(DefinitionsRequest request, Rights rights) throws InterruptedException {
-        ClusterDefinitions definitions = request.definitions();
-        if (definitions == null) {
-            throw Refusal.invalid("Missing required field: definitions");
+        DefinitionsPlan plan = new DefinitionsPlan();
+        boolean allowsShortPasswords = Boolean.TRUE.equals(request.allowShortPasswords());
+        UserDefinitions users = new UserDefinitions(userAdmin, stores.users(), rights, allowsShortPasswords);
+        if (request.rabbitmq() == null) {
+            plan(requireDefinitions(request), rights, users, plan);
+        } else if (request.definitions() == null) {
+            RabbitExport export = RabbitExport.of(request.rabbitmq(), request.vhost());
+            new RabbitImport(export, new AmqpAdmin(link), new StationAdmin(link).inventory(), plan).plan(users);
+        } else {
+            throw Refusal.invalid("The fields definitions and rabbitmq cannot be combined");
         }
-        int version = Objects.requireNonNullElse(definitions.formatVersion(), ClusterDefinitions.FORMAT_VERSION);
-        if (version < ClusterDefinitions.FORMAT_VERSION || version > ClusterDefinitions.FORMAT_VERSION_MAX) {
-            throw DefinitionsPlan.invalid("The definitions have format version " + version
-                    + ", but this release supports versions 1 to " + ClusterDefinitions.FORMAT_VERSION_MAX);
-        }
-        DefinitionsPlan plan = plan(definitions, rights);
         if (!Boolean.TRUE.equals(request.dryRun())) {
             plan.execute();
         }
         return plan.changes();
     }
 
-    private DefinitionsPlan plan(ClusterDefinitions definitions, Rights rights) throws InterruptedException {
+    private static ClusterDefinitions requireDefinitions(DefinitionsRequest request) {
+        ClusterDefinitions definitions = request.definitions();
+        if (definitions == null) {
+            throw Refusal.invalid("Missing required field: definitions");
+        }
+        if (request.vhost() != null) {
+            throw DefinitionsPlan.invalid(
+                    "A virtual host can be specified only for an export of RabbitMQ; set the field 'vhost' of each exchange, queue and binding instead");
+        }
+        int version = Objects.requireNonNullElse(definitions.formatVersion(), ClusterDefinitions.FORMAT_VERSION);
+        if (version < ClusterDefinitions.FORMAT_VERSION || version > ClusterDefinitions.FORMAT_VERSION_MAX) {
+            throw DefinitionsPlan.invalid("The definitions have format version " + version
+                    + ", but this release supports versions 1 to " + ClusterDefinitions.FORMAT_VERSION_MAX);
+        }
+        return definitions;
+    }
+
+    private void plan(ClusterDefinitions definitions, Rights rights, UserDefinitions users, DefinitionsPlan plan)
+            throws InterruptedException {
         StationAdmin stations = new StationAdmin(link);
         Inventory inventory = stations.inventory();
         int replicasMax = ClusterSize.replicasMax(link);
         SchemaDefinitions schemas = new SchemaDefinitions(schemaAdmin, stores.schemas(), rights);
         TopologyDefinitions topology = new TopologyDefinitions(new AmqpAdmin(link), inventory, definitions.stations());
         StreamDefinitions streams = new StreamDefinitions(new StreamConfigs(link), inventory, replicasMax);
-        DefinitionsPlan plan = new DefinitionsPlan();
         for (StoredKind kind : StoredKind.inDefinitions()) {
             switch (kind) {
                 case SCHEMA -> schemas.plan(definitions.schemas(), plan);
@@ -75,11 +93,9 @@ public final class DefinitionsApplier {
                 case BUCKET -> streams.plan(kind, definitions.buckets(), plan);
                 case OBJECT_STORE -> streams.plan(kind, definitions.objectStores(), plan);
                 case BINDING -> topology.planBindings(definitions.bindings(), plan);
-                case USER ->
-                    new UserDefinitions(userAdmin, stores.users(), rights.user()).plan(definitions.users(), plan);
+                case USER -> users.plan(definitions.users(), plan);
                 default -> throw new IllegalStateException("No step applies " + kind.plural());
             }
         }
-        return plan;
     }
 }

@@ -30,6 +30,7 @@ final class DefinitionsPlan {
     private final List<DefinitionsRequest.Change> changes = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<MessageLoss> losses = new ArrayList<>();
+    private final List<DefinitionsRequest.Omission> omissions = new ArrayList<>();
     private final List<NamedStep> steps = new ArrayList<>();
     private final List<NamedStep> finalSteps = new ArrayList<>();
 
@@ -55,6 +56,30 @@ final class DefinitionsPlan {
         notes.add(sentence);
     }
 
+    void omit(String kind, @Nullable String vhost, String name, String reason, String advice) {
+        omit(new DefinitionsRequest.Omission(kind, vhost, name, reason, advice, List.of()));
+    }
+
+    void omit(DefinitionsRequest.Omission omission) {
+        omissions.add(omission);
+    }
+
+    /// Plans a part of an import, and leaves it out if it is invalid.
+    ///
+    /// @return whether it is valid
+    boolean planOrOmit(String kind, @Nullable String vhost, String name, String advice, Runnable planning) {
+        try {
+            planning.run();
+            return true;
+        } catch (Refusal e) {
+            if (e.kind() == Refusal.Kind.UNAVAILABLE || e.kind() == Refusal.Kind.TIMEOUT) {
+                throw e;
+            }
+            omit(kind, vhost, name, "It is refused: " + e.text() + ".", advice);
+            return false;
+        }
+    }
+
     void addLoss(MessageLoss loss) {
         if (!loss.losesNothing()) {
             losses.add(loss);
@@ -65,6 +90,7 @@ final class DefinitionsPlan {
         return DefinitionsRequest.Changes.builder(changes)
                 .notes(notes)
                 .losses(losses)
+                .omissions(omissions)
                 .build();
     }
 

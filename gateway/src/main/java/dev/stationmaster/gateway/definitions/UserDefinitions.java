@@ -3,49 +3,86 @@ package dev.stationmaster.gateway.definitions;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.ClusterDefinitions.UserDefinition;
+import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.UserKind;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.user.UserAdmin;
+import dev.stationmaster.metadata.PasswordHash;
+import dev.stationmaster.metadata.PasswordRule;
 import dev.stationmaster.metadata.User;
 import dev.stationmaster.metadata.UserStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Plans the changes to users.
 ///
 /// @param caller becomes the owner of new users
-record UserDefinitions(UserAdmin admin, UserStore store, String caller) {
+record UserDefinitions(UserAdmin admin, UserStore store, Rights caller, boolean allowsShortPasswords) {
 
     private static final String KIND = "user";
     private static final String FULL_ACCESS = "full access";
+    private static final String PASSWORD_DETAIL = "password: from the file";
 
     void plan(@Nullable List<UserDefinition> definitions, DefinitionsPlan plan) {
-        List<String> created = new ArrayList<>();
+        List<String> withoutPassword = new ArrayList<>();
         DefinitionsPlan.byName(KIND, definitions, UserDefinition::name)
                 .forEach((name, wanted) -> DefinitionsPlan.validate(KIND, name, () -> {
-                    Optional<User> current = store.byName(name);
-                    UserKind kind = wanted.kind() == null
-                                    && current.filter(UserDefinitions::isManagement)
-                                            .isPresent()
-                            ? UserKind.MANAGEMENT
-                            : wanted.kind();
-                    UserRequest request = new UserRequest(name, kind, null, wanted.role(), null);
-                    String description = Objects.requireNonNullElse(wanted.description(), "");
-                    User user = UserAdmin.validate(request, new User.Profile("", "", "", caller, description));
-                    checkAccess(wanted, current.isEmpty());
-                    if (current.isPresent()) {
-                        planUpdate(current.get(), wanted, plan);
-                    } else {
-                        created.add(name);
-                        plan.create(KIND, name, details(user), () -> admin.restore(List.of(user)));
+                    Optional<Supplier<String>> hash =
+                            Optional.ofNullable(wanted.password()).map(this::hashOf);
+                    if (plan(name, wanted, hash, plan) && hash.isEmpty()) {
+                        withoutPassword.add(name);
                     }
                 }));
-        if (!created.isEmpty()) {
-            plan.note("New users have no password until root sets one: " + String.join(", ", created) + ".");
+        if (!withoutPassword.isEmpty()) {
+            plan.note("New users have no password until root sets one: " + String.join(", ", withoutPassword) + ".");
         }
+    }
+
+    /// Hashing is slow, so it is left to the step that stores the hash.
+    ///
+    /// @throws Refusal if the password is not allowed
+    Supplier<String> hashOf(String password) {
+        PasswordRule.fault(password, allowsShortPasswords).ifPresent(fault -> {
+            boolean isOnlyShort = PasswordRule.fault(password, true).isEmpty();
+            throw Refusal.invalid(fault + (isOnlyShort ? "; --allow-short-passwords accepts it" : ""));
+        });
+        return () -> PasswordHash.of(password);
+    }
+
+    /// @param name in lower case
+    /// @param hash of the password, for a user that has none
+    /// @return whether the user is new
+    /// @throws Refusal if the definition is invalid
+    boolean plan(String name, UserDefinition wanted, Optional<Supplier<String>> hash, DefinitionsPlan plan) {
+        Optional<User> current = store.byName(name);
+        UserKind kind = wanted.kind() == null
+                        && current.filter(UserDefinitions::isManagement).isPresent()
+                ? UserKind.MANAGEMENT
+                : wanted.kind();
+        UserRequest request =
+                UserRequest.builder(name).kind(kind).role(wanted.role()).build();
+        String description = Objects.requireNonNullElse(wanted.description(), "");
+        User user = UserAdmin.validate(request, new User.Profile("", "", "", caller.user(), description));
+        checkAccess(wanted, current.isEmpty());
+        if (current.isPresent()) {
+            planUpdate(current.get(), wanted, hash, plan);
+            return false;
+        }
+        List<String> details = new ArrayList<>(details(user));
+        hash.ifPresent(_ -> details.add(PASSWORD_DETAIL));
+        plan.create(
+                KIND,
+                name,
+                details,
+                () -> admin.restore(List.of(
+                        User.create(name, user.type(), hash.map(Supplier::get).orElse(""))
+                                .withProfile(user.profile())
+                                .withPermissions(user.permissions()))));
+        return true;
     }
 
     private static boolean isManagement(User user) {
@@ -75,7 +112,7 @@ record UserDefinitions(UserAdmin admin, UserStore store, String caller) {
         return Boolean.TRUE.equals(definition.fullAccess()) ? FULL_ACCESS : definition.role();
     }
 
-    private void planUpdate(User user, UserDefinition wanted, DefinitionsPlan plan) {
+    private void planUpdate(User user, UserDefinition wanted, Optional<Supplier<String>> hash, DefinitionsPlan plan) {
         if (user.type() == User.UserType.ROOT) {
             throw Refusal.invalid("the root user cannot be changed by definitions");
         }
@@ -86,6 +123,13 @@ record UserDefinitions(UserAdmin admin, UserStore store, String caller) {
         }
         boolean changesRole = DefinitionsPlan.compare(details, "role", access(current), access(wanted));
         DefinitionsPlan.compare(details, "description", current.description(), wanted.description());
+        boolean needsPassword = hash.isPresent() && user.passwordHash().isEmpty();
+        boolean setsPassword = needsPassword && caller.kind() == UserKind.ROOT;
+        if (setsPassword) {
+            details.add(PASSWORD_DETAIL);
+        } else if (needsPassword) {
+            plan.note("User " + user.name() + " still has no password: only root sets that of an existing user.");
+        }
         User.Profile old = user.profile();
         User.Profile profile = new User.Profile(
                 old.fullName(),
@@ -97,6 +141,9 @@ record UserDefinitions(UserAdmin admin, UserStore store, String caller) {
             store.setProfile(user.name(), profile);
             if (changesRole) {
                 admin.setRole(user.name(), Optional.ofNullable(wanted.role()));
+            }
+            if (setsPassword) {
+                admin.setPasswordHash(user.name(), hash.orElseThrow().get());
             }
         });
     }

@@ -31,6 +31,14 @@ public record AmqpAdmin(BrokerLink link) {
         return declare(new AmqpRequests.Declaration(null, null, binding, false, dryRun));
     }
 
+    public AmqpRequests.RolePrefix rolePrefix(String vhost) {
+        return request(
+                AmqpRequests.ROLE_PREFIX,
+                new AmqpRequests.RolePrefixRequest(vhost),
+                AmqpRequests.RolePrefix.class,
+                Refusal.Kind.REFUSED);
+    }
+
     /// Declares a queue as the owner of its restored station.
     public void declareAsOwner(AmqpDefinitions.QueueDefinition queue) {
         declare(new AmqpRequests.Declaration(null, queue, null, true, false));

@@ -3,12 +3,16 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.LossText;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.desktop.link.LinkException;
+import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.gateway.api.BackupEndpoints;
 import dev.stationmaster.gateway.contract.DefinitionsRequest;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,35 +45,78 @@ final class DefinitionsCommand extends CommandGroup {
             mixinStandardHelpOptions = true,
             description =
                     "Create and update stations, streams, buckets, object stores, AMQP topology, schemas and users to match a file."
+                            + " Also imports a definitions export of RabbitMQ, and lists what it leaves out."
                             + " A retention that deletes stored messages needs --yes.")
     int apply(
             @Mixin Remote remote,
             @Parameters(index = "0", paramLabel = "FILE", description = "Definitions file.") Path file,
             @Option(names = "--dry-run", description = "Validate the file and list the changes; change nothing.")
                     boolean dryRun,
-            @Option(names = "--yes", description = "Confirm changes that delete messages.") boolean yes) {
-        DefinitionsRequest request = new DefinitionsRequest(DefinitionsFile.read(file), dryRun);
+            @Option(names = "--yes", description = "Confirm changes that delete messages.") boolean yes,
+            @Option(
+                            names = "--vhost",
+                            paramLabel = "NAME",
+                            description = "Virtual host for RabbitMQ's export of a single virtual host.")
+                    @Nullable
+                    String vhost,
+            @Option(
+                            names = "--allow-short-passwords",
+                            description =
+                                    "Accept passwords of fewer than 8 bytes, and RabbitMQ's password hashes, which do not show the length.")
+                    boolean allowsShortPasswords) {
+        DefinitionsRequest.Builder request =
+                DefinitionsFile.read(file).vhost(vhost).allowShortPasswords(allowsShortPasswords);
         try (ApiClient api = remote.connect()) {
-            if (!dryRun && !yes) {
-                requireNoLoss(api.send(BackupEndpoints.APPLY_DEFINITIONS
-                        .call()
-                        .body(new DefinitionsRequest(request.definitions(), true))));
+            DefinitionsRequest preview = request.dryRun(true).build();
+            if (!dryRun && !yes && preview.definitions() != null) {
+                requireNoLoss(send(api, preview));
             }
-            DefinitionsRequest.Changes result =
-                    api.send(BackupEndpoints.APPLY_DEFINITIONS.call().body(request));
+            DefinitionsRequest.Changes result = send(api, request.dryRun(dryRun).build());
             List<String> lines = new ArrayList<>();
             for (DefinitionsRequest.Change change : result.changes()) {
                 lines.add(change.action() + " " + change.kind() + " " + change.name());
                 change.details().forEach(detail -> lines.add("  " + detail));
             }
+            List<DefinitionsRequest.Omission> omissions = Objects.requireNonNullElse(result.omissions(), List.of());
+            omissions.forEach(omission -> lines.addAll(lines(omission)));
             lines.addAll(result.notes());
             lines.addAll(losses(result));
             String count = TypedValues.formatCount(result.changes().size(), "change");
             lines.add(
                     result.changes().isEmpty() ? "No changes." : (dryRun ? "Would apply " : "Applied ") + count + ".");
+            if (!omissions.isEmpty()) {
+                lines.add(
+                        "Left out " + TypedValues.formatCount(omissions.size(), "item") + " of the export; see above.");
+            }
             remote.report(result, lines);
         }
         return 0;
+    }
+
+    private static DefinitionsRequest.Changes send(ApiClient api, DefinitionsRequest request) {
+        try {
+            return api.send(BackupEndpoints.APPLY_DEFINITIONS.call().body(request));
+        } catch (LinkException e) {
+            if (request.rabbitmq() != null
+                    && String.valueOf(e.getMessage()).contains("Missing required field: definitions")) {
+                throw ClusterException.failed(
+                        "SM-NOT-YET",
+                        "This cluster's release cannot import RabbitMQ's definitions. Upgrade the cluster");
+            }
+            throw e;
+        }
+    }
+
+    private static List<String> lines(DefinitionsRequest.Omission omission) {
+        List<String> lines = new ArrayList<>();
+        lines.add("leave out " + omission.kind() + " " + omission.name()
+                + (AmqpDefinitions.isDefault(omission.vhost()) ? "" : " in vhost " + omission.vhost()));
+        lines.add("  " + omission.reason());
+        if (!omission.affected().isEmpty()) {
+            lines.add("  Affects: " + String.join(", ", omission.affected()));
+        }
+        lines.add("  " + omission.advice());
+        return lines;
     }
 
     static void requireNoLoss(DefinitionsRequest.Changes preview) {

@@ -4,14 +4,18 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.TextFiles;
 import dev.stationmaster.gateway.contract.ClusterDefinitions;
+import dev.stationmaster.gateway.contract.DefinitionsRequest;
+import dev.stationmaster.gateway.contract.RabbitMqFormat;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -44,16 +48,31 @@ final class DefinitionsFile {
         return MAPPER.valueToTree(definitions);
     }
 
+    /// Starts a request with the file's definitions, which may be an export of RabbitMQ.
+    ///
     /// @throws InvalidInputException naming the line and the field
-    static ClusterDefinitions read(Path file) {
+    static DefinitionsRequest.Builder read(Path file) {
         String text = TextFiles.read(file, BYTES_MAX);
+        JsonNode tree = parse(file, text);
+        return RabbitMqFormat.matches(tree)
+                ? DefinitionsRequest.builder()
+                        .rabbitmq(MAPPER.treeToValue(tree, new TypeReference<Map<String, Object>>() {}))
+                : DefinitionsRequest.builder().definitions(bind(file, text).withRequiredVersion());
+    }
+
+    private static JsonNode parse(Path file, String text) {
         try {
-            if (!MAPPER.readTree(text).isObject()) {
+            JsonNode tree = MAPPER.readTree(text);
+            if (!tree.isObject()) {
                 throw new InvalidInputException(file + " must contain a JSON object with stations, schemas or users");
             }
+            return tree;
         } catch (JacksonException e) {
             throw new InvalidInputException(file + " is not valid JSON" + line(e) + ": " + e.getOriginalMessage(), e);
         }
+    }
+
+    private static ClusterDefinitions bind(Path file, String text) {
         try {
             return MAPPER.readValue(text, ClusterDefinitions.class);
         } catch (UnrecognizedPropertyException e) {

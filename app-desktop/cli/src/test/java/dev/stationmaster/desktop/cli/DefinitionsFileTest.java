@@ -23,8 +23,23 @@ class DefinitionsFileTest {
         String text = "// orders\r\n{\"users\": [{\"name\": \"ann\", \"description\": \"Zürich\"},]}\r\n";
         Path file = Files.writeString(folder.resolve("a.json"), text, StandardCharsets.UTF_16);
 
-        assertThat(DefinitionsFile.toTree(DefinitionsFile.read(file)))
+        assertThat(DefinitionsFile.toTree(DefinitionsFile.read(file).build().definitions()))
                 .hasToString("{\"users\":[{\"name\":\"ann\",\"description\":\"Zürich\"}]}");
+    }
+
+    @Test
+    void anExportOfRabbitMqIsPassedOnAsItIs() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.json"), "{\"queues\": [{\"auto_delete\": false}]}");
+
+        assertThat(DefinitionsFile.read(file).build().rabbitmq()).containsOnlyKeys("queues");
+    }
+
+    @Test
+    void aVirtualHostRaisesTheVersionSoThatAnEarlierGatewayRefusesIt() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.json"), "{\"queues\": [{\"vhost\": \"shop\"}]}");
+
+        assertThat(DefinitionsFile.read(file).build().definitions().formatVersion())
+                .isEqualTo(3);
     }
 
     @ParameterizedTest

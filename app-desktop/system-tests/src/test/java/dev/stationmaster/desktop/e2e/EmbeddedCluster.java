@@ -86,11 +86,16 @@ final class EmbeddedCluster implements AutoCloseable {
 
     /// In confirm mode, on a connection that ends with the cluster.
     Channel amqp() throws Exception {
+        return amqp(ProtocolCluster.ROOT, ProtocolCluster.PASSWORD, "/");
+    }
+
+    Channel amqp(String user, String password, String vhost) throws Exception {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setHost("127.0.0.1");
         factory.setPort(nodes.config(1).protocols().amqp());
-        factory.setUsername(ProtocolCluster.ROOT);
-        factory.setPassword(ProtocolCluster.PASSWORD);
+        factory.setUsername(user);
+        factory.setPassword(password);
+        factory.setVirtualHost(vhost);
         factory.setAutomaticRecoveryEnabled(false);
         amqpConnections.add(factory.newConnection());
         Channel channel = amqpConnections.getLast().createChannel();

@@ -56,7 +56,7 @@ class StreamAndQueueDefinitionsTest {
             'queues': [{'name': 'a'}], 'stations': [{'name': 'a'}]          | set sharesStation
             'bindings': [{'exchange': 'news', 'queue': 'nowhere'}]          | queue nowhere not found
             'bindings': [{'exchange': 'news'}]                              | either 'queue' or 'toExchange'
-            'bindings': [{'exchange': 'news', 'queue': 'plain', 'arguments': {'a': [1]}}] | argument 'a' must be
+            'bindings': [{'exchange': 'news', 'queue': 'plain', 'arguments': {'a': 99999999999999999999}}] | argument 'a' must be
             """)
     void anInvalidDefinitionIsNamedAndChangesNothing(String section, String problem) {
         ClusterDefinitions before = cluster.definitions();

@@ -15,6 +15,15 @@ public final class AmqpRequests {
     /// Takes a [Declaration] and returns [Declared].
     public static final String DECLARE = "$SM.API.AMQP.DECLARE";
 
+    /// Takes a [RolePrefixRequest] and returns a [RolePrefix].
+    public static final String ROLE_PREFIX = "$SM.API.AMQP.ROLE_PREFIX";
+
+    public record RolePrefixRequest(String vhost) {}
+
+    /// @param prefix of a virtual host's names in role patterns; empty for the default one
+    /// @param reserved the beginning of every other prefix
+    public record RolePrefix(String prefix, String reserved) {}
+
     /// Takes restored [Stations], which have new IDs, and returns them to the queues that had created them.
     public static final String ADOPT = "$SM.API.AMQP.ADOPT";
 

@@ -42,6 +42,7 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
                 Object.class,
                 _ -> isUsed() ? server().stored().export() : AmqpDefinitions.NONE);
         api.serve(AmqpRequests.DECLARE, AmqpRequests.Declaration.class, request -> server().declare(request));
+        api.serve(AmqpRequests.ROLE_PREFIX, AmqpRequests.RolePrefixRequest.class, DefinitionDeclarations::rolePrefix);
         api.serve(AmqpRequests.ADOPT, AmqpRequests.Stations.class, request -> {
             if (isUsed()) {
                 server().stored().adopt(Set.copyOf(request.stations()));

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.amqp;
 import dev.stationmaster.engine.contract.AmqpDefinitions.BindingDefinition;
 import dev.stationmaster.engine.contract.AmqpDefinitions.ExchangeDefinition;
 import dev.stationmaster.engine.contract.AmqpDefinitions.QueueDefinition;
+import dev.stationmaster.engine.contract.AmqpRequests;
 import dev.stationmaster.engine.contract.AmqpRequests.Declaration;
 import dev.stationmaster.engine.contract.AmqpRequests.Declared;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class DefinitionDeclarations {
     }
 
     private Declared declare(ExchangeDefinition wanted, boolean isDryRun) {
-        String name = required("name", wanted.name());
+        String name = hostOf(wanted.vhost()).qualify(required("name", wanted.name()));
         Optional<Exchange> current = services.topology().exchange(name);
         Exchange base = current.orElse(new Exchange(name, Exchange.Type.DIRECT, true, false, false));
         Exchange exchange = new Exchange(
@@ -49,7 +50,11 @@ final class DefinitionDeclarations {
                 wanted.type() == null ? base.type() : Exchange.Type.of(wanted.type()),
                 Objects.requireNonNullElse(wanted.durable(), base.isDurable()),
                 Objects.requireNonNullElse(wanted.autoDelete(), base.isAutoDelete()),
-                Objects.requireNonNullElse(wanted.internal(), base.isInternal()));
+                Objects.requireNonNullElse(wanted.internal(), base.isInternal()),
+                base.alternate());
+        if (wanted.arguments() != null) {
+            exchange = exchange.withArguments(JsonArguments.toTable(wanted.arguments()));
+        }
         if (current.isEmpty()) {
             Rights.requireUnreserved("exchange", name);
         }
@@ -60,16 +65,20 @@ final class DefinitionDeclarations {
     }
 
     private Declared declare(QueueDefinition wanted, boolean adoptsStation, boolean isDryRun) {
-        String name = required("name", wanted.name());
+        String name = hostOf(wanted.vhost()).qualify(required("name", wanted.name()));
         Optional<Queue> current = services.queues().awaitStable(name);
         QueueSettings base = current.map(Queue::settings).orElse(QueueSettings.UNDECLARED);
         QueueSettings settings = new QueueSettings(
                 Objects.requireNonNullElse(wanted.durable(), base.isDurable()),
                 false,
-                false,
+                Objects.requireNonNullElse(wanted.autoDelete(), base.isAutoDelete()),
                 wanted.arguments() == null
                         ? base.arguments()
                         : QueueArguments.parse(JsonArguments.toTable(wanted.arguments())));
+        if (settings.isAutoDelete() && !settings.isDurable()) {
+            throw AmqpException.precondition(
+                    "an auto-delete queue that is not durable is temporary, and cannot be defined");
+        }
         if (current.isPresent()) {
             queues.requireUnlocked(current.get());
             QueueDeclarations.requireEquivalent("queue", name, settings.byName(), base.byName());
@@ -91,9 +100,11 @@ final class DefinitionDeclarations {
         if (isToExchange == (wanted.queue() != null)) {
             throw AmqpException.precondition("a binding needs either 'queue' or 'toExchange'");
         }
+        VirtualHost host = hostOf(wanted.vhost());
         Binding binding = new Binding(
-                required("exchange", wanted.exchange()),
-                isToExchange ? required("toExchange", wanted.toExchange()) : required("queue", wanted.queue()),
+                host.qualify(required("exchange", wanted.exchange())),
+                host.qualify(
+                        isToExchange ? required("toExchange", wanted.toExchange()) : required("queue", wanted.queue())),
                 isToExchange,
                 JsonArguments.requireShort("the field 'key'", Objects.requireNonNullElse(wanted.key(), "")),
                 JsonArguments.toTable(wanted.arguments()).normalized(),
@@ -101,12 +112,12 @@ final class DefinitionDeclarations {
         List<String> missing = new ArrayList<>();
         Optional<Exchange> source = services.topology().exchange(binding.source());
         if (source.isEmpty()) {
-            missing.add("exchange " + binding.source());
+            missing.add("exchange " + wanted.exchange());
         }
         if (isToExchange
                 ? services.topology().exchange(binding.destination()).isEmpty()
                 : queues.find(binding.destination()).isEmpty()) {
-            missing.add((isToExchange ? "exchange " : "queue ") + binding.destination());
+            missing.add((isToExchange ? "exchange " : "queue ") + VirtualHost.localName(binding.destination()));
         }
         source.ifPresent(exchange -> ExchangeDeclarations.checkArguments(exchange, binding.arguments()));
         boolean existed =
@@ -115,6 +126,14 @@ final class DefinitionDeclarations {
             exchanges.bind(binding);
         }
         return new Declared(existed, "", missing);
+    }
+
+    static AmqpRequests.RolePrefix rolePrefix(AmqpRequests.RolePrefixRequest request) {
+        return new AmqpRequests.RolePrefix(hostOf(request.vhost()).prefix(), VirtualHost.RESERVED_PREFIX);
+    }
+
+    private static VirtualHost hostOf(@Nullable String vhost) {
+        return vhost == null ? VirtualHost.DEFAULT : VirtualHost.parse(vhost);
     }
 
     private static String required(String field, @Nullable String value) {

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ final class JsonArguments {
     private static final String ENCODED = "base64";
     private static final FieldValue TRUE = FieldValue.read(Unpooled.wrappedBuffer(new byte[] {'t', 1}));
     private static final FieldValue FALSE = FieldValue.read(Unpooled.wrappedBuffer(new byte[] {'t', 0}));
+    private static final FieldValue VOID = FieldValue.read(Unpooled.wrappedBuffer(new byte[] {'V'}));
 
     private JsonArguments() {}
 
@@ -43,10 +45,11 @@ final class JsonArguments {
     }
 
     /// @throws AmqpException naming the invalid argument
-    static FieldTable toTable(@Nullable Map<String, Object> json) {
+    static FieldTable toTable(@Nullable Map<?, ?> json) {
         Map<String, FieldValue> fields = new TreeMap<>();
         if (json != null) {
-            json.forEach((name, value) -> fields.put(requireShort("an argument's name", name), toValue(name, value)));
+            json.forEach((name, value) ->
+                    fields.put(requireShort("an argument's name", name.toString()), toValue(name.toString(), value)));
         }
         return new FieldTable(fields);
     }
@@ -57,11 +60,25 @@ final class JsonArguments {
             case Integer number -> FieldValue.of(number.longValue());
             case Long number -> FieldValue.of(number);
             case Boolean flag -> flag ? TRUE : FALSE;
+            case Double number ->
+                FieldValue.read(Unpooled.buffer().writeByte('d').writeDouble(number));
+            case List<?> list ->
+                checked(FieldValue.of(
+                        list.stream().map(item -> toValue(name, item)).toList()));
             case Map<?, ?> map when map.get(ENCODED) instanceof String encoded -> decode(name, encoded);
-            case null, default ->
+            case Map<?, ?> map -> checked(FieldValue.of(toTable(map)));
+            case null -> VOID;
+            default ->
                 throw AmqpException.precondition(
-                        "argument '" + name + "' must be a string, an integer or a boolean, but is " + json);
+                        "argument '" + name + "' must be an integer of at most 64 bits, but is " + json);
         };
+    }
+
+    /// Reading enforces the limit on nesting, without which a stored record could not be read again.
+    private static FieldValue checked(FieldValue nested) {
+        ByteBuf encoded = Unpooled.buffer();
+        nested.writeTo(encoded);
+        return FieldValue.read(encoded);
     }
 
     private static FieldValue decode(String name, String encoded) {

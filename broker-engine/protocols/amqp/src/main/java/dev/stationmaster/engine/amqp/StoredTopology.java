@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the topology from the table's leader, because this node's copy may be behind, as it is after a restore.
 /// Thread-safe; the methods block.
@@ -48,14 +49,17 @@ final class StoredTopology {
                 continue;
             }
             boolean isOwner = queue.owns(station.get());
+            String name = VirtualHost.localName(queue.name());
             if (isOwner) {
-                owned.put(queue.name(), queue.station());
+                owned.put(AmqpDefinitions.key(vhostOf(queue.name()), name), queue.station());
             }
-            queues.add(new QueueDefinition(
-                    queue.name(),
-                    queue.settings().isDurable(),
-                    isOwner ? null : Boolean.TRUE,
-                    JsonArguments.toJson(queue.settings().arguments().toTable())));
+            queues.add(QueueDefinition.builder(name)
+                    .vhost(vhostOf(queue.name()))
+                    .durable(queue.settings().isDurable())
+                    .autoDelete(queue.settings().isAutoDelete() ? Boolean.TRUE : null)
+                    .sharesStation(isOwner ? null : Boolean.TRUE)
+                    .arguments(JsonArguments.toJson(queue.settings().arguments().toTable()))
+                    .build());
         }
         return new AmqpDefinitions(exchanges(), queues, bindings(temporary), owned);
     }
@@ -64,12 +68,16 @@ final class StoredTopology {
         return records(TopologyFormat.EXCHANGE).stream()
                 .map(record -> TopologyFormat.decodeExchange(record.value()))
                 .sorted(Comparator.comparing(Exchange::name))
-                .map(exchange -> new ExchangeDefinition(
-                        exchange.name(),
-                        exchange.type().wireName(),
-                        exchange.isDurable(),
-                        exchange.isAutoDelete(),
-                        exchange.isInternal()))
+                .map(exchange -> ExchangeDefinition.builder(VirtualHost.localName(exchange.name()))
+                        .vhost(vhostOf(exchange.name()))
+                        .type(exchange.type().wireName())
+                        .durable(exchange.isDurable())
+                        .autoDelete(exchange.isAutoDelete())
+                        .internal(exchange.isInternal())
+                        .arguments(exchange.alternate()
+                                .map(name -> Map.<String, Object>of(Exchange.ALTERNATE, VirtualHost.localName(name)))
+                                .orElse(null))
+                        .build())
                 .toList();
     }
 
@@ -81,14 +89,21 @@ final class StoredTopology {
                         .thenComparing(Binding::destination)
                         .thenComparing(Binding::key)
                         .thenComparing(TopologyFormat::keyOf))
-                .map(binding -> new BindingDefinition(
-                        binding.source(),
-                        binding.isToExchange() ? null : binding.destination(),
-                        binding.isToExchange() ? binding.destination() : null,
-                        binding.key(),
-                        JsonArguments.toJson(binding.arguments()),
-                        binding.user()))
+                .map(binding -> BindingDefinition.builder(VirtualHost.localName(binding.source()))
+                        .vhost(vhostOf(binding.source()))
+                        .queue(binding.isToExchange() ? null : VirtualHost.localName(binding.destination()))
+                        .toExchange(binding.isToExchange() ? VirtualHost.localName(binding.destination()) : null)
+                        .key(binding.key())
+                        .arguments(JsonArguments.toJson(binding.arguments()))
+                        .user(binding.user())
+                        .build())
                 .toList();
+    }
+
+    /// Null for the default virtual host.
+    private static @Nullable String vhostOf(String qualified) {
+        VirtualHost host = VirtualHost.of(qualified);
+        return host.isDefault() ? null : host.name();
     }
 
     /// Points the queues that had created these stations at their current IDs.
