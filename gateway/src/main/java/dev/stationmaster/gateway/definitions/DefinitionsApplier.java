@@ -13,11 +13,14 @@ import dev.stationmaster.gateway.station.AmqpAdmin;
 import dev.stationmaster.gateway.station.StationAdmin;
 import dev.stationmaster.gateway.user.UserAdmin;
 import dev.stationmaster.metadata.MetadataStores;
+import java.time.Duration;
 import java.util.Objects;
 
 /// Makes the cluster match definitions. It validates all of them before the first change, and removes no definition.
 /// A shorter retention deletes messages, which the result reports. Thread-safe.
 public final class DefinitionsApplier {
+    /// Below the two minutes in which a request must have its response.
+    private static final Duration EXECUTION_MAX = Duration.ofSeconds(90);
 
     private final BrokerLink link;
     private final MetadataStores stores;
@@ -45,7 +48,7 @@ public final class DefinitionsApplier {
             throw Refusal.invalid("The fields definitions and rabbitmq cannot be combined");
         }
         if (!Boolean.TRUE.equals(request.dryRun())) {
-            plan.execute();
+            plan.execute(EXECUTION_MAX);
         }
         return plan.changes();
     }

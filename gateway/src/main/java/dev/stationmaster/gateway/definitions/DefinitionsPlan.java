@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.contract.DefinitionsRequest;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.metadata.MetadataException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,8 +95,19 @@ final class DefinitionsPlan {
                 .build();
     }
 
-    void execute() throws InterruptedException {
+    /// @param limit after which no further step begins
+    void execute(Duration limit) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        boolean isFirst = true;
         for (NamedStep next : Stream.concat(steps.stream(), finalSteps.stream()).toList()) {
+            if (!isFirst && System.nanoTime() - startNanos >= limit.toNanos()) {
+                throw new Refusal(
+                        Refusal.Kind.TIMEOUT,
+                        "SM-DEFINITIONS-INCOMPLETE",
+                        "Applying " + changes.size() + " changes takes more than " + limit.toSeconds()
+                                + " s; stopped before " + next.subject() + ". Apply the definitions again to continue");
+            }
+            isFirst = false;
             try {
                 next.step().run();
             } catch (Refusal | BrokerException | MetadataException e) {

@@ -28,6 +28,9 @@ record RabbitPolicies(RabbitExport export) {
             "dead-letter-routing-key",
             "delivery-limit");
 
+    private static final List<String> SCOPES =
+            List.of("all", "exchanges", "queues", "classic_queues", "quorum_queues", "streams");
+
     private static final String ALTERNATE_EXCHANGE = "alternate-exchange";
 
     /// The keys about replication and storage, which do not change what clients see.
@@ -88,6 +91,9 @@ record RabbitPolicies(RabbitExport export) {
                 .toList()) {
             String pattern = policy.body().text("pattern");
             String applyTo = policy.body().optionalText("apply-to").orElse("all");
+            if (!SCOPES.contains(applyTo)) {
+                throw policy.body().wrongType("apply-to", "one of " + String.join(", ", SCOPES));
+            }
             Map<String, Object> definition =
                     new TreeMap<>(policy.body().object("definition").toMap());
             Optional<List<Target>> matches = RabbitRegex.filter(pattern, targets, Target::name);

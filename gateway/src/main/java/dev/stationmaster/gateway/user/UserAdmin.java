@@ -200,7 +200,9 @@ public final class UserAdmin {
             return PasswordRule.make();
         }
         PasswordRule.fault(given, allowsShort).ifPresent(fault -> {
-            throw refused(fault);
+            boolean isOnlyShort = PasswordRule.fault(given, true).isEmpty();
+            throw refused(fault
+                    + (isOnlyShort ? "; except for root, an administrator can allow it (--allow-short-password)" : ""));
         });
         return given;
     }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,11 +68,13 @@ final class DefinitionsCommand extends CommandGroup {
         DefinitionsRequest.Builder request =
                 DefinitionsFile.read(file).vhost(vhost).allowShortPasswords(allowsShortPasswords);
         try (ApiClient api = remote.connect()) {
-            DefinitionsRequest preview = request.dryRun(true).build();
-            if (!dryRun && !yes && preview.definitions() != null) {
-                requireNoLoss(send(api, preview));
+            DefinitionsRequest.Changes preview = send(api, request.dryRun(true).build());
+            if (!dryRun && !yes) {
+                requireNoLoss(preview);
             }
-            DefinitionsRequest.Changes result = send(api, request.dryRun(dryRun).build());
+            DefinitionsRequest.Changes result = dryRun
+                    ? preview
+                    : applyAll(() -> send(api, request.dryRun(false).build()), preview);
             List<String> lines = new ArrayList<>();
             for (DefinitionsRequest.Change change : result.changes()) {
                 lines.add(change.action() + " " + change.kind() + " " + change.name());
@@ -91,6 +94,26 @@ final class DefinitionsCommand extends CommandGroup {
             remote.report(result, lines);
         }
         return 0;
+    }
+
+    /// Repeats a request whose changes take longer than the gateway allows for one.
+    ///
+    /// @param preview the result if there are several requests, because the last one lists only what was left
+    static DefinitionsRequest.Changes applyAll(
+            Supplier<DefinitionsRequest.Changes> request, DefinitionsRequest.Changes preview) {
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                DefinitionsRequest.Changes result = request.get();
+                return isFirst ? result : preview;
+            } catch (LinkException e) {
+                if (!e.problem().code().equals("SM-DEFINITIONS-INCOMPLETE")) {
+                    throw e;
+                }
+                Output.stderr()
+                        .println("Still applying "
+                                + TypedValues.formatCount(preview.changes().size(), "change") + "...");
+            }
+        }
     }
 
     private static DefinitionsRequest.Changes send(ApiClient api, DefinitionsRequest request) {

@@ -220,6 +220,7 @@ class RabbitImportTest {
             'queues': [{'name': 'a', 'durable': 'yes'}]         | queues[0].durable must be true or false, but is "yes"
             'queues': [{'name': 'a'}, {'name': 'a'}]            | queues[1].name repeats "a"
             'bindings': [{'source': 'a', 'destination_type': 'q'}] | bindings[0].destination_type must be queue or exchange
+            'policies': [{'name': 'p', 'pattern': '', 'apply-to': 'Queues'}] | policies[0].apply-to must be one of
             'policies': [{'name': 'p'}]                         | policies[0].pattern is missing
             """)
     void aMalformedFileIsRefusedAndChangesNothing(String section, String problem) {
