@@ -101,6 +101,9 @@ export const de = {
   },
 
   station: {
+    queue: queue => ['AMQP-Queue', queue.durable ? 'dauerhaft' : 'nicht dauerhaft', queue.exclusive && 'exklusiv', queue.autoDelete && 'auto-delete',
+      ...Object.entries(queue.arguments).map(([name, value]) => `${name}=${JSON.stringify(value)}`),
+      `virtueller Host ${queue.vhost}`, `gespeichert in Station ${queue.station}`].filter(Boolean).join(' · '),
     keepsUp: name => `Die Consumer von ${name} halten Schritt.`,
     unread: name => `Mit ${name} ist kein Consumer verbunden.`,
     incomplete: name => `Der Zustand von ${name} ist nicht vollständig bekannt.`,

@@ -87,6 +87,9 @@ export const en = {
   },
 
   station: {
+    queue: queue => ['AMQP queue', queue.durable ? 'durable' : 'not durable', queue.exclusive && 'exclusive', queue.autoDelete && 'auto-delete',
+      ...Object.entries(queue.arguments).map(([name, value]) => `${name}=${JSON.stringify(value)}`),
+      `virtual host ${queue.vhost}`, `stored in station ${queue.station}`].filter(Boolean).join(' · '),
     keepsUp: name => `Consumers of ${name} are keeping up.`,
     unread: name => `${name} has no connected consumers.`,
     incomplete: name => `The state of ${name} is not fully known.`,

@@ -20,7 +20,7 @@ function view({ groups: rows, total, missing, ageMillis }) {
     return notKnownYet();
   }
   const troubled = rows.filter(row => !FINE.has(row.diagnosis.kind)).length;
-  const found = rows.filter(row => matches(`${row.group} ${row.station}`, filter));
+  const found = rows.filter(row => matches(`${row.group} ${row.station} ${shownName(row.station)}`, filter));
   const isPartial = missing.length > 0;
   return html`${head(total === 0 && isPartial ? t.places.groups : t.groups.title(total), troubled ? t.groups.trouble(troubled) : total === 0 || isPartial ? '' : t.groups.allWell)}
     ${missingBanner(missing)}

@@ -1,5 +1,6 @@
 // Dead letters by cause: what is in them, what is wrong with them, and ways out.
 import { html, nothing } from './lit-html.js';
+import { headerRows } from './amqp.js';
 import { ROOT, get, mayWrite, part, post } from './api.js';
 import { count, day, time } from './figures.js';
 import { ask, attempt, head, nothingHere, redraw, shownName, tell } from './parts.js';
@@ -122,7 +123,7 @@ function letter(cause) {
         ${next ? html`<button class="link" @click=${turn(cause, [...cursors, next])}>${t.letters.next}</button>` : nothing}</span></h2>
     ${one.resentMillis ? html`<p class="pad warn">${t.letters.awaitingAck(time(one.resentMillis))}</p>` : nothing}
     ${payload(one.payload, marks, open.fields)}
-    ${Object.entries(one.headers).length === 0 ? nothing : html`<dl class="headers mono">${Object.entries(one.headers).map(([name, value]) =>
+    ${Object.entries(one.headers).length === 0 ? nothing : html`<dl class="headers mono">${headerRows(Object.entries(one.headers), one.amqp).map(([name, value]) =>
       html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`}
     ${mayWrite(one.station) ? html`<div class="pad way">
       ${edits.length > 0 ? html`<p><b>${t.letters.fixAsk(mended, cause.count)}</b></p><p class="muted">${t.letters.fixText}</p>` : nothing}

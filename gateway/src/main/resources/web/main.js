@@ -1,5 +1,6 @@
 // Finds the page of an address, keeps its figures fresh as long as somebody can see them, and draws it.
 import { html, nothing, render } from './lit-html.js';
+import { readQueueNames } from './amqp.js';
 import { pageId } from './addresses.js';
 import { ROOT, Refused, SignedOut, Unreachable, get, now, readRights, user } from './api.js';
 import { cluster, outdated } from './cluster.js';
@@ -96,7 +97,7 @@ async function refresh() {
   const asked = place;
   try {
     // The frame and the page tell of the same moment.
-    const [{ read, error }, frame] = await Promise.all([readPage(asked), asked.page === overview ? null : get('overview'), readRights()]);
+    const [{ read, error }, frame] = await Promise.all([readPage(asked), asked.page === overview ? null : get('overview'), readRights(), readQueueNames()]);
     if (own !== turn) {
       return;
     }

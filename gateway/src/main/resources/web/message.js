@@ -1,6 +1,7 @@
 // One stored message: its payload, its headers and its state in each consumer group.
 import { html, nothing } from './lit-html.js';
 import { groupAddress, messageAddress, stationAddress } from './addresses.js';
+import { headerRows } from './amqp.js';
 import { get, part } from './api.js';
 import { bytes, clock, date } from './figures.js';
 import { head, shownName } from './parts.js';
@@ -60,7 +61,7 @@ function view(figures) {
         ${stored.payload === '' ? html`<p class="pad muted">${t.message.empty}</p>` : payload(stored.payload, new Map(), stored.fields)}</section>
       <div class="minor">
         <section class="card">${definitions(facts, '')}</section>
-        ${section(t.send.headers, stored.headers.map(({ name, value }) => [name, value]), t.message.noHeaders, 'mono')}
+        ${section(t.send.headers, headerRows(stored.headers.map(({ name, value }) => [name, value]), stored.amqp), t.message.noHeaders, 'mono')}
         ${deliveries.length === 0 ? nothing : section(t.places.groups, deliveries, '')}
       </div>
     </div>`;

@@ -1,5 +1,6 @@
 // Small parts that several pages are made of.
 import { html, nothing, render, svg } from './lit-html.js';
+import { queueLabel } from './amqp.js';
 import { Refused } from './api.js';
 import { t } from './texts.js';
 
@@ -108,8 +109,8 @@ export const attempt = todo => async event => {
   }
 };
 
-/** What people call a station: streams that NATS clients made have a word before their name. */
-export const shownName = station => station.replace(/^stream:/, '');
+/** What people call a station: a NATS stream without its prefix, and an AMQP queue by its own name. */
+export const shownName = station => (station.startsWith('stream:') ? station.slice('stream:'.length) : queueLabel(station));
 
 /** A long name without its middle, for places that have an end. */
 export function cut(name, max) {

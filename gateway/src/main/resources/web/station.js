@@ -69,6 +69,7 @@ function view(figures, place, width) {
     ${missingBanner(missing)}
     ${deadLetters ? html`<ul class="card wants"><li>${mark('bad')}<span><b>${t.station.deadLetters(deadLetters)}</b></span>
       <a href="${ROOT}/dead-letters?station=${part(settings.name)}">${t.look}</a></li></ul>` : nothing}
+    ${figures.queue ? html`<p class="muted">${t.station.queue(figures.queue)}</p>` : nothing}
     <div class="card">${stationMap(figures, width)}</div>
     <div class="columns">
       <section class="card major"><h2>${t.station.waiting}<span class="right">${lines.map(line => html`<a class=${line.tone} href=${groupAddress(settings.name, line.name)}>${line.name} ${line.lag}</a>`)}</span></h2>

@@ -33,7 +33,7 @@ function view({ rows, missing, ageMillis }) {
   if (rows.length === 0 && ageMillis < 0) {
     return notKnownYet();
   }
-  const found = rows.filter(row => matches(row.name, filter));
+  const found = rows.filter(row => matches(`${row.name} ${shownName(row.name)}`, filter));
   const create = writesSome() ? html`<button class="btn main" @click=${attempt(createStation)}>${t.stations.create}</button>` : nothing;
   if (rows.length === 0) {
     return html`${head(t.overview.empty, '')}${nothingHere(t.overview.empty, t.overview.emptyText, create)}`;

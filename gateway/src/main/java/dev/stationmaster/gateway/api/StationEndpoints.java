@@ -8,6 +8,7 @@ import static dev.stationmaster.gateway.endpoint.RequestField.path;
 import dev.stationmaster.gateway.contract.DoneView;
 import dev.stationmaster.gateway.contract.MessageLoss;
 import dev.stationmaster.gateway.contract.PurgedView;
+import dev.stationmaster.gateway.contract.QueueNamesView;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationDefaultsView;
 import dev.stationmaster.gateway.contract.StationRequest;
@@ -33,6 +34,10 @@ public final class StationEndpoints {
             .or(900)
             .means("Length of the history in seconds, or a duration such as `5m`; at most 900 seconds are returned");
 
+    public static final Parameter.Text QUEUE_NAME =
+            Parameter.text("name").means("Only the queues with this name, `NAME@VHOST` or station");
+    public static final Parameter.Text KNOWN_VERSION =
+            Parameter.text("known").means("`version` from the previous response, to omit an unchanged list");
     public static final Parameter.Text ACTION =
             Parameter.oneOf("action", "purge", "delete").or("delete").means("The action to preview");
 
@@ -41,6 +46,12 @@ public final class StationEndpoints {
             .parameters(AFTER, LIMIT)
             .returns(StationsView.class)
             .errors(400);
+
+    public static final ApiEndpoint<Void, QueueNamesView> QUEUE_NAMES = ApiEndpoint.get(
+                    "/api/console/queue-names", AUTHENTICATED)
+            .summary("List the names of AMQP queues with their stations")
+            .parameters(QUEUE_NAME, KNOWN_VERSION)
+            .returns(QueueNamesView.class);
 
     public static final ApiEndpoint<StationRequest, DoneView> CREATE = ApiEndpoint.post(
                     "/api/console/stations",

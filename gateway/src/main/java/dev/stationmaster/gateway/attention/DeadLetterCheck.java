@@ -4,6 +4,7 @@ import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.gateway.watch.QueueDirectory;
 import dev.stationmaster.metadata.DeadLetterStore;
 import dev.stationmaster.metadata.MetadataException;
 import java.time.Clock;
@@ -47,14 +48,14 @@ public final class DeadLetterCheck implements AttentionCheck {
     public Result run(Picture picture, Rights rights) {
         try {
             return counts.get()
-                    .map(byStation -> new Result(items(byStation, rights), true))
+                    .map(byStation -> new Result(items(byStation, picture.queues(), rights), true))
                     .orElse(Result.UNKNOWN);
         } catch (MetadataException _) {
             return Result.UNKNOWN;
         }
     }
 
-    private List<Item> items(Map<String, Long> byStation, Rights rights) {
+    private List<Item> items(Map<String, Long> byStation, QueueDirectory queues, Rights rights) {
         latestByStation.keySet().retainAll(byStation.keySet());
         Instant now = clock.instant();
         List<Item> items = new ArrayList<>();
@@ -62,7 +63,7 @@ public final class DeadLetterCheck implements AttentionCheck {
             if (rights.mayRead(station)) {
                 latest(station, count, now)
                         .filter(latest -> latest.at.isAfter(now.minus(NEW_FOR)))
-                        .ifPresent(latest -> items.add(item(station, latest, rights)));
+                        .ifPresent(latest -> items.add(item(station, queues.label(station), latest, rights)));
             }
         });
         items.sort(Comparator.comparingLong(Item::count).reversed().thenComparing(Item::station));
@@ -83,8 +84,8 @@ public final class DeadLetterCheck implements AttentionCheck {
         return read;
     }
 
-    private static Item item(String station, Latest latest, Rights rights) {
-        String text = "Station " + station + " has " + ItemText.count(latest.count, "dead letter") + ".";
+    private static Item item(String station, String label, Latest latest, Rights rights) {
+        String text = "Station " + label + " has " + ItemText.count(latest.count, "dead letter") + ".";
         return Item.builder(AttentionView.DEAD_LETTERS, AttentionView.WARNING, text)
                 .station(station)
                 .count(latest.count)

@@ -35,7 +35,7 @@ public final class GroupCheck implements AttentionCheck {
         }
         GroupsView view = groups.apply(rights);
         List<Item> items = view.groups().stream()
-                .flatMap(row -> item(row).stream())
+                .flatMap(row -> item(row, picture.queues().label(row.station())).stream())
                 .sorted(Comparator.comparingLong(GroupCheck::expiryMillis)
                         .thenComparing(Item::count, Comparator.reverseOrder()))
                 .toList();
@@ -44,18 +44,19 @@ public final class GroupCheck implements AttentionCheck {
         return new Result(items, isComplete);
     }
 
-    private static Optional<Item> item(GroupsView.Row row) {
+    private static Optional<Item> item(GroupsView.Row row, String station) {
         Diagnosis diagnosis = row.diagnosis();
         UnreadExpiry expiry = diagnosis.expiry();
         if (expiry != null) {
             String problem = "is about to lose " + ItemText.count(expiry.messages(), "unread message");
-            return item(row, AttentionView.EXPIRING_BACKLOG, AttentionView.CRITICAL, problem, expiry.messages());
+            return item(
+                    row, station, AttentionView.EXPIRING_BACKLOG, AttentionView.CRITICAL, problem, expiry.messages());
         }
         UnreadRemovals removals = diagnosis.removals();
         if (removals != null && removals.warning()) {
             long lost = removals.counts().total();
             String problem = "lost " + ItemText.count(lost, "unread message");
-            return item(row, AttentionView.REMOVED_UNREAD, AttentionView.CRITICAL, problem, lost);
+            return item(row, station, AttentionView.REMOVED_UNREAD, AttentionView.CRITICAL, problem, lost);
         }
         if (row.lag() == 0) {
             return Optional.empty();
@@ -63,22 +64,34 @@ public final class GroupCheck implements AttentionCheck {
         String lag = ItemText.count(row.lag(), "message");
         return switch (diagnosis.kind()) {
             case PAUSED, NO_MEMBER, NO_PULL, ALL_IN_HAND ->
-                item(row, AttentionView.STUCK_GROUP, AttentionView.WARNING, "is stuck with a lag of " + lag, row.lag());
+                item(
+                        row,
+                        station,
+                        AttentionView.STUCK_GROUP,
+                        AttentionView.WARNING,
+                        "is stuck with a lag of " + lag,
+                        row.lag());
             case SLOW_ACKS, HOT_PARTITION, FALLING_BEHIND, BEHIND ->
-                item(row, AttentionView.LAGGING_GROUP, AttentionView.WARNING, "is behind by " + lag, row.lag());
+                item(
+                        row,
+                        station,
+                        AttentionView.LAGGING_GROUP,
+                        AttentionView.WARNING,
+                        "is behind by " + lag,
+                        row.lag());
             case CATCHING_UP, REDELIVERING, IDLE, KEEPS_UP, UNKNOWN, EXPIRING_UNREAD, REMOVED_UNREAD ->
                 Optional.empty();
         };
     }
 
-    private static Optional<Item> item(GroupsView.Row row, String kind, String severity, String problem, long count) {
-        return Optional.of(
-                Item.builder(kind, severity, "Group " + row.group() + " on " + row.station() + " " + problem + ".")
-                        .station(row.station())
-                        .group(row.group())
-                        .diagnosis(row.diagnosis())
-                        .count(count)
-                        .build());
+    private static Optional<Item> item(
+            GroupsView.Row row, String station, String kind, String severity, String problem, long count) {
+        return Optional.of(Item.builder(kind, severity, "Group " + row.group() + " on " + station + " " + problem + ".")
+                .station(row.station())
+                .group(row.group())
+                .diagnosis(row.diagnosis())
+                .count(count)
+                .build());
     }
 
     /// In whole minutes, so that forecasts which fluctuate do not reorder the list each second.

@@ -66,15 +66,17 @@ public final class RejectionCheck implements AttentionCheck {
                 .flatMap(rejected -> picture
                         .station(rejected.name())
                         .filter(station -> isChecked(station, rights))
-                        .map(station -> item(rejected, station.facts(), rights))
+                        .map(station ->
+                                item(rejected, station.facts(), picture.queues().label(station.name()), rights))
                         .stream())
                 .sorted(Comparator.comparingLong(Item::count).reversed().thenComparing(Item::station))
                 .toList();
     }
 
-    private static Item item(RejectionsReply.Station rejected, StationsReply.Station station, Rights rights) {
+    private static Item item(
+            RejectionsReply.Station rejected, StationsReply.Station station, String label, Rights rights) {
         String text = "Schema " + station.schema() + " rejected " + ItemText.count(rejected.count(), "message")
-                + " for " + station.name() + ".";
+                + " for " + label + ".";
         return Item.builder(AttentionView.SCHEMA_REJECTIONS, AttentionView.CRITICAL, text)
                 .station(station.name())
                 .schema(station.schema())

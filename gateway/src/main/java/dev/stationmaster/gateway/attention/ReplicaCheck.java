@@ -11,6 +11,7 @@ import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.watch.ClusterReply;
 import dev.stationmaster.gateway.watch.Phrases;
 import dev.stationmaster.gateway.watch.Picture;
+import dev.stationmaster.gateway.watch.QueueDirectory;
 import dev.stationmaster.gateway.watch.StationFigures;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,9 @@ public final class ReplicaCheck implements AttentionCheck {
                 .map(StationFigures::facts)
                 .filter(station -> station.replicas() == 1 && rights.mayRead(station.name()) && !isTemporary(station))
                 .toList();
-        return stations.isEmpty() ? Result.NONE : new Result(List.of(item(stations, cluster, rights)), true);
+        return stations.isEmpty()
+                ? Result.NONE
+                : new Result(List.of(item(stations, cluster, picture.queues(), rights)), true);
     }
 
     /// A temporary AMQP queue ends with its clients, and always has one replica.
@@ -69,10 +72,12 @@ public final class ReplicaCheck implements AttentionCheck {
         return station.storage().equals("memory") && temporaryQueues.get().contains(station.name());
     }
 
-    private static Item item(List<StationsReply.Station> stations, ClusterReply cluster, Rights rights) {
+    private static Item item(
+            List<StationsReply.Station> stations, ClusterReply cluster, QueueDirectory queues, Rights rights) {
         List<String> names = stations.stream().map(StationsReply.Station::name).toList();
-        String text = "The failure of one node can stop " + ItemText.count(names.size(), "station")
-                + " with one replica: " + Phrases.some(names) + ".";
+        String text =
+                "The failure of one node can stop " + ItemText.count(names.size(), "station") + " with one replica: "
+                        + Phrases.some(names.stream().map(queues::label).toList()) + ".";
         long newestMillis = stations.stream()
                 .mapToLong(station -> station.createdInstant().toEpochMilli())
                 .max()

@@ -82,6 +82,7 @@ import dev.stationmaster.gateway.management.MessageRoutes;
 import dev.stationmaster.gateway.management.MonitoringRoutes;
 import dev.stationmaster.gateway.management.NotificationRoutes;
 import dev.stationmaster.gateway.management.PeekRoutes;
+import dev.stationmaster.gateway.management.QueueNameRoutes;
 import dev.stationmaster.gateway.management.ScaleRoutes;
 import dev.stationmaster.gateway.management.ScheduleRoutes;
 import dev.stationmaster.gateway.management.SchemaRoutes;
@@ -230,6 +231,7 @@ final class Sites {
                 .with(new ClusterRoutes(cluster, new NodeAdmin(supervisor(), brokers.internal()), this::connect)::addTo)
                 .with(new ScaleRoutes(supervisor(), new Moves(brokers.internal()))::addTo)
                 .with(stationRoutes(list, stations, deadLetters)::addTo)
+                .with(new QueueNameRoutes(watch, brokers.internal())::addTo)
                 .with(new StationDefaultsRoutes(new StationDefaultsAdmin(metadata.settings()))::addTo)
                 .with(new LossRoutes(new LossPreviews(stations), metadata.deadLetters())::addTo)
                 .with(new StreamRoutes(new StreamEditor(stations))::addTo)
@@ -300,7 +302,8 @@ final class Sites {
                 new RoleIndex(watching.rows().activeClients(), watch.look().all());
         return new ConnectionRoutes(
                 new ConnectionsQuery(
-                        new ConnectionSampler(connz::readAll, roles, config.internalUser(), System::nanoTime)),
+                        new ConnectionSampler(connz::readAll, roles, config.internalUser(), System::nanoTime),
+                        () -> watch.look().queues()),
                 new ConnectionAdmin(connz, roles, brokers.internal(), config.internalUser()));
     }
 

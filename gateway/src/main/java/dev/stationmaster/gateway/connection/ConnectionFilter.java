@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.connection;
 
 import dev.stationmaster.gateway.contract.ConnectionRoles;
+import dev.stationmaster.gateway.watch.QueueDirectory;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -29,7 +30,15 @@ final class ConnectionFilter {
     private final List<String> words = new ArrayList<>();
     private final Map<Field, List<String>> terms = new EnumMap<>(Field.class);
 
+    private final QueueDirectory queues;
+
     ConnectionFilter(String filter) {
+        this(filter, QueueDirectory.NONE);
+    }
+
+    /// @param queues whose labels match like the names of their stations
+    ConnectionFilter(String filter, QueueDirectory queues) {
+        this.queues = queues;
         Matcher token = TOKEN.matcher(filter.toLowerCase(Locale.ROOT));
         while (token.find()) {
             if (token.group(1) == null) {
@@ -50,8 +59,12 @@ final class ConnectionFilter {
             return true;
         }
         List<String> all = new ArrayList<>(fields);
-        roles.producers().forEach(producer -> all.addAll(List.of(producer.name(), producer.station())));
-        roles.members().forEach(member -> all.addAll(List.of(member.name(), member.station(), member.group())));
+        roles.producers()
+                .forEach(producer ->
+                        all.addAll(List.of(producer.name(), producer.station(), queues.label(producer.station()))));
+        roles.members()
+                .forEach(member -> all.addAll(
+                        List.of(member.name(), member.station(), queues.label(member.station()), member.group())));
         String text = String.join(" ", all).toLowerCase(Locale.ROOT);
         return words.stream().allMatch(text::contains);
     }
@@ -66,7 +79,7 @@ final class ConnectionFilter {
     private boolean matchesProducer(ConnectionRoles.Producer producer) {
         return !terms.containsKey(Field.GROUP)
                 && !terms.containsKey(Field.MEMBER)
-                && allows(Field.STATION, producer.station())
+                && allowsStation(producer.station())
                 && allows(Field.PRODUCER, producer.name());
     }
 
@@ -74,10 +87,14 @@ final class ConnectionFilter {
     private boolean matchesMember(ConnectionRoles.Member member) {
         String name = ", " + member.name().toLowerCase(Locale.ROOT) + ", ";
         return !terms.containsKey(Field.PRODUCER)
-                && allows(Field.STATION, member.station())
+                && allowsStation(member.station())
                 && allows(Field.GROUP, member.group())
                 && terms.getOrDefault(Field.MEMBER, List.of()).stream()
                         .allMatch(names -> (", " + names + ", ").contains(name));
+    }
+
+    private boolean allowsStation(String station) {
+        return allows(Field.STATION, station) || allows(Field.STATION, queues.label(station));
     }
 
     private boolean allows(Field field, String value) {

@@ -7,20 +7,29 @@ import static java.util.Comparator.comparingLong;
 import dev.stationmaster.gateway.contract.ConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionsView.Row;
 import dev.stationmaster.gateway.contract.ConnectionsView.Traffic;
+import dev.stationmaster.gateway.watch.QueueDirectory;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /// Filters, sorts and limits the connections, so that a response stays small however many there are. Thread-safe.
 public final class ConnectionsQuery {
     private final ConnectionSampler sampler;
 
+    private final Supplier<QueueDirectory> queues;
+
     public ConnectionsQuery(ConnectionSampler sampler) {
+        this(sampler, () -> QueueDirectory.NONE);
+    }
+
+    public ConnectionsQuery(ConnectionSampler sampler, Supplier<QueueDirectory> queues) {
         this.sampler = sampler;
+        this.queues = queues;
     }
 
     public ConnectionsView list(String filter, ConnectionsView.Order order, int limit) {
-        ConnectionFilter words = new ConnectionFilter(filter);
+        ConnectionFilter words = new ConnectionFilter(filter, queues.get());
         ConnectionSampler.Snapshot snapshot = sampler.sample();
         List<Row> matching = snapshot.connections().stream()
                 .filter(row -> words.matches(row.node(), fields(row), row.roles()))

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.engine.contract.AmqpProperties;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,7 @@ public record DeadLettersView(
     /// @param resentMillis the last time; null when never
     /// @param lives how often the message has become a dead letter, 1 for the first time
     /// @param partitionKnown false if an SDK rejected the message: SDKs report no partition, and `partition` is 1
+    /// @param amqp null unless an AMQP client published it
     public record DeadLetter(
             long id,
             String station,
@@ -52,7 +54,8 @@ public record DeadLettersView(
             int resent,
             @Nullable Long resentMillis,
             int lives,
-            @Nullable Boolean partitionKnown) {
+            @Nullable Boolean partitionKnown,
+            @Nullable AmqpProperties amqp) {
 
         public DeadLetter(
                 long id,
@@ -93,6 +96,228 @@ public record DeadLettersView(
                     resentMillis,
                     lives,
                     null);
+        }
+
+        /// Without `amqp`.
+        public DeadLetter(
+                long id,
+                String station,
+                int partition,
+                long sequence,
+                List<String> groups,
+                String kind,
+                String reason,
+                @Nullable Integer deliveries,
+                String producer,
+                long size,
+                Map<String, String> headers,
+                String payload,
+                long firstMillis,
+                long lastMillis,
+                long expiresMillis,
+                int resent,
+                @Nullable Long resentMillis,
+                int lives,
+                @Nullable Boolean partitionKnown) {
+            this(
+                    id,
+                    station,
+                    partition,
+                    sequence,
+                    groups,
+                    kind,
+                    reason,
+                    deliveries,
+                    producer,
+                    size,
+                    headers,
+                    payload,
+                    firstMillis,
+                    lastMillis,
+                    expiresMillis,
+                    resent,
+                    resentMillis,
+                    lives,
+                    partitionKnown,
+                    null);
+        }
+
+        public static Builder builder() {
+            return new Builder();
+        }
+
+        public Builder toBuilder() {
+            return builder()
+                    .id(id)
+                    .station(station)
+                    .partition(partition)
+                    .sequence(sequence)
+                    .groups(groups)
+                    .kind(kind)
+                    .reason(reason)
+                    .deliveries(deliveries)
+                    .producer(producer)
+                    .size(size)
+                    .headers(headers)
+                    .payload(payload)
+                    .firstMillis(firstMillis)
+                    .lastMillis(lastMillis)
+                    .expiresMillis(expiresMillis)
+                    .resent(resent)
+                    .resentMillis(resentMillis)
+                    .lives(lives)
+                    .partitionKnown(partitionKnown)
+                    .amqp(amqp);
+        }
+
+        /// Builds a value of [DeadLetter].
+        public static final class Builder {
+            private long id;
+            private String station = "";
+            private int partition;
+            private long sequence;
+            private List<String> groups = List.of();
+            private String kind = "";
+            private String reason = "";
+            private @Nullable Integer deliveries;
+            private String producer = "";
+            private long size;
+            private Map<String, String> headers = Map.of();
+            private String payload = "";
+            private long firstMillis;
+            private long lastMillis;
+            private long expiresMillis;
+            private int resent;
+            private @Nullable Long resentMillis;
+            private int lives;
+            private @Nullable Boolean partitionKnown;
+            private @Nullable AmqpProperties amqp;
+
+            private Builder() {}
+
+            public Builder id(long value) {
+                id = value;
+                return this;
+            }
+
+            public Builder station(String value) {
+                station = value;
+                return this;
+            }
+
+            public Builder partition(int value) {
+                partition = value;
+                return this;
+            }
+
+            public Builder sequence(long value) {
+                sequence = value;
+                return this;
+            }
+
+            public Builder groups(List<String> value) {
+                groups = value;
+                return this;
+            }
+
+            public Builder kind(String value) {
+                kind = value;
+                return this;
+            }
+
+            public Builder reason(String value) {
+                reason = value;
+                return this;
+            }
+
+            public Builder deliveries(@Nullable Integer value) {
+                deliveries = value;
+                return this;
+            }
+
+            public Builder producer(String value) {
+                producer = value;
+                return this;
+            }
+
+            public Builder size(long value) {
+                size = value;
+                return this;
+            }
+
+            public Builder headers(Map<String, String> value) {
+                headers = value;
+                return this;
+            }
+
+            public Builder payload(String value) {
+                payload = value;
+                return this;
+            }
+
+            public Builder firstMillis(long value) {
+                firstMillis = value;
+                return this;
+            }
+
+            public Builder lastMillis(long value) {
+                lastMillis = value;
+                return this;
+            }
+
+            public Builder expiresMillis(long value) {
+                expiresMillis = value;
+                return this;
+            }
+
+            public Builder resent(int value) {
+                resent = value;
+                return this;
+            }
+
+            public Builder resentMillis(@Nullable Long value) {
+                resentMillis = value;
+                return this;
+            }
+
+            public Builder lives(int value) {
+                lives = value;
+                return this;
+            }
+
+            public Builder partitionKnown(@Nullable Boolean value) {
+                partitionKnown = value;
+                return this;
+            }
+
+            public Builder amqp(@Nullable AmqpProperties value) {
+                amqp = value;
+                return this;
+            }
+
+            public DeadLetter build() {
+                return new DeadLetter(
+                        id,
+                        station,
+                        partition,
+                        sequence,
+                        groups,
+                        kind,
+                        reason,
+                        deliveries,
+                        producer,
+                        size,
+                        headers,
+                        payload,
+                        firstMillis,
+                        lastMillis,
+                        expiresMillis,
+                        resent,
+                        resentMillis,
+                        lives,
+                        partitionKnown,
+                        amqp);
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.contract;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// `POST /api/console/deadletters/preview`: what edits would make of some dead letters. Changes nothing.
@@ -29,6 +30,16 @@ public record MendPreview(List<Sample> samples) {
             List<Integer> idle) {
         public Sample {
             idle = List.copyOf(idle);
+        }
+
+        /// The edits that change a header of this letter, as they are typed.
+        ///
+        /// @param edits those of the request
+        public List<String> headerChanges(List<PayloadEdit> edits) {
+            return IntStream.range(0, after == null ? 0 : edits.size())
+                    .filter(index -> edits.get(index) instanceof PayloadEdit.EditHeader && !idle.contains(index))
+                    .mapToObj(index -> edits.get(index).toString())
+                    .toList();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.stationmaster.gateway.contract;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.stationmaster.engine.contract.AmqpProperties;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,6 +50,16 @@ public record MessagesView(
                         .toList());
     }
 
+    /// The headers of a message for display: the decoded AMQP properties in place of their stored form.
+    public static List<AmqpProperties.Row> headerRows(List<Header> headers, @Nullable AmqpProperties amqp) {
+        return Stream.concat(
+                        amqp == null ? Stream.empty() : amqp.rows().stream(),
+                        headers.stream()
+                                .filter(header -> amqp == null || !amqp.covers(header.name()))
+                                .map(header -> new AmqpProperties.Row(header.name(), header.value(), "")))
+                .toList();
+    }
+
     /// Pass it as `from` for the messages that were stored later.
     public String later() {
         return "up:"
@@ -69,6 +80,7 @@ public record MessagesView(
     /// @param payload base64; the head only when `truncated`
     /// @param subject what it was published to, in a stream; `""` in a station
     /// @param fields by the version of Protobuf or Avro that it was written with; null where there was none
+    /// @param amqp null unless an AMQP client published it
     public record Message(
             int partition,
             long sequence,
@@ -80,7 +92,8 @@ public record MessagesView(
             boolean truncated,
             List<Delivery> delivery,
             String subject,
-            @Nullable PayloadFields fields) {
+            @Nullable PayloadFields fields,
+            @Nullable AmqpProperties amqp) {
         /// A message of a station.
         public Message(
                 int partition,
@@ -98,6 +111,148 @@ public record MessagesView(
         /// Its fields as JSON where a schema reads it, else its payload.
         public byte[] readable() {
             return PayloadFields.readable(payload, fields);
+        }
+
+        /// Without `amqp`.
+        public Message(
+                int partition,
+                long sequence,
+                long storedMillis,
+                String producer,
+                long size,
+                List<Header> headers,
+                String payload,
+                boolean truncated,
+                List<Delivery> delivery,
+                String subject,
+                @Nullable PayloadFields fields) {
+            this(
+                    partition,
+                    sequence,
+                    storedMillis,
+                    producer,
+                    size,
+                    headers,
+                    payload,
+                    truncated,
+                    delivery,
+                    subject,
+                    fields,
+                    null);
+        }
+
+        public static Builder builder() {
+            return new Builder();
+        }
+
+        public Builder toBuilder() {
+            return builder()
+                    .partition(partition)
+                    .sequence(sequence)
+                    .storedMillis(storedMillis)
+                    .producer(producer)
+                    .size(size)
+                    .headers(headers)
+                    .payload(payload)
+                    .truncated(truncated)
+                    .delivery(delivery)
+                    .subject(subject)
+                    .fields(fields)
+                    .amqp(amqp);
+        }
+
+        /// Builds a value of [Message].
+        public static final class Builder {
+            private int partition;
+            private long sequence;
+            private long storedMillis;
+            private String producer = "";
+            private long size;
+            private List<Header> headers = List.of();
+            private String payload = "";
+            private boolean truncated;
+            private List<Delivery> delivery = List.of();
+            private String subject = "";
+            private @Nullable PayloadFields fields;
+            private @Nullable AmqpProperties amqp;
+
+            private Builder() {}
+
+            public Builder partition(int value) {
+                partition = value;
+                return this;
+            }
+
+            public Builder sequence(long value) {
+                sequence = value;
+                return this;
+            }
+
+            public Builder storedMillis(long value) {
+                storedMillis = value;
+                return this;
+            }
+
+            public Builder producer(String value) {
+                producer = value;
+                return this;
+            }
+
+            public Builder size(long value) {
+                size = value;
+                return this;
+            }
+
+            public Builder headers(List<Header> value) {
+                headers = value;
+                return this;
+            }
+
+            public Builder payload(String value) {
+                payload = value;
+                return this;
+            }
+
+            public Builder truncated(boolean value) {
+                truncated = value;
+                return this;
+            }
+
+            public Builder delivery(List<Delivery> value) {
+                delivery = value;
+                return this;
+            }
+
+            public Builder subject(String value) {
+                subject = value;
+                return this;
+            }
+
+            public Builder fields(@Nullable PayloadFields value) {
+                fields = value;
+                return this;
+            }
+
+            public Builder amqp(@Nullable AmqpProperties value) {
+                amqp = value;
+                return this;
+            }
+
+            public Message build() {
+                return new Message(
+                        partition,
+                        sequence,
+                        storedMillis,
+                        producer,
+                        size,
+                        headers,
+                        payload,
+                        truncated,
+                        delivery,
+                        subject,
+                        fields,
+                        amqp);
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package dev.stationmaster.gateway.contract;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import dev.stationmaster.engine.contract.HeaderEdit;
 import dev.stationmaster.engine.contract.filter.FieldPath;
 import dev.stationmaster.engine.contract.filter.RegexCompiler;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.Locale;
 /// -trace                   removes a field
 /// old->new                 gives a field another name
 /// /regex/replacement/      replaces text wherever it matches; $1 is what the first group found
+/// headers.tenant="eu"      sets a header
+/// -headers.tenant          removes a header
 /// ```
 ///
 /// Fields are named by a [FieldPath]. A `/` inside an expression is written as `\/`.
@@ -124,6 +127,16 @@ public sealed interface PayloadEdit {
 
         private static String escaped(String text) {
             return text.replace("/", "\\/");
+        }
+    }
+
+    /// Sets or removes a header, and leaves the payload as it is.
+    record EditHeader(HeaderEdit edit) implements PayloadEdit {
+        @Override
+        public String toString() {
+            String header =
+                    "headers." + (edit.name().matches("[\\w.-]+") ? edit.name() : new FieldPath(List.of(edit.name())));
+            return edit.json() == null ? "-" + header : header + "=" + edit.json();
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.engine.contract.HeaderEdit;
 import dev.stationmaster.engine.contract.filter.FieldPath;
 import dev.stationmaster.engine.contract.filter.FilterSyntaxException;
 import dev.stationmaster.gateway.contract.PayloadEdit.ConvertField;
+import dev.stationmaster.gateway.contract.PayloadEdit.EditHeader;
 import dev.stationmaster.gateway.contract.PayloadEdit.FieldType;
 import dev.stationmaster.gateway.contract.PayloadEdit.RemoveField;
 import dev.stationmaster.gateway.contract.PayloadEdit.RenameField;
@@ -21,6 +23,7 @@ import tools.jackson.core.json.JsonFactory;
 /// Reads the line of a [PayloadEdit].
 final class PayloadEditParser {
     private static final int LENGTH_MAX = 4_000;
+    private static final String HEADERS = "headers.";
     private static final Pattern CALL = Pattern.compile("\\s*(number|text|boolean)\\((.*)\\)", Pattern.DOTALL);
     private static final JsonFactory JSON = new JsonFactory();
     private static final String VALUE =
@@ -42,7 +45,10 @@ final class PayloadEditParser {
             throw wrong(0, "expected an edit, such as amount=12.5, -trace, old->new or /regex/replacement/", null);
         }
         return switch (text.charAt(start)) {
-            case '-' -> new RemoveField(field(start + 1, text.length()));
+            case '-' ->
+                isHeader(start + 1)
+                        ? header(start + 1, text.length(), null)
+                        : new RemoveField(field(start + 1, text.length()));
             case '/' -> replace(start + 1);
             default -> change(start);
         };
@@ -53,11 +59,32 @@ final class PayloadEditParser {
         while (end < text.length() && text.charAt(end) != '=' && !text.startsWith("->", end)) {
             end = "\"'".indexOf(text.charAt(end)) < 0 ? end + 1 : behindQuotes(end);
         }
+        if (isHeader(start)) {
+            if (!text.startsWith("=", end)) {
+                throw wrong(end, "expected = and a value; a header can only be set or removed", null);
+            }
+            checkJson(text.substring(end + 1), end + 1);
+            return header(start, end, text.substring(end + 1).strip());
+        }
         FieldPath field = field(start, end);
         if (end == text.length()) {
             throw wrong(end, "expected = and a value, or -> and a new name", null);
         }
         return text.charAt(end) == '=' ? assign(field, end + 1) : rename(field, end + 2);
+    }
+
+    private boolean isHeader(int from) {
+        return text.startsWith(HEADERS, from);
+    }
+
+    /// @param json null to remove it
+    private PayloadEdit header(int from, int to, @Nullable String json) {
+        int nameFrom = from + HEADERS.length();
+        String typed = text.substring(nameFrom, to).strip();
+        String name = typed.matches("[\\w.-]+")
+                ? typed
+                : String.join(".", field(nameFrom, to).steps());
+        return checked(from, () -> new EditHeader(new HeaderEdit(name, json)));
     }
 
     private int behindQuotes(int open) {

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.engine.contract.DeclaredQueue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// `GET /api/console/stations/{name}`: settings, producers, partitions, groups and what went wrong.
 ///
 /// @param missing partitions that did not answer; they have null figures
+/// @param queue null unless the station is an AMQP queue
 public record StationView(
         Settings settings,
         List<Producer> producers,
@@ -17,7 +19,8 @@ public record StationView(
         List<Cause> deadLetterCauses,
         History history,
         long ageMillis,
-        List<String> missing) {
+        List<String> missing,
+        @Nullable DeclaredQueue queue) {
 
     /// @param retention in words
     /// @param dlsStation station that dead letters are copied to, `""` for none
@@ -232,6 +235,118 @@ public record StationView(
 
     public StationView with(History other) {
         return new StationView(
-                settings, producers, partitions, groups, deadLetters, deadLetterCauses, other, ageMillis, missing);
+                settings,
+                producers,
+                partitions,
+                groups,
+                deadLetters,
+                deadLetterCauses,
+                other,
+                ageMillis,
+                missing,
+                queue);
+    }
+
+    /// Without `queue`.
+    public StationView(
+            Settings settings,
+            List<Producer> producers,
+            List<Partition> partitions,
+            List<Group> groups,
+            @Nullable Long deadLetters,
+            List<Cause> deadLetterCauses,
+            History history,
+            long ageMillis,
+            List<String> missing) {
+        this(settings, producers, partitions, groups, deadLetters, deadLetterCauses, history, ageMillis, missing, null);
+    }
+
+    public static Builder builder(Settings settings, History history) {
+        return new Builder(settings, history);
+    }
+
+    public Builder toBuilder() {
+        return builder(settings, history)
+                .producers(producers)
+                .partitions(partitions)
+                .groups(groups)
+                .deadLetters(deadLetters)
+                .deadLetterCauses(deadLetterCauses)
+                .ageMillis(ageMillis)
+                .missing(missing)
+                .queue(queue);
+    }
+
+    /// Builds a value of [StationView].
+    public static final class Builder {
+        private final Settings settings;
+        private List<Producer> producers = List.of();
+        private List<Partition> partitions = List.of();
+        private List<Group> groups = List.of();
+        private @Nullable Long deadLetters;
+        private List<Cause> deadLetterCauses = List.of();
+        private final History history;
+        private long ageMillis;
+        private List<String> missing = List.of();
+        private @Nullable DeclaredQueue queue;
+
+        private Builder(Settings settings, History history) {
+            this.settings = settings;
+            this.history = history;
+        }
+
+        public Builder producers(List<Producer> value) {
+            producers = value;
+            return this;
+        }
+
+        public Builder partitions(List<Partition> value) {
+            partitions = value;
+            return this;
+        }
+
+        public Builder groups(List<Group> value) {
+            groups = value;
+            return this;
+        }
+
+        public Builder deadLetters(@Nullable Long value) {
+            deadLetters = value;
+            return this;
+        }
+
+        public Builder deadLetterCauses(List<Cause> value) {
+            deadLetterCauses = value;
+            return this;
+        }
+
+        public Builder ageMillis(long value) {
+            ageMillis = value;
+            return this;
+        }
+
+        public Builder missing(List<String> value) {
+            missing = value;
+            return this;
+        }
+
+        public Builder queue(@Nullable DeclaredQueue value) {
+            queue = value;
+            return this;
+        }
+
+        public StationView build() {
+            return new StationView(
+                    settings,
+                    producers,
+                    partitions,
+                    groups,
+                    deadLetters,
+                    deadLetterCauses,
+                    history,
+                    ageMillis,
+                    missing,
+                    queue);
+        }
     }
 }

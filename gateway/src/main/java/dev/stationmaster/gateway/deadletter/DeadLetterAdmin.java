@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.deadletter;
 
+import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.message.HeaderText;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.DeadLettersView;
@@ -220,7 +221,11 @@ public final class DeadLetterAdmin implements TakesBack {
                 row.resent().times(),
                 resent == null ? null : resent.toEpochMilli(),
                 Lives.count(row),
-                ResendRouter.isPartitionKnown(row));
+                ResendRouter.isPartitionKnown(row),
+                row.headers().getOrDefault(AmqpProperties.HEADER, List.of()).stream()
+                        .findFirst()
+                        .flatMap(AmqpProperties::decode)
+                        .orElse(null));
     }
 
     /// The sender's headers, without the product's own; several values of one name stand in one text.

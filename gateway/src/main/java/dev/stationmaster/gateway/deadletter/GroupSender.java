@@ -1,8 +1,10 @@
 package dev.stationmaster.gateway.deadletter;
 
+import dev.stationmaster.engine.contract.HeaderEdit;
 import dev.stationmaster.engine.contract.StationError;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.Refusal;
+import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.BrokerLink;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.mend.Mended;
@@ -68,8 +70,8 @@ final class GroupSender implements LetterSender {
     }
 
     private Step ask(List<Long> ids) {
-        JsonNode reply = Json.mapper()
-                .readTree(link.request("$SM.API.DLS.RESEND", Json.bytes(new Ask(ids, since.toEpochMilli())), TIMEOUT));
+        JsonNode reply =
+                Json.mapper().readTree(request(new Ask(ids, since.toEpochMilli(), LetterHeaders.editsIn(edits))));
         String error = reply.path("error").asString("");
         if (!error.isEmpty()) {
             throw new Refusal(kind(reply.path("code").asString("")), "SM-RESEND-REFUSED", error);
@@ -87,6 +89,24 @@ final class GroupSender implements LetterSender {
         return new Step(ids.getLast(), List.copyOf(outcomes.values()), "");
     }
 
+    /// Header edits have their own subject, because a node of an earlier release would ignore them.
+    private byte[] request(Ask ask) {
+        if (ask.headers().isEmpty()) {
+            return link.request("$SM.API.DLS.RESEND", Json.bytes(ask), TIMEOUT);
+        }
+        try {
+            return link.request("$SM.API.DLS.RESEND_EDITED", Json.bytes(ask), TIMEOUT);
+        } catch (BrokerException e) {
+            if (e.kind() != BrokerException.Kind.NO_RESPONDERS) {
+                throw e;
+            }
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    "SM-RESEND-REFUSED",
+                    "The node's release cannot edit headers in a resend to a group; upgrade it, or resend to the station");
+        }
+    }
+
     private static Refusal.Kind kind(String code) {
         boolean passes = code.equals(METADATA_AWAY) || StationError.of(code) == StationError.UNAVAILABLE;
         return passes ? Refusal.Kind.UNAVAILABLE : Refusal.Kind.REFUSED;
@@ -97,5 +117,5 @@ final class GroupSender implements LetterSender {
     }
 
     /// @param since epoch milliseconds
-    private record Ask(List<Long> ids, long since) {}
+    private record Ask(List<Long> ids, long since, List<HeaderEdit> headers) {}
 }

@@ -91,7 +91,15 @@ public final class MendQuery {
         String before = Base64.getEncoder().encodeToString(payload);
         return switch (Mending.apply(edits, payload)) {
             case Mended.Done(var after, var idle) ->
-                new MendPreview.Sample(id, before, Base64.getEncoder().encodeToString(after), null, null, idle);
+                new MendPreview.Sample(
+                        id,
+                        before,
+                        Base64.getEncoder().encodeToString(after),
+                        null,
+                        null,
+                        idle.stream()
+                                .filter(index -> !LetterHeaders.changes(letter.get(), edits, index))
+                                .toList());
             case Mended.Impossible(var edit, var reason) ->
                 new MendPreview.Sample(id, before, null, reason, edit < edits.size() ? edit : null, List.of());
         };

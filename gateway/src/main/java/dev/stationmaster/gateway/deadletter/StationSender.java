@@ -13,6 +13,7 @@ import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.mend.Mended;
 import dev.stationmaster.gateway.mend.Mending;
 import dev.stationmaster.gateway.sdk.Name;
+import dev.stationmaster.gateway.sdk.TopicPlacement;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterChoice;
 import dev.stationmaster.metadata.DeadLetterStore;
@@ -85,8 +86,9 @@ final class StationSender implements LetterSender {
             byte[] payload = edited(edits, letter.payload());
             schemaCheck.accept(to, payload);
             int partition = router.route(letter, to, () -> payload).partition();
-            return link.publish(
-                    new Outgoing(Name.ofStation(to.name()).subject(partition), headers(letter), payload), TIMEOUT);
+            TopicPlacement topic = TopicPlacement.of(
+                    Name.ofStation(to.name()).subject(partition), headers(letter), "", to.retentionType());
+            return link.publish(new Outgoing(topic.subject(), topic.headers(), payload), TIMEOUT);
         } catch (BrokerException | Refusal e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -106,7 +108,8 @@ final class StationSender implements LetterSender {
     /// The message's own headers without those that are orders to the stream it was sent to.
     private List<Map.Entry<String, String>> headers(DeadLetter letter) {
         List<Map.Entry<String, String>> headers = new ArrayList<>();
-        letter.headers().forEach((name, values) -> {
+        LetterHeaders.edited(letter, edits).forEach(header -> {
+            String name = header.getKey();
             String lower = name.toLowerCase(Locale.ROOT);
             boolean isId = lower.equals(MESSAGE_ID) || lower.equals("nats-" + MESSAGE_ID);
             if (isId
@@ -116,7 +119,7 @@ final class StationSender implements LetterSender {
                             || Lives.isOwn(lower)
                             || RejectionHeaders.contains(name))) {
                 String kept = isId ? "original-" + MESSAGE_ID : HeaderText.singleLine(name);
-                values.forEach(value -> headers.add(Map.entry(kept, HeaderText.singleLine(value))));
+                headers.add(Map.entry(kept, HeaderText.singleLine(header.getValue())));
             }
         });
         headers.addAll(Lives.headers(letter, job.user()));

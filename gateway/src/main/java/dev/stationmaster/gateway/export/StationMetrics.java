@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.export;
 
+import dev.stationmaster.engine.contract.DeclaredQueue;
 import dev.stationmaster.gateway.contract.RemovalCause;
 import dev.stationmaster.gateway.watch.GroupFigures;
 import dev.stationmaster.gateway.watch.GroupStats;
@@ -26,11 +27,22 @@ final class StationMetrics {
     void collect() {
         reading.database().deadLetters().ifPresent(counts -> deadLetters(counts.byStation()));
         for (StationFigures station : reading.currentStations()) {
+            reading.picture().queues().of(station.name()).ifPresent(this::queue);
             // A sum without one of its partitions would look like a decrease.
             if (perPartition || station.isComplete()) {
                 station(station);
             }
         }
+    }
+
+    private void queue(DeclaredQueue queue) {
+        out.gauge(
+                "memphis_station_queue_info",
+                "The AMQP queue that a station stores",
+                ACCOUNT.and("station", queue.station())
+                        .and("vhost", queue.vhost())
+                        .and("queue", queue.name()),
+                1);
     }
 
     /// From the database, so they are known while the nodes are down.

@@ -4,6 +4,7 @@ import dev.stationmaster.engine.contract.filter.FieldPath;
 import dev.stationmaster.gateway.Json;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.contract.PayloadEdit.ConvertField;
+import dev.stationmaster.gateway.contract.PayloadEdit.EditHeader;
 import dev.stationmaster.gateway.contract.PayloadEdit.RemoveField;
 import dev.stationmaster.gateway.contract.PayloadEdit.RenameField;
 import dev.stationmaster.gateway.contract.PayloadEdit.ReplaceText;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Applies edits to a payload, one after the other. They cut and paste its text, so whatever they do not touch keeps
@@ -27,7 +29,12 @@ public final class Mending {
 
     private Mending() {}
 
+    /// Edits of headers count as idle.
     public static Mended apply(List<PayloadEdit> edits, byte[] payload) {
+        if (!edits.isEmpty() && edits.stream().allMatch(EditHeader.class::isInstance)) {
+            return new Mended.Done(
+                    payload, IntStream.range(0, edits.size()).boxed().toList());
+        }
         List<Integer> idle = new ArrayList<>();
         int number = 0;
         try {
@@ -64,6 +71,7 @@ public final class Mending {
                 remove(text, FieldPlaces.of(text, field).found());
             case RenameField(var field, var name) -> rename(text, field, name);
             case ReplaceText replace -> TextReplacement.apply(replace, text);
+            case EditHeader _ -> text;
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.message;
 
+import dev.stationmaster.engine.contract.ResentHeaders;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.gateway.Refusal;
@@ -14,6 +15,7 @@ import dev.stationmaster.gateway.sdk.Name;
 import dev.stationmaster.gateway.sdk.PartitionChoice;
 import dev.stationmaster.gateway.sdk.RejectionReport;
 import dev.stationmaster.gateway.sdk.Retry;
+import dev.stationmaster.gateway.sdk.TopicPlacement;
 import dev.stationmaster.gateway.station.StationAdmin;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -65,7 +67,12 @@ final class MessageSender {
         List<Map.Entry<String, String>> headers = headers(request, "msg-id", rights.user());
         headers.add(Map.entry("$memphis_producedBy", options.producer()));
         headers.add(Map.entry("$memphis_connectionId", link.connectionId()));
-        Outgoing message = new Outgoing(Name.ofStation(station.name()).subject(partition), headers, payload(request));
+        TopicPlacement topic = TopicPlacement.of(
+                Name.ofStation(station.name()).subject(partition),
+                headers,
+                orEmpty(request.key()),
+                station.retentionType());
+        Outgoing message = new Outgoing(topic.subject(), topic.headers(), payload(request));
         if (options.validatesSchema()) {
             new RejectionReport(Name.ofStation(station.name()), partition, message, station.dlsSchemaverse())
                     .sendIfRejected(link, () -> schemas.check(station, message.payload()));
@@ -143,7 +150,7 @@ final class MessageSender {
             headers.add(Map.entry(TimingHeaders.AUTHOR, user));
         }
         try {
-            return TIMING.append(headers, timing(request), Instant.now());
+            return TIMING.append(ResentHeaders.reconcile(headers), timing(request), Instant.now());
         } catch (InvalidInputException e) {
             throw Refusal.invalid(String.valueOf(e.getMessage()));
         }

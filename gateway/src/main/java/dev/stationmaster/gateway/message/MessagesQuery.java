@@ -223,7 +223,8 @@ public final class MessagesQuery {
                 !message.isWhole(),
                 figures.map(one -> deliveries(one, message, deadFor)).orElse(List.of()),
                 StationsReply.isStream(station) ? message.stored().subject() : "",
-                fields.of(message).orElse(null));
+                fields.of(message).orElse(null),
+                message.amqp().orElse(null));
     }
 
     private static List<MessagesView.Delivery> deliveries(

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.message;
 
+import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.BrowsePage;
 import dev.stationmaster.engine.input.Instants;
 import dev.stationmaster.engine.message.HeaderBlock;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 
@@ -60,6 +62,11 @@ public record StoredMessage(int partition, BrowsePage.Message stored) {
     /// Name of the producer, `""` when the message does not say.
     public String producer() {
         return header("$memphis_producedBy").toLowerCase(Locale.ROOT);
+    }
+
+    /// Empty unless an AMQP client published it.
+    public Optional<AmqpProperties> amqp() {
+        return AmqpProperties.decode(header(AmqpProperties.HEADER));
     }
 
     public String connectionId() {

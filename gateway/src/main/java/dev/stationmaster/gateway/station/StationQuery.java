@@ -89,7 +89,8 @@ public final class StationQuery {
                 causes(wanted),
                 history(station, historySeconds),
                 picture.ageMillis(),
-                picture.silent(station));
+                picture.silent(station),
+                picture.queues().of(wanted).orElse(null));
     }
 
     /// Rows of the database, empty while it is away.

@@ -1,5 +1,6 @@
 package dev.stationmaster.gateway.station;
 
+import dev.stationmaster.engine.contract.DeclaredQueue;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.StationsView;
@@ -51,7 +52,7 @@ public final class StationsQuery {
                 .toList();
         List<StationsView.Row> rows = rest.stream()
                 .limit(most)
-                .map(station -> row(station, dead, tags.getOrDefault(station.name(), List.of()), sync))
+                .map(station -> row(station, dead, tags.getOrDefault(station.name(), List.of()), sync, picture))
                 .toList();
         return new StationsView(
                 rows,
@@ -70,7 +71,7 @@ public final class StationsQuery {
     }
 
     private StationsView.Row row(
-            StationFigures station, Optional<Map<String, Long>> dead, List<Tag> tags, String sync) {
+            StationFigures station, Optional<Map<String, Long>> dead, List<Tag> tags, String sync, Picture picture) {
         boolean complete = station.isComplete();
         Optional<GroupFigures> slowest = station.groups().stream().max(Comparator.comparingLong(GroupFigures::lag));
         return new StationsView.Row(
@@ -92,7 +93,11 @@ public final class StationsQuery {
                 Words.orEmpty(station.facts().schema()),
                 sync,
                 station.facts().createdInstant().toEpochMilli(),
-                tags.stream().map(Tag::name).toList());
+                tags.stream().map(Tag::name).toList(),
+                picture.queues()
+                        .of(station.name())
+                        .map(DeclaredQueue::queueName)
+                        .orElse(null));
     }
 
     private static int direction(double slope) {

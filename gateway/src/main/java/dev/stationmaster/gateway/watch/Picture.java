@@ -92,6 +92,10 @@ public record Picture(
         return Optional.ofNullable(byName.get(StationsReply.nameOf(name)));
     }
 
+    public QueueDirectory queues() {
+        return sample.queues();
+    }
+
     /// Partitions that nobody answers for now, as people call them.
     public List<String> silent() {
         return silent(_ -> true);

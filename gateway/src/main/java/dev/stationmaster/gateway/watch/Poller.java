@@ -26,8 +26,10 @@ import tools.jackson.core.JacksonException;
 final class Poller {
     private static final byte[] NOTHING = "{}".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
     private static final Duration TIMEOUT = Duration.ofMillis(1500);
+    private static final String AMQP_STREAMS = StationsReply.STREAM + StationsReply.INTERNAL_STREAM + "amqp";
 
     private final BrokerLink link;
+    private QueueDirectory queues = QueueDirectory.NONE;
 
     Poller(BrokerLink link) {
         this.link = link;
@@ -46,6 +48,8 @@ final class Poller {
                                 ? Optional.empty()
                                 : ask("$SM.API.GROUP.STATS." + group, GroupStats.class)));
             }
+            // After the stations, because a queue is recorded before its station is created.
+            stations.ifPresent(listed -> queues = usesAmqp(listed) ? queues.refreshed(link) : QueueDirectory.NONE);
             return sample(get(cluster), stations, asked);
         }
     }
@@ -66,6 +70,10 @@ final class Poller {
         return Optional.of(all);
     }
 
+    private static boolean usesAmqp(List<StationsReply.Station> stations) {
+        return stations.stream().anyMatch(station -> station.name().startsWith(AMQP_STREAMS));
+    }
+
     /// Groups that have lost their leader with a node: waiting for their figures would delay all news.
     private static Set<String> unled(ClusterReply cluster) {
         List<Integer> away = cluster.missingList();
@@ -81,7 +89,7 @@ final class Poller {
         return groups;
     }
 
-    private static Sample sample(
+    private Sample sample(
             Optional<ClusterReply> cluster,
             Optional<List<StationsReply.Station>> stations,
             Map<String, Future<Optional<GroupStats>>> asked)
@@ -100,7 +108,8 @@ final class Poller {
                 });
             }
         }
-        return new Sample(System.nanoTime(), System.currentTimeMillis(), cluster, stations, streams, leaders, missing);
+        return new Sample(
+                System.nanoTime(), System.currentTimeMillis(), cluster, stations, streams, leaders, missing, queues);
     }
 
     private static <T> Optional<T> get(Future<Optional<T>> future) throws InterruptedException {

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 /// @param streams by stream name, of all groups that answered
 /// @param leaders leading node by stream name
 /// @param missing groups that did not answer
+/// @param queues as they were last read
 public record Sample(
         long atNanos,
         long atMillis,
@@ -19,7 +20,8 @@ public record Sample(
         Optional<List<StationsReply.Station>> stations,
         Map<String, GroupStats.Stream> streams,
         Map<String, Integer> leaders,
-        List<String> missing) {
+        List<String> missing,
+        QueueDirectory queues) {
 
     private static final long CLOCK_JUMP_MILLIS = 5000;
 
@@ -29,6 +31,18 @@ public record Sample(
         streams = Map.copyOf(streams);
         leaders = Map.copyOf(leaders);
         missing = List.copyOf(missing);
+    }
+
+    /// Without AMQP queues.
+    public Sample(
+            long atNanos,
+            long atMillis,
+            Optional<ClusterReply> cluster,
+            Optional<List<StationsReply.Station>> stations,
+            Map<String, GroupStats.Stream> streams,
+            Map<String, Integer> leaders,
+            List<String> missing) {
+        this(atNanos, atMillis, cluster, stations, streams, leaders, missing, QueueDirectory.NONE);
     }
 
     /// Whether the wall clock has moved apart from the monotonic one since this sample: it was set, or the machine

@@ -34,6 +34,7 @@ final class BackupCommand implements Callable<Integer> {
     @Option(
             names = "--station",
             paramLabel = "STATION",
+            converter = QueueArgument.class,
             split = ",",
             description = "Back up only these stations and their schemas. Name a plain stream as stream:NAME.")
     private List<String> stations = new ArrayList<>();

@@ -12,9 +12,12 @@ import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.UnmatchedArgumentException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -99,7 +102,21 @@ public final class CommandLineMain extends CommandGroup {
 
         line.setParameterExceptionHandler((cause, arguments) -> wrongUsage(cause, json, out, err));
         line.setExecutionExceptionHandler((cause, command, result) -> failed(cause, json, out, err));
+        line.setExecutionStrategy(CommandLineMain::execute);
         return line.execute(words);
+    }
+
+    private static int execute(ParseResult parsed) {
+        Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
+        if (helpExitCode != null) {
+            return helpExitCode;
+        }
+        try {
+            QueueArgument.resolveAll(parsed);
+        } catch (ClusterException | LinkException cause) {
+            throw new ExecutionException(parsed.commandSpec().commandLine(), "Failed to resolve a queue name", cause);
+        }
+        return new RunLast().execute(parsed);
     }
 
     /// All commands, configured for parsing.

@@ -97,6 +97,7 @@ final class ConnectionCommand extends CommandGroup {
             @Parameters(paramLabel = "NODE", description = "Node number.") int node,
             @Parameters(paramLabel = "ID", description = "Connection ID on that node.") long id) {
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             ConnectionsView.Row row = api.send(ConnectionEndpoints.GET.call(node, id));
             remote.report(row, ConnectionLines.details(row));
         }

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.ClosedConnectionsView;
 import dev.stationmaster.gateway.contract.ConnectionRoles;
 import dev.stationmaster.gateway.contract.ConnectionsView;
@@ -79,11 +80,14 @@ final class ConnectionLines {
                 DETAIL.formatted("Address", row.address()),
                 DETAIL.formatted("Since", time(row.sinceMillis()))));
         for (ConnectionRoles.Producer producer : row.roles().producers()) {
-            lines.add(DETAIL.formatted("Producer", orDash(producer.name()) + " on " + producer.station()));
+            lines.add(DETAIL.formatted(
+                    "Producer", orDash(producer.name()) + " on " + StationName.queueLabel(producer.station())));
         }
         for (ConnectionRoles.Member member : row.roles().members()) {
             lines.add(DETAIL.formatted(
-                    "Member", orDash(member.name()) + " of group " + member.group() + " on " + member.station()));
+                    "Member",
+                    orDash(member.name()) + " of group " + member.group() + " on "
+                            + StationName.queueLabel(member.station())));
         }
         List<ConnectionsView.Subscription> subscriptions =
                 row.subscriptionList() == null ? List.of() : row.subscriptionList();
@@ -92,7 +96,7 @@ final class ConnectionLines {
                     "Subscription",
                     each.subject()
                             + (each.queue().isEmpty() ? "" : " in group " + each.queue())
-                            + (each.station().isEmpty() ? "" : " on " + each.station())));
+                            + (each.station().isEmpty() ? "" : " on " + StationName.queueLabel(each.station()))));
         }
         if (subscriptions.size() < row.subscriptions()) {
             lines.add(String.format(

@@ -1,7 +1,11 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.StationClient;
+import dev.stationmaster.engine.contract.AmqpProperties;
+import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.broker.BrokerException;
 import dev.stationmaster.gateway.broker.Delivery;
 import dev.stationmaster.gateway.broker.NatsPull;
@@ -15,14 +19,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// Takes messages as a member of a consumer group.
 @Command(
@@ -41,11 +49,17 @@ final class ConsumeCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(paramLabel = "STATION", description = "Station name.")
+    @Parameters(paramLabel = "STATION", converter = QueueArgument.class, description = "Station name.")
     private String station = "";
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "Consumer group (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--group",
+            paramLabel = "GROUP",
+            description = "Consumer group (default: " + MEMBER + ", or a temporary one for an AMQP queue).")
     private String group = MEMBER;
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Option(names = "--count", paramLabel = "N", description = "Exit after this many messages (default: no limit).")
     private long count = Long.MAX_VALUE;
@@ -81,6 +95,10 @@ final class ConsumeCommand implements Callable<Integer> {
                         "Station " + station + " is ack-based and has no other group, so --new permanently deletes its "
                                 + TypedValues.formatCount(skipped, "stored message") + ". Add --yes to confirm");
             }
+            if (effect.isPresent() && !isGroupGiven() && isQueue()) {
+                takeCopies(client.connection());
+                return 0;
+            }
             List<Integer> partitions =
                     client.createMember(station, MEMBER, group, fromNewest, StationClient.Redelivery.after(ACK_WAIT));
             if (effect.isPresent()) {
@@ -90,6 +108,34 @@ final class ConsumeCommand implements Callable<Integer> {
             client.connection().flush(Duration.ofSeconds(5));
         }
         return 0;
+    }
+
+    private boolean isGroupGiven() {
+        return Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption("--group");
+    }
+
+    private boolean isQueue() {
+        try (ApiClient api = remote.lookups()) {
+            String name = StationsReply.nameOf(station);
+            return api.queueNames(name, "").queues().stream()
+                    .anyMatch(queue -> queue.station().equals(name));
+        }
+    }
+
+    /// A lasting group would keep every message on disk that the queue's own consumers have acknowledged.
+    private void takeCopies(Connection connection) throws IOException, InterruptedException {
+        TemporaryGroup temporary = new TemporaryGroup(connection, station);
+        group = temporary.name();
+        try {
+            List<Integer> partitions = temporary.create(fromNewest, ACK_WAIT);
+            Output.stderr()
+                    .printNotice(
+                            "Reading AMQP queue " + StationName.queueLabel(station)
+                                    + " with a temporary group; its own consumers still get the messages. To take them from the queue, add --group amqp");
+            take(connection, partitions);
+        } finally {
+            temporary.delete();
+        }
     }
 
     private void warnOfNewGroup() {
@@ -170,6 +216,7 @@ final class ConsumeCommand implements Callable<Integer> {
         Map<String, String> headers = new LinkedHashMap<>();
         message.headers().forEach(header -> headers.putIfAbsent(header.getKey(), header.getValue()));
         line.put("headers", headers);
+        AmqpProperties.decode(headers.get(AmqpProperties.HEADER)).ifPresent(amqp -> line.put("amqp", amqp));
         line.put("payload", Base64.getEncoder().encodeToString(message.payload()));
         return line;
     }

@@ -1,7 +1,9 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.gateway.api.DeadLetterEndpoints;
 import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.contract.DeadLettersView;
@@ -11,6 +13,8 @@ import dev.stationmaster.gateway.contract.JobView;
 import dev.stationmaster.gateway.contract.LetterComparison;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MendPreview;
+import dev.stationmaster.gateway.contract.MessagesView;
+import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
@@ -37,7 +41,11 @@ final class DeadLetterCommand extends CommandGroup {
 
     /// Which letters a command means.
     static final class Which {
-        @Option(names = "--station", paramLabel = "NAME", description = "Select dead letters of this station.")
+        @Option(
+                names = "--station",
+                paramLabel = "NAME",
+                converter = QueueArgument.class,
+                description = "Select dead letters of this station.")
         private @Nullable String station;
 
         @Option(names = "--group", paramLabel = "NAME", description = "Select dead letters of this consumer group.")
@@ -93,6 +101,7 @@ final class DeadLetterCommand extends CommandGroup {
                     int limit) {
         TypedValues.requireRange("--limit", limit, 1, 1_000);
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             DeadLettersView view = api.deadLetters(
                     which.selection(null), "", causes ? 1 : limit, remote.json() ? DeadLettersView.CAUSE_IDS_MAX : 0);
             if (remote.json()) {
@@ -113,6 +122,7 @@ final class DeadLetterCommand extends CommandGroup {
             description = "Show a dead letter with its headers, payload and delivery history.")
     int show(@Mixin Remote remote, @Parameters(paramLabel = "ID", description = "Dead letter ID.") long id) {
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             DeadLettersView.Whole whole = api.send(DeadLetterEndpoints.GET.call(id));
             if (remote.json()) {
                 Output.stdout().printJson(whole);
@@ -159,6 +169,7 @@ final class DeadLetterCommand extends CommandGroup {
             @Option(
                             names = "--to-station",
                             paramLabel = "NAME",
+                            converter = QueueArgument.class,
                             description =
                                     "Publish them as new messages to this station. Use '.' for their original station.")
                     @Nullable
@@ -168,7 +179,7 @@ final class DeadLetterCommand extends CommandGroup {
                             paramLabel = "EDIT",
                             parameterConsumer = VerbatimValue.class,
                             description =
-                                    "Edit each payload before resending; see 'dls fix' for the syntax. Repeatable.")
+                                    "Edit each payload or its headers before resending; see 'dls fix' for the syntax. Repeatable.")
                     @Nullable
                     List<String> edits,
             @Option(
@@ -249,7 +260,8 @@ final class DeadLetterCommand extends CommandGroup {
                 "Compare dead letters with a successful message and suggest edits, or preview edits with --set."
                         + " To apply them, use 'dls resend --set'.",
                 "Edits: amount=12.5 (set), amount=number(amount) (convert), -trace (remove), old->new "
-                        + "(rename), /regex/replacement/ (replace text)."
+                        + "(rename), /regex/replacement/ (replace text), headers.tenant=\"eu\" (set a header), "
+                        + "-headers.tenant (remove a header)."
             })
     int fix(
             @Mixin Remote remote,
@@ -278,7 +290,7 @@ final class DeadLetterCommand extends CommandGroup {
             if (remote.json()) {
                 Output.stdout().printJson(tried);
             } else {
-                preview.samples().forEach(sample -> print(sample, Output.stdout()));
+                preview.samples().forEach(sample -> print(sample, edits, Output.stdout()));
             }
             return preview.samples().stream().allMatch(sample -> sample.after() != null) ? 0 : 1;
         }
@@ -311,10 +323,12 @@ final class DeadLetterCommand extends CommandGroup {
         return TypedValues.formatCount(deadLetters, "dead letter");
     }
 
-    private static void print(MendPreview.Sample sample, Output out) {
+    private static void print(MendPreview.Sample sample, List<String> edits, Output out) {
         String after = sample.after();
         out.println(sample.id() + ": " + text(sample.before()));
         out.println("  → " + (after == null ? "cannot apply the edit: " + sample.reason() : text(after)));
+        sample.headerChanges(edits.stream().map(PayloadEdit::parse).toList())
+                .forEach(change -> out.println("  → " + change));
     }
 
     private static String text(String base64) {
@@ -454,7 +468,7 @@ final class DeadLetterCommand extends CommandGroup {
             out.printf(
                     "%9d %-24s %-20s %s%n",
                     cause.count(),
-                    cause.station(),
+                    StationName.queueLabel(cause.station()),
                     TypedValues.formatTime(cause.lastMillis()),
                     cause.cause().isEmpty() ? "(max deliveries reached; select with --cause='')" : cause.cause());
         }
@@ -462,7 +476,7 @@ final class DeadLetterCommand extends CommandGroup {
 
     private static void print(DeadLettersView.Whole whole, Output out) {
         DeadLettersView.DeadLetter letter = whole.letter();
-        field(out, "Station", letter.station());
+        field(out, "Station", StationName.queueLabel(letter.station()));
         field(
                 out,
                 "Message",
@@ -495,7 +509,12 @@ final class DeadLetterCommand extends CommandGroup {
                         "Delivered",
                         TypedValues.formatTime(delivery.atMillis()) + " to " + delivery.group() + " "
                                 + delivery.client() + ": " + delivery.outcome()));
-        whole.headers().forEach(header -> field(out, "Header", header.name() + ": " + header.value()));
+        for (AmqpProperties.Row row : MessagesView.headerRows(whole.headers(), letter.amqp())) {
+            field(
+                    out,
+                    "Header",
+                    row.name() + ": " + row.value() + (row.type().isEmpty() ? "" : " (" + row.type() + ")"));
+        }
         PayloadFields fields = whole.fields();
         if (fields != null) {
             field(out, "Schema", SchemaWords.readWith(fields));
@@ -524,7 +543,7 @@ final class DeadLetterCommand extends CommandGroup {
             out.printf(
                     "%-8d %-24s %9s %10d %-20s %-20s %s%n",
                     letter.id(),
-                    letter.station(),
+                    StationName.queueLabel(letter.station()),
                     partition(letter, "-"),
                     letter.sequence(),
                     String.join(",", letter.groups()),

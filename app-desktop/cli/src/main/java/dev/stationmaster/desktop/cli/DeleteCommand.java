@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.MessagePlace;
@@ -23,7 +24,7 @@ final class DeleteCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "STATION", description = "Station name.")
+    @Parameters(index = "0", paramLabel = "STATION", converter = QueueArgument.class, description = "Station name.")
     private String station = "";
 
     @Parameters(
@@ -44,11 +45,13 @@ final class DeleteCommand implements Callable<Integer> {
     public Integer call() {
         if (!yes && !dryRun) {
             throw ClusterException.wrongUsage("Deleting " + TypedValues.formatCount(messages.size(), "message")
-                    + " from station " + station + " cannot be undone. Add --yes to confirm, or --dry-run to preview");
+                    + " from station " + StationName.queueLabel(station)
+                    + " cannot be undone. Add --yes to confirm, or --dry-run to preview");
         }
         if (dryRun) {
             remote.report(
-                    new DeleteMessages(messages), "Would delete " + named(messages) + " from station " + station + ".");
+                    new DeleteMessages(messages),
+                    "Would delete " + named(messages) + " from station " + StationName.queueLabel(station) + ".");
             return 0;
         }
         try (ApiClient api = remote.connect()) {
@@ -59,7 +62,8 @@ final class DeleteCommand implements Callable<Integer> {
     }
 
     private String text(DeleteMessages.Done done) {
-        String text = "Deleted " + TypedValues.formatCount(done.deleted(), "message") + " from station " + station;
+        String text = "Deleted " + TypedValues.formatCount(done.deleted(), "message") + " from station "
+                + StationName.queueLabel(station);
         if (!done.gone().isEmpty()) {
             text += "; not found: " + named(done.gone());
         }

@@ -26,7 +26,11 @@ final class DismissCommand implements Callable<Integer> {
             description = "schema-rejections, dead-letters, refused-clients or single-replica.")
     private String kind = "";
 
-    @Option(names = "--station", paramLabel = "NAME", description = "Station of the rejections or dead letters.")
+    @Option(
+            names = "--station",
+            paramLabel = "NAME",
+            converter = QueueArgument.class,
+            description = "Station of the rejections or dead letters.")
     private String station = "";
 
     @Override

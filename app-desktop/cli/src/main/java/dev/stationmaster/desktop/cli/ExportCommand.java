@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.cli;
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.export.ExportFormat;
 import dev.stationmaster.desktop.export.StationExport;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.desktop.link.ExportSpan;
 import dev.stationmaster.gateway.contract.MessagePlace;
@@ -38,7 +39,7 @@ final class ExportCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "STATION", description = "Station name.")
+    @Parameters(index = "0", paramLabel = "STATION", converter = QueueArgument.class, description = "Station name.")
     private String station = "";
 
     @Option(
@@ -99,8 +100,8 @@ final class ExportCommand implements Callable<Integer> {
             Output.stderr().printProgress("");
             remote.report(
                     new Exported(done.messages(), to.toString(), done.damaged()),
-                    "Exported " + TypedValues.formatCount(done.messages(), "message") + " from station " + station
-                            + " to " + to + ".");
+                    "Exported " + TypedValues.formatCount(done.messages(), "message") + " from station "
+                            + StationName.queueLabel(station) + " to " + to + ".");
             if (!done.damaged().isEmpty()) {
                 Output.stderr()
                         .printNotice("These messages are damaged on disk and were not exported: "

@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
 import dev.stationmaster.desktop.i18n.LossText;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.GroupEndpoints;
 import dev.stationmaster.gateway.contract.GroupChange;
@@ -33,6 +34,7 @@ final class GroupCommand extends CommandGroup {
         @Option(
                 names = "--station",
                 paramLabel = "NAME",
+                converter = QueueArgument.class,
                 required = true,
                 description = "Station that the group consumes.")
         @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -43,7 +45,7 @@ final class GroupCommand extends CommandGroup {
         }
 
         String describe() {
-            return "group " + group + " on station " + station;
+            return "group " + group + " on station " + StationName.queueLabel(station);
         }
     }
 
@@ -92,10 +94,15 @@ final class GroupCommand extends CommandGroup {
             description = "List consumer groups, starting with those that have problems.")
     int list(
             @Mixin Remote remote,
-            @Option(names = "--station", paramLabel = "NAME", description = "List only the groups of this station.")
+            @Option(
+                            names = "--station",
+                            paramLabel = "NAME",
+                            converter = QueueArgument.class,
+                            description = "List only the groups of this station.")
                     @Nullable
                     String station) {
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             JsonNode groups = api.json(GroupEndpoints.LIST
                     .call()
                     .query(GroupEndpoints.LIMIT, 10_000)
@@ -116,6 +123,7 @@ final class GroupCommand extends CommandGroup {
             description = "Show the settings, partitions and members of a consumer group.")
     int info(@Mixin Remote remote, @Mixin Which which) {
         try (ApiClient api = remote.connect()) {
+            QueueArgument.loadLabels(api, remote);
             JsonNode group = api.json(which.call(GroupEndpoints.GET));
             if (remote.json()) {
                 Output.stdout().printJson(group);
@@ -140,6 +148,7 @@ final class GroupCommand extends CommandGroup {
             @Option(
                             names = "--station",
                             paramLabel = "NAME",
+                            converter = QueueArgument.class,
                             required = true,
                             description = "Station that the groups consume.")
                     String station,

@@ -40,7 +40,7 @@ final class GroupOutput {
         for (GroupsView.Row row : view.groups()) {
             lines.add(GROUP_ROW.formatted(
                     row.group(),
-                    row.station(),
+                    StationName.queueLabel(row.station()),
                     row.members(),
                     lag(row),
                     ago(row.oldestMillis(), nowMillis),
@@ -64,7 +64,7 @@ final class GroupOutput {
                     + String.join(", ", numbers) + ". Totals may be incomplete.");
         }
         lines.add(field("Group:", row.group()));
-        lines.add(field("Station:", row.station()));
+        lines.add(field("Station:", StationName.queueLabel(row.station())));
         lines.add(field("Status:", GroupWords.status(row.diagnosis(), nowMillis)));
         lines.add(field("Lag:", lag(row) + ", " + GroupWords.outlook(row)));
         lines.add(field("Ack wait:", TypedValues.formatDuration(settings.ackWaitMillis())));

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cli;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ApiClient;
 import dev.stationmaster.gateway.api.JobEndpoints;
 import dev.stationmaster.gateway.contract.JobView;
@@ -32,6 +33,7 @@ final class JobCommand extends CommandGroup {
                 Output.stdout().println("No jobs.");
                 return 0;
             }
+            QueueArgument.loadLabels(api, remote);
             Output.stdout().printf(LINE, "ID", "KIND", "STATION", "STATE", "PROGRESS", "USER");
             for (JobView job : jobs) {
                 Output.stdout()
@@ -39,7 +41,7 @@ final class JobCommand extends CommandGroup {
                                 LINE,
                                 job.id(),
                                 job.kind(),
-                                job.station().isEmpty() ? "-" : job.station(),
+                                job.station().isEmpty() ? "-" : StationName.queueLabel(job.station()),
                                 job.state().word(),
                                 (job.done() + job.skipped()) + " of " + job.total(),
                                 job.user());

@@ -57,15 +57,13 @@ record NewGroupEffect(long unclaimed) {
         return name.matches("[A-Za-z0-9._-]{1,128}");
     }
 
-    private static JsonNode streamInfo(Connection connection, String station, int partition)
-            throws InterruptedException {
+    static JsonNode streamInfo(Connection connection, String station, int partition) throws InterruptedException {
         String stream = StationClient.stream(station, partition);
         return request(
                 connection, "STREAM.INFO." + stream, Map.of("subjects_filter", TimingHeaders.scheduleSubject(stream)));
     }
 
-    private static JsonNode request(Connection connection, String call, Map<String, String> body)
-            throws InterruptedException {
+    static JsonNode request(Connection connection, String call, Map<String, ?> body) throws InterruptedException {
         Message reply = connection.request("$JS.API." + call, body.isEmpty() ? new byte[0] : Json.bytes(body), TIMEOUT);
         return reply == null ? MissingNode.getInstance() : Json.mapper().readTree(reply.getData());
     }

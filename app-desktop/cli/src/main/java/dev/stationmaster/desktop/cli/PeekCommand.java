@@ -22,7 +22,7 @@ final class PeekCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(paramLabel = "STATION", description = "Station name.")
+    @Parameters(paramLabel = "STATION", converter = QueueArgument.class, description = "Station name.")
     private String station = "";
 
     @Option(

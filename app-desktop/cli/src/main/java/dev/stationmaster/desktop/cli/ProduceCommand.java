@@ -1,12 +1,18 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.StationName;
+import dev.stationmaster.desktop.link.ApiClient;
+import dev.stationmaster.desktop.link.LinkException;
 import dev.stationmaster.desktop.link.StationClient;
 import dev.stationmaster.desktop.traffic.MessageTemplate;
+import dev.stationmaster.engine.contract.ResentHeaders;
 import dev.stationmaster.engine.input.InvalidInputException;
+import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.broker.NatsHeaders;
 import dev.stationmaster.gateway.broker.Outgoing;
 import dev.stationmaster.gateway.sdk.PartitionChoice;
+import dev.stationmaster.gateway.sdk.TopicPlacement;
 import io.nats.client.JetStream;
 import io.nats.client.api.PublishAck;
 import io.nats.client.impl.Headers;
@@ -48,6 +54,7 @@ final class ProduceCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "STATION",
+            converter = QueueArgument.class,
             description = "Station name. The station is created if it does not exist.")
     private String station = "";
 
@@ -85,6 +92,7 @@ final class ProduceCommand implements Callable<Integer> {
     private final Queue<InFlight> inFlight = new ArrayDeque<>();
     private long inFlightBytes;
     private long stored;
+    private String retentionType = "";
     private @Nullable PublishAck last;
 
     @Override
@@ -97,8 +105,13 @@ final class ProduceCommand implements Callable<Integer> {
         try (StationClient client = remote.brokers()) {
             long bytesMax = client.connection().getServerInfo().getMaxPayload();
             Iterator<byte[]> payloads = input.payloads(message, System.in, bytesMax);
-            Headers headers = headers(given, client);
-            send(payloads, headers, partitions(client.createProducer(station, PRODUCER)), client);
+            // Invalid headers must not create the station.
+            headers(given, client);
+            List<Integer> partitions = partitions(client.createProducer(station, PRODUCER));
+            if (TopicPlacement.hasKey(given, key == null ? "" : key)) {
+                retentionType = retentionType();
+            }
+            send(payloads, given, partitions, client);
             client.destroyProducer(station, PRODUCER);
         } catch (InputLines.LineTooLongException cause) {
             throw ClusterException.failed("SM-MESSAGE-TOO-LARGE", cause.getMessage() + storedSoFar());
@@ -110,8 +123,14 @@ final class ProduceCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void send(Iterator<byte[]> payloads, Headers common, List<Integer> partitions, StationClient client)
+    private void send(
+            Iterator<byte[]> payloads,
+            List<Map.Entry<String, String>> given,
+            List<Integer> partitions,
+            StationClient client)
             throws Exception {
+        Headers common = headers(given, client);
+        String topicSuffix = topic(given).subject();
         JetStream stream = client.connection().jetStream();
         long bytesMax = client.connection().getServerInfo().getMaxPayload();
         try {
@@ -129,7 +148,8 @@ final class ProduceCommand implements Callable<Integer> {
                         || (!inFlight.isEmpty() && inFlightBytes + bytes > IN_FLIGHT_BYTES_MAX)) {
                     awaitOldest();
                 }
-                String subject = StationClient.subject(station, partitions.get((int) (sent % partitions.size())));
+                String subject =
+                        StationClient.subject(station, partitions.get((int) (sent % partitions.size()))) + topicSuffix;
                 inFlight.add(new InFlight(stream.publishAsync(subject, headers, payload), bytes));
                 inFlightBytes += bytes;
             }
@@ -166,8 +186,9 @@ final class ProduceCommand implements Callable<Integer> {
             Output.stdout().printJson(reply);
         } else {
             Output.stdout()
-                    .println((timing.schedules() ? "Scheduled " : "Stored ")
-                            + TypedValues.formatCount(stored, "message") + " in station " + station + ".");
+                    .println(
+                            (timing.schedules() ? "Scheduled " : "Stored ") + TypedValues.formatCount(stored, "message")
+                                    + " in station " + StationName.queueLabel(station) + ".");
         }
     }
 
@@ -181,13 +202,33 @@ final class ProduceCommand implements Callable<Integer> {
         if (!all.contains(partition)) {
             throw ClusterException.failed(
                     "SM-PARTITION",
-                    "Partition " + partition + " not found in station " + station + ", which has partitions " + all);
+                    "Partition " + partition + " not found in station " + StationName.queueLabel(station)
+                            + ", which has partitions " + all);
         }
         return List.of(partition);
     }
 
+    /// `""` if the user may not read it.
+    private String retentionType() {
+        try (ApiClient api = remote.lookups()) {
+            return api.send(StationEndpoints.GET.call(station).query(StationEndpoints.HISTORY, 1))
+                    .settings()
+                    .retentionType();
+        } catch (LinkException _) {
+            return "";
+        }
+    }
+
+    /// Its subject is what follows the partition's. The key is no topic while the retention is unknown.
+    private TopicPlacement topic(List<Map.Entry<String, String>> given) {
+        return retentionType.isEmpty()
+                ? new TopicPlacement("", given)
+                : TopicPlacement.of("", given, key == null ? "" : key, retentionType);
+    }
+
     private Headers headers(List<Map.Entry<String, String>> given, StationClient client) {
-        List<Map.Entry<String, String>> all = new ArrayList<>(given);
+        List<Map.Entry<String, String>> all =
+                new ArrayList<>(ResentHeaders.reconcile(topic(given).headers()));
         all.forEach(header -> Outgoing.checkHeaderName(header.getKey()));
         all.add(Map.entry("$memphis_connectionId", client.connectionId()));
         all.add(Map.entry("$memphis_producedBy", PRODUCER));
@@ -212,7 +253,9 @@ final class ProduceCommand implements Callable<Integer> {
                 reason = reason.getCause();
             }
             throw ClusterException.failed(
-                    "SM-PRODUCE", "Failed to store a message in station " + station + ": " + reason.getMessage());
+                    "SM-PRODUCE",
+                    "Failed to store a message in station " + StationName.queueLabel(station) + ": "
+                            + reason.getMessage());
         }
     }
 }

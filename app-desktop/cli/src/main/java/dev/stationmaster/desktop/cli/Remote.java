@@ -127,9 +127,14 @@ final class Remote {
     /// Its brokers. The API lets no application in, so the owner of `--data` asks it where they are.
     StationClient brokers() throws InterruptedException {
         Credentials own = credentials();
-        try (ApiClient asked = new ApiClient(api == null ? local() : own)) {
+        try (ApiClient asked = lookups()) {
             return StationClient.connect(asked.send(ClusterEndpoints.GET_CONNECTION.call()), own);
         }
+    }
+
+    /// For what a command has to know before it connects to the brokers, which may be as an application user.
+    ApiClient lookups() {
+        return new ApiClient(api == null ? local() : credentials());
     }
 
     private Credentials credentials() {

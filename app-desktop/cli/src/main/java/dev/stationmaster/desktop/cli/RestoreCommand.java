@@ -45,6 +45,7 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--station",
             paramLabel = "STATION",
+            converter = QueueArgument.class,
             split = ",",
             description = "Restore only these stations and their schemas. Name a plain stream as stream:NAME.")
     private List<String> stations = new ArrayList<>();

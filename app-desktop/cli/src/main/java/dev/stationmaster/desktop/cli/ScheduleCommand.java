@@ -25,7 +25,7 @@ final class ScheduleCommand extends CommandGroup {
 
     /// The operands that name a schedule.
     static final class ScheduleOperands {
-        @Parameters(index = "0", paramLabel = "STATION", description = "Station name.")
+        @Parameters(index = "0", paramLabel = "STATION", converter = QueueArgument.class, description = "Station name.")
         private String station = "";
 
         @Parameters(
@@ -42,7 +42,8 @@ final class ScheduleCommand extends CommandGroup {
             description = "List the pending schedules of a station by their next time.")
     int list(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "STATION", description = "Station name.") String station,
+            @Parameters(paramLabel = "STATION", converter = QueueArgument.class, description = "Station name.")
+                    String station,
             @Option(
                             names = "--offset",
                             paramLabel = "N",

@@ -76,7 +76,9 @@ final class SchemaCommand extends CommandGroup {
             mixinStandardHelpOptions = true,
             description = "Show which schema versions a station has used, and the first message of each.")
     int history(
-            @Mixin Remote remote, @Parameters(paramLabel = "STATION", description = "Station name.") String station) {
+            @Mixin Remote remote,
+            @Parameters(paramLabel = "STATION", converter = QueueArgument.class, description = "Station name.")
+                    String station) {
         try (ApiClient api = remote.connect()) {
             JsonNode history = api.json(SchemaEndpoints.GET_HISTORY.call(station));
             if (remote.json()) {
@@ -247,7 +249,12 @@ final class SchemaCommand extends CommandGroup {
     int attach(
             @Mixin Remote remote,
             @Parameters(paramLabel = "NAME", description = "Schema name.") String name,
-            @Parameters(paramLabel = "STATION", arity = "1..*", description = "Station name.") List<String> stations,
+            @Parameters(
+                            paramLabel = "STATION",
+                            converter = QueueArgument.class,
+                            arity = "1..*",
+                            description = "Station name.")
+                    List<String> stations,
             @Option(
                             names = "--enforced",
                             paramLabel = "true|false",
@@ -273,7 +280,12 @@ final class SchemaCommand extends CommandGroup {
     @Command(name = "detach", mixinStandardHelpOptions = true, description = "Detach the schema from stations.")
     int detach(
             @Mixin Remote remote,
-            @Parameters(paramLabel = "STATION", arity = "1..*", description = "Station name.") List<String> stations) {
+            @Parameters(
+                            paramLabel = "STATION",
+                            converter = QueueArgument.class,
+                            arity = "1..*",
+                            description = "Station name.")
+                    List<String> stations) {
         try (ApiClient api = remote.connect()) {
             return set(api, remote, stations, new StationSchema("", null), "Detached the schema from");
         }
@@ -294,6 +306,7 @@ final class SchemaCommand extends CommandGroup {
         @Option(
                 names = "--station",
                 paramLabel = "STATION",
+                converter = QueueArgument.class,
                 description = "Validate the latest messages of this station.")
         private @Nullable String station;
 

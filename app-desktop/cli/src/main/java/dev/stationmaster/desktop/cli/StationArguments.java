@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.LinkException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,20 +11,21 @@ import picocli.CommandLine.Parameters;
 
 /// The stations that a command acts on, one after another.
 final class StationArguments {
-    @Parameters(index = "0", paramLabel = "NAME", description = "Station name.")
+    @Parameters(index = "0", paramLabel = "NAME", converter = QueueArgument.class, description = "Station name.")
     private String first = "";
 
     @Parameters(
             index = "1..*",
             arity = "0..*",
             paramLabel = "MORE",
+            converter = QueueArgument.class,
             description = "More stations. If one fails, the command continues and exits with code 1.")
     private List<String> more = new ArrayList<>();
 
     /// `station orders` or `3 stations`.
     String describe() {
         List<String> all = all();
-        return all.size() == 1 ? "station " + first : all.size() + " stations";
+        return all.size() == 1 ? "station " + StationName.queueLabel(first) : all.size() + " stations";
     }
 
     boolean isOne() {
@@ -45,14 +47,15 @@ final class StationArguments {
             try {
                 action.accept(name);
             } catch (LinkException failure) {
-                String message = name + ": " + failure.problem().message();
+                String message =
+                        StationName.queueLabel(name) + ": " + failure.problem().message();
                 if (failure.problem().unreachable()) {
                     throw ClusterException.failed(
                             failure.problem().code(), message + notStarted(all.subList(i + 1, all.size())));
                 }
                 exitCode = report(remote, failure.problem().code(), message);
             } catch (ClusterException failure) {
-                exitCode = report(remote, failure.code(), name + ": " + failure.getMessage());
+                exitCode = report(remote, failure.code(), StationName.queueLabel(name) + ": " + failure.getMessage());
             }
         }
         return exitCode;

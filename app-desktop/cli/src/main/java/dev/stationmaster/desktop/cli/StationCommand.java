@@ -82,6 +82,7 @@ final class StationCommand extends CommandGroup {
             @Option(
                             names = "--dls-station",
                             paramLabel = "NAME",
+                            converter = QueueArgument.class,
                             description = "Also publish dead letters to this station.")
                     @Nullable
                     String dlsStation) {
@@ -158,7 +159,10 @@ final class StationCommand extends CommandGroup {
             name = "info",
             mixinStandardHelpOptions = true,
             description = "Show a station's settings and statistics as JSON.")
-    int info(@Mixin Remote remote, @Parameters(paramLabel = "NAME", description = "Station name.") String name) {
+    int info(
+            @Mixin Remote remote,
+            @Parameters(paramLabel = "NAME", converter = QueueArgument.class, description = "Station name.")
+                    String name) {
         try (ApiClient api = remote.connect()) {
             JsonNode station = api.json(StationEndpoints.GET.call(name));
             if (remote.json()) {
@@ -194,7 +198,7 @@ final class StationCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             return names.forEach(remote, name -> {
                 if (dryRun && !names.isOne() && !remote.json()) {
-                    Output.stdout().println("Station " + name + ":");
+                    Output.stdout().println("Station " + StationName.queueLabel(name) + ":");
                 }
                 edit(remote, api, name, change, yes, dryRun);
             });
@@ -227,10 +231,10 @@ final class StationCommand extends CommandGroup {
                 return;
             }
             if (removal.messages() > 0) {
-                throw ClusterException.wrongUsage(
-                        "This change to station " + name + " deletes " + StationEdit.words(removal) + ". "
-                                + details.stream().map(line -> line + " ").collect(Collectors.joining())
-                                + "Add --yes to confirm");
+                throw ClusterException.wrongUsage("This change to station " + StationName.queueLabel(name) + " deletes "
+                        + StationEdit.words(removal) + ". "
+                        + details.stream().map(line -> line + " ").collect(Collectors.joining())
+                        + "Add --yes to confirm");
             }
         }
         JsonNode reply = api.json(StationEndpoints.UPDATE.call(name).body(change));
@@ -260,14 +264,19 @@ final class StationCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             return names.forEach(remote, name -> {
                 if (dryRun) {
-                    printLoss(remote, api, name, "purge", "Would delete all messages in station " + name + ".");
+                    printLoss(
+                            remote,
+                            api,
+                            name,
+                            "purge",
+                            "Would delete all messages in station " + StationName.queueLabel(name) + ".");
                     return;
                 }
                 JsonNode reply = api.json(StationEndpoints.PURGE.call(name));
                 remote.report(
                         reply,
                         "Purged " + TypedValues.formatCount(reply.path("purged").asLong(), "message") + " from station "
-                                + name + ".");
+                                + StationName.queueLabel(name) + ".");
             });
         }
     }
@@ -286,9 +295,12 @@ final class StationCommand extends CommandGroup {
         try (ApiClient api = remote.connect()) {
             return names.forEach(remote, name -> {
                 if (dryRun) {
-                    printLoss(remote, api, name, "delete", "Would delete station " + name + ".");
+                    printLoss(
+                            remote, api, name, "delete", "Would delete station " + StationName.queueLabel(name) + ".");
                 } else {
-                    remote.report(api.json(StationEndpoints.DELETE.call(name)), "Deleted station " + name + ".");
+                    remote.report(
+                            api.json(StationEndpoints.DELETE.call(name)),
+                            "Deleted station " + StationName.queueLabel(name) + ".");
                 }
             });
         }
@@ -314,7 +326,7 @@ final class StationCommand extends CommandGroup {
         for (StationsView.Row row : view.stations()) {
             out.printf(
                     "%-32s %10d %8d %12s %8s %12s%n",
-                    row.name(),
+                    row.queue() == null ? row.name() : row.queue().label(),
                     row.partitions(),
                     row.replicas(),
                     known(row.messages()),

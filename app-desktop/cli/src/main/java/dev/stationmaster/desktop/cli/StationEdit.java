@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.cluster.ClusterException;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.StationChange;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.temporal.ChronoUnit;
@@ -32,6 +33,7 @@ final class StationEdit {
     @Option(
             names = "--dls-station",
             paramLabel = "NAME",
+            converter = QueueArgument.class,
             description = "Also publish dead letters to this station. Use '' to disable.")
     private @Nullable String dlsStation;
 
@@ -95,7 +97,7 @@ final class StationEdit {
                 ? (settings.dlsSchemaverse() ? "all" : "poison")
                 : (settings.dlsSchemaverse() ? "schema" : "none");
         return List.of(
-                field("Station", settings.name()),
+                field("Station", StationName.queueLabel(settings.name())),
                 field("Retention", Retention.format(settings.retentionType(), settings.retentionValue())),
                 field("Idempotency window", TypedValues.formatDuration(settings.idempotencyWindowMillis())),
                 field("Dead letters", deadLetters),

@@ -74,9 +74,17 @@ final class StatusCommand implements Callable<Integer> {
             if (!remote.json()) {
                 lines.forEach(Output.stdout()::println);
             }
-            finish(cluster, cluster.nodes().size(), () -> api.send(AttentionEndpoints.LIST.call()));
+            finish(cluster, cluster.nodes().size(), () -> readAttention(api));
             return 0;
         }
+    }
+
+    private AttentionView readAttention(ApiClient api) {
+        AttentionView view = api.send(AttentionEndpoints.LIST.call());
+        if (!view.items().isEmpty()) {
+            QueueArgument.loadLabels(api, remote);
+        }
+        return view;
     }
 
     private int showLocal(DataDirectory data) throws InterruptedException {
@@ -91,7 +99,7 @@ final class StatusCommand implements Callable<Integer> {
         }
         finish(status.get(), status.get().nodes().size(), () -> {
             try (ApiClient api = remote.connect()) {
-                return api.send(AttentionEndpoints.LIST.call());
+                return readAttention(api);
             }
         });
         return 0;

@@ -23,7 +23,7 @@ final class TailCommand implements Callable<Integer> {
     @Mixin
     private final Remote remote = new Remote();
 
-    @Parameters(index = "0", paramLabel = "STATION", description = "Station name.")
+    @Parameters(index = "0", paramLabel = "STATION", converter = QueueArgument.class, description = "Station name.")
     private String station = "";
 
     @Parameters(

@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.api.ClusterEndpoints;
 import dev.stationmaster.gateway.api.DeadLetterEndpoints;
 import dev.stationmaster.gateway.api.MessageEndpoints;
 import dev.stationmaster.gateway.api.SessionEndpoints;
+import dev.stationmaster.gateway.api.StationEndpoints;
 import dev.stationmaster.gateway.api.UserEndpoints;
 import dev.stationmaster.gateway.compat.RequestForms;
 import dev.stationmaster.gateway.contract.DeadLettersView;
@@ -13,6 +14,7 @@ import dev.stationmaster.gateway.contract.DeleteMessages;
 import dev.stationmaster.gateway.contract.ErrorView;
 import dev.stationmaster.gateway.contract.LetterSelection;
 import dev.stationmaster.gateway.contract.MessagePlace;
+import dev.stationmaster.gateway.contract.QueueNamesView;
 import dev.stationmaster.gateway.contract.UserRequest;
 import dev.stationmaster.gateway.endpoint.ApiCall;
 import java.io.ByteArrayInputStream;
@@ -133,6 +135,24 @@ public final class ApiClient implements AutoCloseable {
     /// Ignores the response body.
     public void execute(ApiCall<?, ?> call) {
         exchange(call);
+    }
+
+    /// None from a gateway of an earlier release.
+    ///
+    /// @param name selects the queues that match it; `""` for all
+    /// @param knownVersion of the last response, or `""`
+    public QueueNamesView queueNames(String name, String knownVersion) {
+        try {
+            return send(StationEndpoints.QUEUE_NAMES
+                    .call()
+                    .queryIfSet(StationEndpoints.QUEUE_NAME, name)
+                    .queryIfSet(StationEndpoints.KNOWN_VERSION, knownVersion));
+        } catch (LinkException failure) {
+            if (failure.problem().code().equals("SM-ROUTE-UNKNOWN")) {
+                return QueueNamesView.NONE;
+            }
+            throw failure;
+        }
     }
 
     /// A page of dead letters, as in [ConsoleLink]. Its causes list no ids.

@@ -29,6 +29,7 @@ import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.QueueNamesView;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.SchedulesView;
@@ -119,6 +120,11 @@ public interface ConsoleLink {
     BucketLink buckets();
 
     StationsView stations();
+
+    /// @param knownVersion of the last response, or `""`
+    default QueueNamesView queueNames(String knownVersion) {
+        return QueueNamesView.NONE;
+    }
 
     StationView station(String name);
 

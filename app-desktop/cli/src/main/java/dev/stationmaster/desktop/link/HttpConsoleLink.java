@@ -41,6 +41,7 @@ import dev.stationmaster.gateway.contract.OrderView;
 import dev.stationmaster.gateway.contract.PayloadEdit;
 import dev.stationmaster.gateway.contract.PayloadFields;
 import dev.stationmaster.gateway.contract.ProduceRequest;
+import dev.stationmaster.gateway.contract.QueueNamesView;
 import dev.stationmaster.gateway.contract.Rights;
 import dev.stationmaster.gateway.contract.Role;
 import dev.stationmaster.gateway.contract.SchedulesView;
@@ -150,6 +151,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
                 after -> api.send(StationEndpoints.LIST.call().queryIfSet(StationEndpoints.AFTER, after)));
         requireReading(view.ageMillis());
         return view;
+    }
+
+    @Override
+    public QueueNamesView queueNames(String knownVersion) {
+        return api.queueNames("", knownVersion);
     }
 
     /// Until a broker has responded to the gateway, its lists are empty because they are unknown.

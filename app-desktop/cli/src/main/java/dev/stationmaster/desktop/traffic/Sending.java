@@ -6,6 +6,7 @@ import dev.stationmaster.gateway.contract.MessageTiming;
 import dev.stationmaster.gateway.contract.ProduceRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,12 @@ public record Sending(MessageDraft draft, boolean isTemplate, int times, int per
 
     public Sending(MessageDraft draft, boolean isTemplate, int times, int perSecond) {
         this(draft, isTemplate, times, perSecond, MessageTiming.NONE);
+    }
+
+    public Sending withHeaders(Map<String, String> headers) {
+        MessageDraft changed = new MessageDraft(
+                draft.text(), headers, draft.key(), draft.messageId(), draft.partition(), draft.subject());
+        return new Sending(changed, isTemplate, times, perSecond, timing);
     }
 
     /// The message of a number, from 1.

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.action;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,11 @@ public record Deed(
     }
 
     public String label() {
-        return action.text("", on.toArray());
+        return action.text("", shown());
+    }
+
+    /// What fills the gaps of its texts: [#on], with AMQP queues under their names.
+    public Object[] shown() {
+        return on.stream().map(StationName::queueLabel).toArray();
     }
 }

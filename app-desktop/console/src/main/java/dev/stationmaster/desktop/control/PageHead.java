@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.control;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -25,8 +26,10 @@ public final class PageHead extends VBox {
     private final WrappingRow beside = new WrappingRow(10);
     private final HBox actions = Labels.row(10);
     private final Label title;
+    private final List<Crumb> crumbs;
 
     public PageHead(String titleText, List<Crumb> crumbs) {
+        this.crumbs = new ArrayList<>(crumbs);
         getStyleClass().add("page-head");
         title = Labels.text(titleText, "page-title");
         title.setId("page-title");
@@ -40,6 +43,15 @@ public final class PageHead extends VBox {
 
     public Label title() {
         return title;
+    }
+
+    /// Changes the title and the last crumb.
+    public void rename(String name) {
+        title.setText(VisibleText.line(name));
+        if (!crumbs.getLast().text().equals(name)) {
+            crumbs.add(new Crumb(name, crumbs.removeLast().open()));
+            getChildren().set(0, crumbBar(crumbs));
+        }
     }
 
     /// Puts marks beside the title; those without room go below it.

@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.masking;
 
 import dev.stationmaster.desktop.link.ConsoleLink;
+import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.JourneyView;
 import dev.stationmaster.gateway.contract.LetterComparison;
@@ -98,7 +99,8 @@ public final class MaskedViews {
                 message.truncated(),
                 message.delivery(),
                 message.subject(),
-                fields(message.fields()));
+                fields(message.fields()),
+                amqp(message.amqp()));
     }
 
     private SchedulesView.Schedule schedule(SchedulesView.Schedule schedule) {
@@ -110,7 +112,7 @@ public final class MaskedViews {
 
     private DeadLettersView.DeadLetter letter(DeadLettersView.DeadLetter letter, @Nullable PayloadFields fields) {
         Map<String, String> headers = new LinkedHashMap<>(letter.headers());
-        headers.replaceAll((name, value) -> mask.covers(name) ? FieldMask.MARK : value);
+        headers.replaceAll((name, value) -> isMasked(name, value) ? FieldMask.MARK : value);
         return new DeadLettersView.DeadLetter(
                 letter.id(),
                 letter.station(),
@@ -130,7 +132,8 @@ public final class MaskedViews {
                 letter.resent(),
                 letter.resentMillis(),
                 letter.lives(),
-                letter.partitionKnown());
+                letter.partitionKnown(),
+                amqp(letter.amqp()));
     }
 
     private static OrderView order(OrderView view) {
@@ -206,9 +209,48 @@ public final class MaskedViews {
 
     private List<MessagesView.Header> headers(List<MessagesView.Header> headers) {
         return headers.stream()
-                .map(header ->
-                        mask.covers(header.name()) ? new MessagesView.Header(header.name(), FieldMask.MARK) : header)
+                .map(header -> isMasked(header.name(), header.value())
+                        ? new MessagesView.Header(header.name(), FieldMask.MARK)
+                        : header)
                 .toList();
+    }
+
+    /// The stored form of AMQP's properties is masked whole if one of them is.
+    private boolean isMasked(String header, String value) {
+        return mask.covers(header)
+                || (header.equals(AmqpProperties.HEADER)
+                        && AmqpProperties.decode(value)
+                                .filter(amqp -> !amqp.equals(amqp(amqp)))
+                                .isPresent());
+    }
+
+    private @Nullable AmqpProperties amqp(@Nullable AmqpProperties amqp) {
+        if (amqp == null) {
+            return null;
+        }
+        Map<String, Object> properties = new LinkedHashMap<>(amqp.properties());
+        properties.replaceAll((name, value) -> mask.covers(name) ? FieldMask.MARK : value);
+        return new AmqpProperties(
+                mask.covers("exchange") ? FieldMask.MARK : amqp.exchange(),
+                mask.covers("routing-key") ? FieldMask.MARK : amqp.routingKey(),
+                properties,
+                table(amqp.headers()),
+                amqp.headerTypes());
+    }
+
+    private Map<String, @Nullable Object> table(Map<?, ?> table) {
+        Map<String, @Nullable Object> masked = new LinkedHashMap<>();
+        table.forEach((name, value) ->
+                masked.put(name.toString(), mask.covers(name.toString()) ? FieldMask.MARK : nested(value)));
+        return masked;
+    }
+
+    private @Nullable Object nested(@Nullable Object value) {
+        return switch (value) {
+            case Map<?, ?> table -> table(table);
+            case List<?> array -> array.stream().map(this::nested).toList();
+            case null, default -> value;
+        };
     }
 
     /// The bytes of a Protobuf or Avro message are replaced by its masked fields.

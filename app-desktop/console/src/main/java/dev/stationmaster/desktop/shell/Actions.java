@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.DataTable;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.VisibleText;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.Browser;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.Lifetime;
@@ -63,10 +64,7 @@ public final class Actions {
     /// A button that always does the same.
     public Button button(Deed deed, String... styles) {
         Button button = Labels.button(
-                "act-" + deed.action().id(),
-                deed.action().text(".button", deed.on().toArray()),
-                () -> run(deed),
-                styles);
+                "act-" + deed.action().id(), deed.action().text(".button", deed.shown()), () -> run(deed), styles);
         allow(button, deed);
         return isOpen(deed) ? button : withheld(button);
     }
@@ -134,7 +132,7 @@ public final class Actions {
             return;
         }
         Action action = deed.action();
-        Object[] on = deed.on().toArray();
+        Object[] on = deed.shown();
         switch (action.guard()) {
             case NONE -> deed.run().run();
             case UNDO -> dialogs.confirmIfRemote(deed.label(), action.text(".button", on), deed.run());
@@ -147,10 +145,16 @@ public final class Actions {
                 dialogs.confirmTyped(
                         action.text(".ask", on),
                         consequence(deed),
-                        deed.on().getFirst(),
+                        nameToType(deed.on().getFirst()),
                         action.text(".verb", on),
                         deed.run());
         }
+    }
+
+    /// A queue's name may have characters that cannot be typed.
+    private static String nameToType(String name) {
+        String label = StationName.queueLabel(name);
+        return label.equals(VisibleText.line(label).strip()) ? label : name;
     }
 
     /// The question opens at once, and gets its preview when the cluster has responded.

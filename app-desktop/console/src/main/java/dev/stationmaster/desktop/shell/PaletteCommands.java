@@ -51,7 +51,8 @@ final class PaletteCommands {
             List<String> stations =
                     targets.of(Scope.STATION).stream().map(List::getFirst).toList();
             for (String name : stations) {
-                all.add(to(Glyph.STATIONS, name, t("palette.station"), new Place.Station(name)));
+                all.add(to(
+                        Glyph.STATIONS, StationName.queueLabel(name), t("palette.station"), new Place.Station(name)));
             }
             for (List<String> group : targets.of(Scope.GROUP)) {
                 String name = group.getLast() + " · " + StationName.of(group.getFirst());
@@ -59,7 +60,10 @@ final class PaletteCommands {
             }
             for (String name : stations) {
                 all.add(to(
-                        Glyph.TABLE, t("palette.messages", name), t("palette.station"), Place.Messages.newest(name)));
+                        Glyph.TABLE,
+                        t("palette.messages", StationName.queueLabel(name)),
+                        t("palette.station"),
+                        Place.Messages.newest(name)));
             }
             deeds.get().stream().filter(desk.actions()::isPossible).forEach(deed -> addTo(all, deed));
             addTo(all, desk.actions().open(desk.navigator().place()));

@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.shell;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Glyph;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.place.Place;
 import java.util.List;
@@ -167,7 +168,10 @@ record ScreenCommand(
 
     /// @param on the names of a target; empty for none
     String label(List<String> on) {
-        return Texts.t(textKey, Stream.concat(on.stream(), Stream.of(ANY, ANY)).toArray());
+        return Texts.t(
+                textKey,
+                Stream.concat(on.stream().map(StationName::queueLabel), Stream.of(ANY, ANY))
+                        .toArray());
     }
 
     /// The sidebar entry of its screen.

@@ -51,8 +51,9 @@ final class ScreenCommandSearch {
                 fragments.stream().filter(fragment -> !text.contains(fragment)).toList();
         List<List<String>> all = targets.of(command.scope());
         return (all.isEmpty() ? Stream.of(List.<String>of()) : all.stream())
-                .filter(on -> rest.isEmpty() || rest.stream().allMatch(lowerCase(String.join(" ", on))::contains))
-                .sorted(Comparator.comparing(on -> on.isEmpty() || !fragments.contains(lowerCase(on.getLast()))));
+                .filter(on -> rest.isEmpty() || rest.stream().allMatch(searched(on)::contains))
+                .sorted(Comparator.comparing(
+                        on -> on.isEmpty() || !fragments.contains(lowerCase(StationName.queueLabel(on.getLast())))));
     }
 
     private boolean isAllowed(ScreenCommand command, List<String> on) {
@@ -65,7 +66,7 @@ final class ScreenCommandSearch {
     private Command entry(ScreenCommand command, List<String> on) {
         String label = command.label(on);
         String others = on.reversed().stream()
-                .filter(name -> !label.contains(name))
+                .filter(name -> !label.contains(StationName.queueLabel(name)))
                 .map(StationName::of)
                 .collect(Collectors.joining(" · "));
         return new Command(
@@ -73,6 +74,10 @@ final class ScreenCommandSearch {
                 label,
                 others.isEmpty() ? command.entry().label() : others,
                 () -> runner.run(command, on));
+    }
+
+    private static String searched(List<String> names) {
+        return lowerCase(names.stream().map(StationName::queueLabel).collect(Collectors.joining(" ")));
     }
 
     private static String lowerCase(String text) {

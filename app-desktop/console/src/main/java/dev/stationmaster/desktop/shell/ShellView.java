@@ -49,6 +49,7 @@ public final class ShellView extends StackPane {
     private final ShellModel model;
     private final AttentionModel attention;
     private final RightsModel rights;
+    private final QueueNamesModel queueNames;
     private final ScreenFactory screens;
     private final StackPane middle = new StackPane() {
         @Override
@@ -80,6 +81,8 @@ public final class ShellView extends StackPane {
         this.model = model;
         this.attention = attention;
         this.rights = new RightsModel(desk.session(), desk.runner());
+        this.queueNames =
+                new QueueNamesModel(desk.session(), desk.runner(), () -> tables().forEach(DataTable::refresh));
         this.screens = screens;
         this.help = new HelpWindow(desk);
         this.palette = createPalette(new PaletteTargets(desk, model, stationDeeds));
@@ -106,6 +109,7 @@ public final class ShellView extends StackPane {
         new TableExport(desk, name -> TableExport.showSaveDialog(this, name)).install(this);
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::mouse);
+        desk.session().linkProperty().subscribe(_ -> queueNames.onLinkChanged());
         desk.navigator().openWith(this::open);
         desk.navigator().placeProperty().subscribe(this::remember);
         desk.session()
@@ -131,6 +135,7 @@ public final class ShellView extends StackPane {
             refreshFigures();
             if (beats++ % BEATS_FOR_RIGHTS == 0) {
                 rights.refresh();
+                queueNames.refresh();
                 attention.refresh();
             }
         } else if (screen != null
@@ -155,6 +160,7 @@ public final class ShellView extends StackPane {
         if (desk.session().connected()) {
             refreshFigures();
             rights.refresh();
+            queueNames.refresh();
             attention.refresh();
         }
     }

@@ -1,10 +1,34 @@
 package dev.stationmaster.desktop.i18n;
 
+import dev.stationmaster.engine.contract.QueueName;
 import dev.stationmaster.gateway.contract.StationsView;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// Names of stations, and of the streams that stand beside them, as people read them.
 public final class StationName {
+    /// The labels of the AMQP queues of the one cluster that this process shows, by station. Replaced as a whole by the
+    /// thread that reads them from the gateway; read by any.
+    private static volatile Map<String, String> queueLabels = Map.of();
+
     private StationName() {}
+
+    /// Sets the AMQP queues whose stations are shown under the queues' names.
+    public static void setQueues(List<QueueName> queues) {
+        queueLabels = queues.stream()
+                .filter(queue -> !queue.label().equals(queue.station()))
+                .collect(Collectors.toUnmodifiableMap(QueueName::station, QueueName::label, (first, _) -> first));
+    }
+
+    /// The label of a station's AMQP queue; any other text unchanged.
+    public static String queueLabel(String station) {
+        return queueLabels.getOrDefault(station, station);
+    }
+
+    public static String of(StationsView.Row row) {
+        return row.queue() == null ? of(row.name()) : row.queue().label();
+    }
 
     /// Whether a NATS client made it as a stream. Such a one is read, emptied and removed here, and written to
     /// there.
@@ -12,8 +36,8 @@ public final class StationName {
         return StationsView.isStream(name);
     }
 
-    /// Without the mark that tells streams from stations.
+    /// A stream without the mark that tells it from a station, and an AMQP queue by its label.
     public static String of(String name) {
-        return isStream(name) ? name.substring(name.indexOf(':') + 1) : name;
+        return isStream(name) ? name.substring(name.indexOf(':') + 1) : queueLabel(name);
     }
 }

@@ -1,5 +1,7 @@
 package dev.stationmaster.engine.deadletter;
 
+import dev.stationmaster.engine.contract.HeaderEdit;
+import dev.stationmaster.engine.contract.ResentHeaders;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
@@ -7,6 +9,7 @@ import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.metadata.DeadLetter;
 import dev.stationmaster.metadata.DeadLetterStore;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -54,9 +57,14 @@ public final class Resend {
     ///
     /// @return by id, in the order of `ids`
     public Map<Long, Outcome> resend(Collection<Long> ids, Instant since) {
+        return resend(ids, since, List.of());
+    }
+
+    /// The same with edited headers. The dead letters keep theirs.
+    public Map<Long, Outcome> resend(Collection<Long> ids, Instant since, List<HeaderEdit> edits) {
         Set<Long> failed = new HashSet<>();
         Map<Long, Outcome> outcomes = new LinkedHashMap<>();
-        store.resend(ids, since, letter -> reachesMember(letter, failed)).forEach((id, outcome) -> {
+        store.resend(ids, since, letter -> reachesMember(letter, edits, failed)).forEach((id, outcome) -> {
             outcomes.put(
                     id,
                     switch (outcome) {
@@ -70,9 +78,9 @@ public final class Resend {
         return outcomes;
     }
 
-    private boolean reachesMember(DeadLetter letter, Set<Long> failed) {
+    private boolean reachesMember(DeadLetter letter, List<HeaderEdit> edits, Set<Long> failed) {
         try {
-            return reachesMember(letter);
+            return reachesMember(letter, edits);
         } catch (RuntimeException e) {
             LOG.error("Failed to resend dead letter {}", letter.id(), e);
             failed.add(letter.id());
@@ -85,18 +93,17 @@ public final class Resend {
         return sent.sum();
     }
 
-    private boolean reachesMember(DeadLetter letter) {
+    private boolean reachesMember(DeadLetter letter, List<HeaderEdit> edits) {
         boolean taken = false;
         for (String group : letter.groups()) {
-            taken |= resend(letter, group);
+            taken |= resend(letter, group, headers(letter, group, edits));
         }
         return taken;
     }
 
-    private boolean resend(DeadLetter letter, String group) {
+    private boolean resend(DeadLetter letter, String group, byte[] headers) {
         String station = letter.station().replace('.', '#');
         String member = group.replace('.', '#');
-        byte[] headers = headers(letter, group);
         boolean current = deliver(PREFIX + station + "." + member, headers, letter.payload());
         boolean older = deliver(PREFIX + station + "_" + member, headers, letter.payload());
         return current || older;
@@ -106,8 +113,13 @@ public final class Resend {
         return router.deliver(subject, new Message(subject, "", headers, payload));
     }
 
-    private static byte[] headers(DeadLetter letter, String group) {
-        List<Header> headers = DeadLetterWriter.headerList(letter.headers());
+    private static byte[] headers(DeadLetter letter, String group, List<HeaderEdit> edits) {
+        List<Map.Entry<String, String>> stored = DeadLetterWriter.headerList(letter.headers()).stream()
+                .map(header -> Map.entry(header.name(), header.value()))
+                .toList();
+        List<Header> headers = new ArrayList<>();
+        ResentHeaders.edit(stored, edits)
+                .forEach(header -> headers.add(new Header(header.getKey(), header.getValue())));
         headers.removeIf(header ->
                 header.name().equals("$memphis_producedBy") || header.name().equals("producedBy"));
         headers.add(new Header("$memphis_pm_id", Long.toString(letter.id())));

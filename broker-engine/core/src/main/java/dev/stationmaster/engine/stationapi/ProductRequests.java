@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationapi;
 
+import dev.stationmaster.engine.contract.HeaderEdit;
 import dev.stationmaster.engine.deadletter.Resend;
 import dev.stationmaster.engine.jsapi.RequestBody;
 import dev.stationmaster.engine.message.ClientIdentity;
@@ -9,6 +10,7 @@ import dev.stationmaster.engine.station.StationRequest;
 import dev.stationmaster.metadata.MetadataException;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +106,11 @@ final class ProductRequests {
     ObjectNode resend(RequestBody body) {
         try {
             Instant since = Instant.ofEpochMilli(body.number("since", System.currentTimeMillis()));
-            Map<Long, Resend.Outcome> outcomes = resend.resend(body.numbers("ids"), since);
+            List<HeaderEdit> edits = body.objects("headers").stream()
+                    .map(edit -> new HeaderEdit(
+                            edit.string("name"), edit.string("json").isEmpty() ? null : edit.string("json")))
+                    .toList();
+            Map<Long, Resend.Outcome> outcomes = resend.resend(body.numbers("ids"), since, edits);
             ObjectNode answer = JsonNodeFactory.instance.objectNode();
             answer.put("sent", Collections.frequency(outcomes.values(), Resend.Outcome.SENT));
             answer.set("noMember", ids(outcomes, Resend.Outcome.NO_MEMBER));

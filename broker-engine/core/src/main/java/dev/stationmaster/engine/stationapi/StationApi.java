@@ -139,9 +139,9 @@ public final class StationApi {
         serveProduct("$SM.API.STATION.VALIDATE", (body, _) -> Reply.object(station.validate(body)));
         serveProduct("$SM.API.STATION.UPDATE", (body, from) -> Reply.object(product.update(body, from)));
         serveProduct("$SM.API.STATION.REMOVE", (body, from) -> Reply.object(product.remove(body, from)));
-        serveProduct(
-                "$SM.API.DLS.RESEND",
-                (body, from) -> new Reply(product.resend(body).toString(), Problem.NONE));
+        for (String subject : List.of("$SM.API.DLS.RESEND", "$SM.API.DLS.RESEND_EDITED")) {
+            serveProduct(subject, (body, from) -> new Reply(product.resend(body).toString(), Problem.NONE));
+        }
         DeadLetterIntake intake =
                 new DeadLetterIntake(rooms.directory(), rooms.inquiries(), rooms.office(), rooms.rejections());
         INTAKES.forEach(subject -> router.serve(subject, intake::accept));

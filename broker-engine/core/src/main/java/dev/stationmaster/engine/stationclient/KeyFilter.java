@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.message.TopicKeys;
 import dev.stationmaster.engine.meta.StreamRef;
 import java.util.Collection;
 import java.util.List;

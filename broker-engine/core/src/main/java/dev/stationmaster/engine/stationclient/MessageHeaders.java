@@ -3,6 +3,7 @@ package dev.stationmaster.engine.stationclient;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.message.TopicKeys;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.message.TopicKeys;
 import dev.stationmaster.engine.router.Router;
 import dev.stationmaster.engine.router.Subscription;
 

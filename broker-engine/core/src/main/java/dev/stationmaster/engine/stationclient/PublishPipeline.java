@@ -6,6 +6,7 @@ import dev.stationmaster.engine.error.JetStreamErrors;
 import dev.stationmaster.engine.ingest.SchemaCheck;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.TopicKeys;
 import dev.stationmaster.engine.meta.StationRef;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.replication.Outcome;

@@ -10,6 +10,7 @@ import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.message.Message;
+import dev.stationmaster.engine.message.TopicKeys;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.partition.StoredMessage;
 import dev.stationmaster.engine.replication.Outcome;

@@ -3,6 +3,7 @@ package dev.stationmaster.engine.stationclient;
 import dev.stationmaster.engine.ingest.BinaryMessageIds;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.message.TopicKeys;
 import dev.stationmaster.engine.meta.StreamRef;
 import dev.stationmaster.engine.schedule.MessageTtl;
 import java.util.Base64;

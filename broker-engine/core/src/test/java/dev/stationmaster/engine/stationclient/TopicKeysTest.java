@@ -3,6 +3,7 @@ package dev.stationmaster.engine.stationclient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stationmaster.engine.message.HeaderBlock;
+import dev.stationmaster.engine.message.TopicKeys;
 import dev.stationmaster.engine.subject.SubjectPattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -21,7 +21,7 @@ record PartitionFilter(String text, boolean onlyProblems, Set<Integer> silent) {
     static String label(Placement placement) {
         return StationName.isStream(placement.station())
                 ? t("cluster.stream", StationName.of(placement.station()))
-                : placement.station() + " / " + placement.partition();
+                : StationName.of(placement.station()) + " / " + placement.partition();
     }
 
     boolean matches(Placement placement) {

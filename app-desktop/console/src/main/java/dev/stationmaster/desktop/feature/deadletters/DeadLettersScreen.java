@@ -15,6 +15,7 @@ import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Board;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Chosen;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Row;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
@@ -88,7 +89,7 @@ public final class DeadLettersScreen implements Screen {
         head.actions(desk.actions().button(notifying));
         if (!model.station().isEmpty()) {
             head.beside(
-                    Labels.pill(Glyph.STATIONS, model.station(), "accent"),
+                    Labels.pill(Glyph.STATIONS, StationName.queueLabel(model.station()), "accent"),
                     Labels.button(
                             "act-all-stations",
                             t("dead.all"),
@@ -191,7 +192,7 @@ public final class DeadLettersScreen implements Screen {
                 ViewState.Reason.NONE_EXIST,
                 new StatePane.Offer(
                         Glyph.CHECK,
-                        isOfAll ? t("dead.none") : t("dead.none.station", model.station()),
+                        isOfAll ? t("dead.none") : t("dead.none.station", StationName.queueLabel(model.station())),
                         t("dead.none.detail"),
                         isOfAll ? "" : t("dead.all"),
                         () -> desk.navigator().go(new Place.DeadLetters(""))),

@@ -9,6 +9,7 @@ import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.CauseKey;
 import dev.stationmaster.desktop.feature.deadletters.DeadLettersModel.Row;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.DeadLettersView.Cause;
 import dev.stationmaster.gateway.contract.DeadLettersView.DeadLetter;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,12 @@ final class LetterColumns {
     private LetterColumns() {}
 
     static void addTo(TableView<Row> table, DeadLettersModel model) {
-        TableColumn<Row, Row> station = column("dead.station", 78, Cause::station, DeadLetter::station, Tables.NAME);
+        TableColumn<Row, Row> station = column(
+                "dead.station",
+                78,
+                cause -> StationName.queueLabel(cause.station()),
+                letter -> StationName.queueLabel(letter.station()),
+                Tables.NAME);
         TableColumn<Row, Row> group = column(
                 "dead.group", 64, cause -> groups(cause.groups()), letter -> groups(letter.groups()), Tables.NAME);
         TableColumn<Row, Row> producer = column("dead.producer", 72, _ -> "", DeadLetter::producer);

@@ -3,8 +3,10 @@ package dev.stationmaster.desktop.feature.deadletters;
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Card;
+import dev.stationmaster.desktop.control.HeaderRow;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PayloadView;
+import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.control.WrappingRow;
 import dev.stationmaster.desktop.i18n.Figures;
@@ -13,6 +15,7 @@ import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.LinkedSchemas;
 import dev.stationmaster.gateway.contract.DeadLettersView;
 import dev.stationmaster.gateway.contract.DeadLettersView.DeadLetter;
+import dev.stationmaster.gateway.contract.MessagesView;
 import java.util.Base64;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -51,7 +54,7 @@ final class LetterInspector {
         head.getStyleClass().addAll("card-head", "chart-head");
         tabs.add("inspect-value", t("messages.value"), payload);
         tabs.add("inspect-reason", t("dead.reason"), reason);
-        tabs.add("inspect-headers", t("messages.headers"), headers);
+        tabs.add("inspect-headers", t("messages.headers"), new PlainScroll(headers));
         tabs.add("inspect-compare", t("dead.compare"), compare);
         tabs.select(0);
         reason.getStyleClass().add("card-body");
@@ -155,7 +158,8 @@ final class LetterInspector {
         if (whole.headers().isEmpty()) {
             headers.getChildren().add(Labels.text(t("messages.no.headers"), "faint"));
         }
-        whole.headers().forEach(header -> headers.getChildren().add(pair(header.name(), header.value())));
+        MessagesView.headerRows(whole.headers(), now.amqp())
+                .forEach(header -> headers.getChildren().add(new HeaderRow(header)));
     }
 
     private static String at(long millis) {

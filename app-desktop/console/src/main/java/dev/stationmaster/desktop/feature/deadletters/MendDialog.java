@@ -106,6 +106,8 @@ public final class MendDialog {
             kinds.getItems().add(menu);
         });
         kinds.getItems().add(item(t("mend.kind.replace"), "/old/new/"));
+        kinds.getItems().add(item(t("mend.kind.header.set"), "headers.name=\"\""));
+        kinds.getItems().add(item(t("mend.kind.header.remove"), "-headers.name"));
         Button add = Labels.button("mend-add", t("mend.add"), () -> {});
         add.setGraphic(new Icon(Glyph.PLUS, 12));
         add.setOnAction(event -> kinds.show(add, Side.BOTTOM, 0, 4));

@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.control.Difference;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.task.BackgroundTask;
 import dev.stationmaster.desktop.task.Problem;
@@ -176,7 +177,7 @@ public final class MendModel {
         runner.run(BackgroundTask.quiet(
                         "try edits",
                         progress -> cluster.preview(ids, now).samples().stream()
-                                .map(MendModel::tried)
+                                .map(sample -> tried(sample, now))
                                 .toList())
                 .onSuccess(tried -> {
                     if (asked == changes) {
@@ -197,7 +198,7 @@ public final class MendModel {
                 }));
     }
 
-    private static Tried tried(Sample sample) {
+    private static Tried tried(Sample sample, List<PayloadEdit> edits) {
         String after = sample.after();
         if (after == null) {
             return new Tried(sample, List.of(), String.valueOf(sample.reason()));
@@ -205,7 +206,12 @@ public final class MendModel {
         Base64.Decoder base64 = Base64.getDecoder();
         byte[] before = base64.decode(sample.before());
         return new Tried(
-                sample, Difference.between(before, base64.decode(after)).lines(), "");
+                sample,
+                Stream.concat(
+                                sample.headerChanges(edits).stream(),
+                                Difference.between(before, base64.decode(after)).lines().stream())
+                        .toList(),
+                "");
     }
 
     private List<String> notes(List<Tried> tried) {
@@ -222,13 +228,15 @@ public final class MendModel {
             }
         }
         boolean isIdle = tried.stream()
-                .allMatch(one -> one.sample().before().equals(one.sample().after()));
+                .allMatch(one -> one.sample().before().equals(one.sample().after())
+                        && one.sample().headerChanges(edits).isEmpty());
         return isIdle ? t("mend.unchanged") : "";
     }
 
     static String name(DeadLetter letter) {
         return letter.sequence() == 0
-                ? letter.station() + " · #" + letter.id()
-                : letter.station() + "/" + letter.partition() + " · " + Figures.count(letter.sequence());
+                ? StationName.queueLabel(letter.station()) + " · #" + letter.id()
+                : StationName.queueLabel(letter.station()) + "/" + letter.partition() + " · "
+                        + Figures.count(letter.sequence());
     }
 }

@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.feature.groups;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ConsoleLink;
 import dev.stationmaster.desktop.live.LiveModel;
 import dev.stationmaster.desktop.live.ViewState;
@@ -37,7 +38,7 @@ public final class GroupsModel extends LiveModel<GroupsView> {
         String[] fragments = filter.get().strip().toLowerCase(Locale.ROOT).split("\\s+");
         return view.groups().stream()
                 .filter(row -> List.of(fragments).stream()
-                        .allMatch(fragment -> (row.group() + " " + row.station())
+                        .allMatch(fragment -> (row.group() + " " + row.station() + " " + StationName.of(row.station()))
                                 .toLowerCase(Locale.ROOT)
                                 .contains(fragment)))
                 .toList();

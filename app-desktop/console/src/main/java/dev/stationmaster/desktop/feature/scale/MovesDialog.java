@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Tables;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.engine.contract.StreamMove;
 import java.util.List;
@@ -86,7 +87,9 @@ final class MovesDialog {
     }
 
     static String name(StreamMove move) {
-        return move.station().isEmpty() ? move.stream() : move.station() + " / " + move.partition();
+        return move.station().isEmpty()
+                ? move.stream()
+                : StationName.queueLabel(move.station()) + " / " + move.partition();
     }
 
     private static String state(StreamMove move) {

@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Meter;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.gateway.contract.SchemaTrial;
 import javafx.scene.Node;
@@ -27,10 +28,12 @@ final class ImpactPane extends VBox {
         SchemaTrial trial = result.trial();
         if (trial == null) {
             return result.isPending()
-                    ? Labels.paragraph(t("schemas.impact.pending", result.station()), "muted")
-                    : Labels.paragraph(t("schemas.impact.failed", result.station(), result.error()), "tone-text-warn");
+                    ? Labels.paragraph(t("schemas.impact.pending", StationName.queueLabel(result.station())), "muted")
+                    : Labels.paragraph(
+                            t("schemas.impact.failed", StationName.queueLabel(result.station()), result.error()),
+                            "tone-text-warn");
         }
-        VBox box = new VBox(6, Labels.paragraph(headline(result.station(), trial), "strong"));
+        VBox box = new VBox(6, Labels.paragraph(headline(StationName.queueLabel(result.station()), trial), "strong"));
         if (trial.looked() > 0) {
             Meter bar = new Meter();
             bar.getStyleClass().add("valid-share");
@@ -50,7 +53,9 @@ final class ImpactPane extends VBox {
         if (Boolean.FALSE.equals(trial.keepsDeadLetters())) {
             box.getChildren()
                     .add(Labels.paragraph(
-                            t("schemas.impact.discarded", result.station()), "key-value", "tone-text-warn"));
+                            t("schemas.impact.discarded", StationName.queueLabel(result.station())),
+                            "key-value",
+                            "tone-text-warn"));
         } else if (trial.keepsDeadLetters() != null) {
             box.getChildren().add(Labels.paragraph(t("schemas.impact.kept"), "key-value"));
         }

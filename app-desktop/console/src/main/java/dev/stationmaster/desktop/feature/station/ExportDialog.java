@@ -8,6 +8,7 @@ import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.export.ExportFormat;
 import dev.stationmaster.desktop.export.StationExport;
 import dev.stationmaster.desktop.i18n.Figures;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.link.ExportSpan;
 import dev.stationmaster.desktop.link.MessageQuery;
 import dev.stationmaster.desktop.live.Lifetime;
@@ -131,7 +132,7 @@ final class ExportDialog {
                 "dialog-act", t("export.act"), () -> start(spans, format(formats), path.getText(), problem), "main");
         VBox form = new VBox(
                 12, Labels.paragraph(what(), "dialog-text"), choices, Labels.row(8, path, choose), problem, command);
-        desk.dialogs().show(t("export.title", model.station()), form, path, cancel, act);
+        desk.dialogs().show(t("export.title", StationName.queueLabel(model.station())), form, path, cancel, act);
     }
 
     private static ExportFormat format(ToggleGroup formats) {
@@ -199,7 +200,7 @@ final class ExportDialog {
     private void run(List<ExportSpan> spans, ExportFormat format, Path file) {
         var read = model.exporter();
         BackgroundTask<StationExport.Done> task = BackgroundTask.shown(
-                t("export.task", model.station()),
+                t("export.task", StationName.queueLabel(model.station())),
                 progress -> new StationExport(
                                 read,
                                 (part, messages) ->

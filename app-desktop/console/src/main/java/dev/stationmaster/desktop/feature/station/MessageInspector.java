@@ -5,6 +5,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 import dev.stationmaster.desktop.control.Card;
 import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Glyph;
+import dev.stationmaster.desktop.control.HeaderRow;
 import dev.stationmaster.desktop.control.Icon;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.Payload;
@@ -14,9 +15,10 @@ import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.TabStrip;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.task.TaskRunner;
+import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.filter.MessageFilter;
+import dev.stationmaster.gateway.contract.MessagesView;
 import dev.stationmaster.gateway.contract.MessagesView.Delivery;
-import dev.stationmaster.gateway.contract.MessagesView.Header;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import java.util.Base64;
 import java.util.List;
@@ -185,7 +187,7 @@ final class MessageInspector {
         if (!sameBytes) {
             payload.show(bytes, message.truncated(), message.fields(), schemas.get());
         }
-        headers(message.headers());
+        headers(MessagesView.headerRows(message.headers(), message.amqp()));
         delivery(message);
     }
 
@@ -236,13 +238,13 @@ final class MessageInspector {
         return row;
     }
 
-    private void headers(List<Header> stored) {
+    private void headers(List<AmqpProperties.Row> stored) {
         headers.getChildren().clear();
         headers.getStyleClass().add("card-body");
         if (stored.isEmpty()) {
             headers.getChildren().add(Labels.text(t("messages.no.headers"), "faint"));
         }
-        stored.forEach(header -> headers.getChildren().add(pair(header.name(), header.value())));
+        stored.forEach(header -> headers.getChildren().add(new HeaderRow(header)));
     }
 
     private void delivery(Message message) {

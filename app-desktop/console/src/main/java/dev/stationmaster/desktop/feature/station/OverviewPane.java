@@ -7,13 +7,16 @@ import dev.stationmaster.desktop.control.Drawing;
 import dev.stationmaster.desktop.control.Labels;
 import dev.stationmaster.desktop.control.PlainScroll;
 import dev.stationmaster.desktop.control.RailwayMap;
+import dev.stationmaster.desktop.control.VisibleText;
 import dev.stationmaster.desktop.i18n.CauseText;
 import dev.stationmaster.desktop.i18n.Figures;
 import dev.stationmaster.desktop.live.Lifetime;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
+import dev.stationmaster.engine.contract.DeclaredQueue;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
@@ -36,6 +39,7 @@ final class OverviewPane {
     private final StationCharts history;
     private final Label deadCount = Labels.text("", "mono", "tone-text-bad");
     private final VBox causes = new VBox();
+    private final Label queue = Labels.paragraph("", "key-value");
     private final Drawing causesDrawing = new Drawing();
     private final Runnable openDeadLetters;
     private final ScrollPane root;
@@ -59,7 +63,10 @@ final class OverviewPane {
         charts.setPrefHeight(CHARTS);
         Node picture = mapCard();
         VBox.setVgrow(picture, Priority.ALWAYS);
-        root = new PlainScroll(new VBox(12, picture, charts));
+        queue.setId("station-queue");
+        queue.visibleProperty().bind(queue.textProperty().isNotEmpty());
+        queue.managedProperty().bind(queue.visibleProperty());
+        root = new PlainScroll(new VBox(12, queue, picture, charts));
         root.setFitToHeight(true);
         life.follow(model.stateProperty(), state -> state.best().ifPresent(this::show));
     }
@@ -73,6 +80,7 @@ final class OverviewPane {
         int chosen = Math.clamp(
                 model.chosenGroupProperty().get(), 0, Math.max(0, view.groups().size() - 1));
         producers = view.producers();
+        queue.setText(view.queue() == null ? "" : VisibleText.line(describe(view.queue())));
         map.show(
                 StationMap.plan(view, now),
                 view.groups().size() > 1 && model.chosenGroupProperty().get() > 0 ? chosen : -1,
@@ -81,6 +89,21 @@ final class OverviewPane {
         String group = view.groups().isEmpty() ? "" : view.groups().get(chosen).name();
         history.refresh(group, chosen);
         causesDrawing.of(List.of(view.deadLetterCauses(), String.valueOf(view.deadLetters())), () -> causes(view));
+    }
+
+    private static String describe(DeclaredQueue queue) {
+        List<String> parts = new ArrayList<>();
+        parts.add(t(queue.durable() ? "station.queue.durable" : "station.queue.transient"));
+        if (queue.exclusive()) {
+            parts.add(t("station.queue.exclusive"));
+        }
+        if (queue.autoDelete()) {
+            parts.add(t("station.queue.auto-delete"));
+        }
+        queue.arguments().forEach((name, value) -> parts.add(name + "=" + value));
+        parts.add(t("station.queue.vhost", queue.vhost()));
+        parts.add(t("station.queue.station", queue.station()));
+        return String.join(" · ", parts);
     }
 
     private Node mapCard() {

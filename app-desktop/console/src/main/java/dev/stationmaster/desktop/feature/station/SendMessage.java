@@ -70,10 +70,20 @@ final class SendMessage {
             desk.notices().warn(t("station.again.masked"));
             return;
         }
+        EditableHeaders editable = new EditableHeaders(headers);
         MessageDraft draft =
-                new MessageDraft(text, headers, "", "", isStream ? 0 : message.partition(), message.subject());
+                new MessageDraft(text, editable.shown(), "", "", isStream ? 0 : message.partition(), message.subject());
         Lifetime life = desk.dialogs().nextLifetime();
-        new SendDialog(desk, life, saved, fields(life, draft), _ -> {}, this::send)
+        new SendDialog(
+                        desk,
+                        life,
+                        saved,
+                        fields(life, draft),
+                        _ -> {},
+                        (sending, failed) -> send(
+                                sending.withHeaders(
+                                        editable.toSend(sending.draft().headers())),
+                                failed))
                 .show(
                         t("station.again.title", message.partition(), Figures.count(message.sequence())),
                         false,

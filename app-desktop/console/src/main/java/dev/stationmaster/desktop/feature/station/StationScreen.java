@@ -18,6 +18,7 @@ import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
 import dev.stationmaster.desktop.shell.Screen;
 import dev.stationmaster.desktop.shell.TabScreen;
+import dev.stationmaster.engine.contract.DeclaredQueue;
 import dev.stationmaster.gateway.contract.StationView;
 import java.time.Clock;
 import java.util.List;
@@ -230,8 +231,8 @@ public final class StationScreen implements Screen {
         boolean full = view.partitions().stream().anyMatch(StationView.Partition::full);
         boolean silent = !view.missing().isEmpty() || messages.isPartitionSilent();
         boolean rejects = !StationMap.rejected(view.producers(), clock.millis()).isEmpty();
-        List<Object> facts = List.of(whole, served, full, silent, rejects, settings);
-        headDrawing.of(facts, () -> beside(settings, health(whole, served, full, silent, rejects)));
+        List<Object> facts = List.of(whole, served, full, silent, rejects, settings, Optional.ofNullable(view.queue()));
+        headDrawing.of(facts, () -> beside(settings, view.queue(), health(whole, served, full, silent, rejects)));
         Long dead = view.deadLetters();
         deadLetters.setVisible(dead != null && dead > 0);
         deadLetters.setText(Figures.count(dead));
@@ -256,12 +257,17 @@ public final class StationScreen implements Screen {
         return Labels.pill(Glyph.DOT, t("station.healthy"), "ok");
     }
 
-    private void beside(StationView.Settings settings, Node health) {
+    private void beside(StationView.Settings settings, @Nullable DeclaredQueue queue, Node health) {
+        if (queue != null) {
+            head.rename(queue.queueName().label());
+        }
         head.beside(
                 health,
-                isStream
-                        ? Labels.pill(t("station.stream"), "accent")
-                        : Labels.pill(t("station.shape", settings.partitions(), settings.replicas()), "accent"),
+                queue != null
+                        ? Labels.pill(t("station.queue", settings.replicas()), "accent")
+                        : isStream
+                                ? Labels.pill(t("station.stream"), "accent")
+                                : Labels.pill(t("station.shape", settings.partitions(), settings.replicas()), "accent"),
                 Labels.text(
                         t("sync." + settings.sync()) + " · " + retention(settings)
                                 + (settings.schema().isEmpty() ? "" : " · " + t("station.schema", settings.schema())),

@@ -1,10 +1,12 @@
 package dev.stationmaster.desktop.feature.station;
 
+import dev.stationmaster.engine.contract.AmqpProperties;
 import dev.stationmaster.engine.contract.filter.Candidate;
 import dev.stationmaster.gateway.contract.MessagesView.Header;
 import dev.stationmaster.gateway.contract.MessagesView.Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// A message of the list, as a filter looks at it here: so it can be told why it matches.
 record ViewedMessage(Message message) implements Candidate {
@@ -36,6 +38,11 @@ record ViewedMessage(Message message) implements Candidate {
                         .filter(header -> header.name().equalsIgnoreCase(name))
                         .map(Header::value)
                         .toList();
+    }
+
+    @Override
+    public Optional<AmqpProperties> amqp() {
+        return Optional.ofNullable(message.amqp());
     }
 
     @Override

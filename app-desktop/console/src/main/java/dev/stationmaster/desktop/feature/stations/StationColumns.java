@@ -15,6 +15,7 @@ import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.gateway.contract.StationsView.Row;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The columns of the stations table and how each of them sorts.
 final class StationColumns {
+    /// As shown, but streams stay together.
+    static final Comparator<Row> BY_NAME = comparing(
+            (Row row) -> row.queue() == null ? row.name() : row.queue().label().toLowerCase(Locale.ROOT));
+
     private interface Painter {
         void draw(TableCell<?, ?> cell, StationLine line, Row row);
     }
@@ -39,7 +44,7 @@ final class StationColumns {
 
     List<TableColumn<StationLine, StationLine>> all() {
         return List.of(
-                column("stations.name", 200, comparing(Row::name), StationColumns::name, "strong", Tables.NAME),
+                column("stations.name", 200, BY_NAME, StationColumns::name, "strong", Tables.NAME),
                 figure(
                         "stations.partitions",
                         80,
@@ -84,7 +89,7 @@ final class StationColumns {
             }
             order = order == null ? next : order.thenComparing(next);
         }
-        return order == null ? comparing(Row::name) : order.thenComparing(Row::name);
+        return order == null ? BY_NAME : order.thenComparing(BY_NAME);
     }
 
     private static <C extends Comparable<C>> Comparator<Row> by(Function<Row, @Nullable C> figure) {
@@ -128,8 +133,11 @@ final class StationColumns {
         }
         boolean idle = row.inPerSecond() != null && row.inPerSecond() == 0;
         Icon icon = new Icon(Glyph.STATIONS, 13, idle ? "tone-faint" : "tone-accent");
-        cell.setText(StationName.of(row.name()));
-        cell.setGraphic(StationName.isStream(row.name()) ? Labels.pill(t("stations.stream"), "plain") : icon);
+        cell.setText(StationName.of(row));
+        cell.setGraphic(
+                StationName.isStream(row.name())
+                        ? Labels.pill(t("stations.stream"), "plain")
+                        : row.queue() == null ? icon : Labels.pill(t("stations.queue"), "plain"));
         cell.setGraphicTextGap(8);
     }
 

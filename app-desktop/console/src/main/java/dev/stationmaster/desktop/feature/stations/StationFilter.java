@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.feature.stations;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.i18n.TypedNumbers;
 import dev.stationmaster.engine.input.InvalidInputException;
 import dev.stationmaster.engine.input.Sizes;
@@ -93,6 +94,7 @@ public final class StationFilter implements Predicate<Row> {
 
     private static boolean isNamed(Row row, String fragment) {
         return row.name().toLowerCase(Locale.ROOT).contains(fragment)
+                || StationName.of(row).toLowerCase(Locale.ROOT).contains(fragment)
                 || row.tags().stream()
                         .anyMatch(tag -> tag.toLowerCase(Locale.ROOT).contains(fragment));
     }

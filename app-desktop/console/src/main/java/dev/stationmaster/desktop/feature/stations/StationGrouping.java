@@ -35,7 +35,7 @@ enum StationGrouping {
     /// Dots separate the parts of a name; in a name without dots, dashes and underscores do. The last part is never
     /// in the prefix.
     private static List<String> prefix(Row row, int parts) {
-        String name = StationName.of(row.name());
+        String name = StationName.of(row);
         String separators = name.contains(".") ? "." : "-_";
         int end = 0;
         int found = 0;

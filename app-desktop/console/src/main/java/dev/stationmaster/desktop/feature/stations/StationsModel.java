@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class StationsModel extends LiveModel<StationsView> {
     private final Supplier<ConsoleLink> link;
     private final StringProperty filter = new SimpleStringProperty(this, "filter", "");
-    private Comparator<Row> order = Comparator.comparing(Row::name);
+    private Comparator<Row> order = StationColumns.BY_NAME;
 
     public StationsModel(Supplier<ConsoleLink> link, TaskRunner runner, Clock clock) {
         super(runner, clock);

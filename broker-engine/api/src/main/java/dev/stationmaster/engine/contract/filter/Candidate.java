@@ -1,6 +1,8 @@
 package dev.stationmaster.engine.contract.filter;
 
+import dev.stationmaster.engine.contract.AmqpProperties;
 import java.util.List;
+import java.util.Optional;
 
 /// A stored message as a [MessageFilter] looks at it.
 public interface Candidate {
@@ -19,6 +21,11 @@ public interface Candidate {
 
     /// All values of a header, in the order stored; the case of the name does not count.
     List<String> header(String name);
+
+    /// Empty unless an AMQP client published it.
+    default Optional<AmqpProperties> amqp() {
+        return header(AmqpProperties.HEADER).stream().findFirst().flatMap(AmqpProperties::decode);
+    }
 
     /// The whole payload, if the filter [MessageFilter#readsPayload]; else it is not asked for.
     byte[] payload();

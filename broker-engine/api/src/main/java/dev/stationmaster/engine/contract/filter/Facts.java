@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.contract.filter;
 
+import dev.stationmaster.engine.contract.AmqpProperties;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,8 @@ final class Facts {
     private final BodyFields body;
     private @Nullable List<List<Value>> bodyValues;
     private @Nullable List<Value> textValues;
+    private @Nullable AmqpProperties amqp;
+    private boolean isAmqpDecoded;
 
     Facts(Candidate message, BodyFields body) {
         this.message = message;
@@ -29,10 +32,24 @@ final class Facts {
                         .toList();
             case SUBJECT -> List.of(Value.of(message.subject()));
             case TEXT -> text();
-            case HEADER ->
-                message.header(field.path().getFirst()).stream().map(Value::of).toList();
+            case HEADER -> header(field.path().getFirst());
             case BODY -> body(field);
         };
+    }
+
+    /// AMQP's properties and its headers that are not text are no plain headers.
+    private List<Value> header(String name) {
+        List<String> plain = message.header(name);
+        if (!plain.isEmpty()) {
+            return plain.stream().map(Value::of).toList();
+        }
+        if (!isAmqpDecoded) {
+            amqp = message.amqp().orElse(null);
+            isAmqpDecoded = true;
+        }
+        return amqp == null
+                ? List.of()
+                : amqp.find(name).stream().map(Value::ofJson).toList();
     }
 
     /// The payload as it is and, if it is JSON with escapes, as it is meant.

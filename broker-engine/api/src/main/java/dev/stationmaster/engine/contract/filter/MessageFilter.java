@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 /// ```
 /// amount > 100 and region = "eu"          fields of a JSON body; `items.sku`, `items[0].sku`
 /// headers.attempt >= 3 or size > 10KB     also sequence, time, producer
+/// headers.amqp.priority > 4               of AMQP messages: properties, and headers such as `headers.x-death.count`
 /// subject = orders.*.eu                  of streams: what it was published to, `*` and `>` as in NATS
 /// not (text contains "retry")             the payload as it stands; `"retry"` alone says the same
 /// customer.name matches "^Gr(a|e)y"       a regular expression; `customer exists`

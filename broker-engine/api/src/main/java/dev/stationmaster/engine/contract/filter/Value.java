@@ -1,5 +1,9 @@
 package dev.stationmaster.engine.contract.filter;
 
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /// One value of a message's field.
 ///
 /// @param text a string without its escapes; anything else as the message has it
@@ -23,6 +27,16 @@ record Value(Type type, String text) {
 
     static Value of(long number) {
         return new Value(Type.NUMBER, Long.toString(number));
+    }
+
+    static Value ofJson(@Nullable Object json) {
+        return switch (json) {
+            case null -> NULL;
+            case Map<?, ?> _ -> OBJECT;
+            case List<?> _ -> EMPTY_ARRAY;
+            case Number number when Double.isFinite(number.doubleValue()) -> new Value(Type.NUMBER, number.toString());
+            default -> of(json.toString());
+        };
     }
 
     /// Whether it can be ordered and searched.

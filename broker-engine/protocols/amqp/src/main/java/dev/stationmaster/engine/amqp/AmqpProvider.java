@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.QueueListing;
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
 import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
@@ -37,6 +38,10 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
                 AmqpRequests.TEMPORARY,
                 Object.class,
                 _ -> new AmqpRequests.Stations(isUsed() ? server().stored().temporaryStations() : List.of()));
+        api.serve(
+                QueueListing.SUBJECT,
+                QueueListing.Request.class,
+                request -> isUsed() ? server().listQueues(request) : QueueListing.NONE);
         api.serve(
                 AmqpRequests.EXPORT,
                 Object.class,

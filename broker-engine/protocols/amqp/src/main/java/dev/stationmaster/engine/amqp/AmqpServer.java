@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.QueueListing;
 import dev.stationmaster.engine.protocolserver.ChannelServer;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.stationclient.BlockingCalls;
@@ -61,6 +62,12 @@ public final class AmqpServer implements ChannelServer {
     /// this node knows the bindings.
     public CompletableFuture<TopicRouter> topicRouter() {
         return loaded.thenApply(_ -> services.router());
+    }
+
+    /// Blocks until this node knows the topology.
+    QueueListing listQueues(QueueListing.Request request) {
+        BlockingCalls.await(loaded.thenApply(_ -> true));
+        return QueueListings.page(services.topology().queues(), request);
     }
 
     StoredTopology stored() {

@@ -159,7 +159,7 @@ final class ChannelConsumers {
     }
 
     void deliver(QueueMember member, Delivery delivery, StationMessage message) {
-        Envelope envelope = MessageMapping.envelopeOf(message);
+        Envelope envelope = MessageMapping.envelopeOf(message, member.queue());
         long tag = member.isNoAck() ? unacked.nextTag() : unacked.add(member, delivery);
         scope.counters().onMessageSent(message.size());
         if (member.isConsumer()) {

@@ -67,7 +67,7 @@ final class DeadLetterExchanges {
     /// @return why it was not routed, or `""`
     private CompletableFuture<String> publish(Death death, StationMessage message) {
         Queue queue = death.member().queue();
-        Envelope envelope = withDeath(MessageMapping.envelopeOf(message), queue, death.reason());
+        Envelope envelope = withDeath(MessageMapping.envelopeOf(message, queue), queue, death.reason());
         // With its ID, a message that comes back to its queue would be dropped as a duplicate.
         List<Header> headers = MessageMapping.plainHeaders(envelope.properties()).stream()
                 .filter(header -> !header.name().equalsIgnoreCase("msg-id"))

@@ -66,11 +66,13 @@ final class MessageMapping {
     }
 
     /// What an AMQP publisher sent, or else the closest to what another protocol stored.
-    static Envelope envelopeOf(StationMessage message) {
-        return message.properties(AmqpServer.PROTOCOL).flatMap(Envelope::decode).orElseGet(() -> convert(message));
+    static Envelope envelopeOf(StationMessage message, Queue queue) {
+        return message.properties(AmqpServer.PROTOCOL)
+                .flatMap(Envelope::decode)
+                .orElseGet(() -> convert(message, queue));
     }
 
-    private static Envelope convert(StationMessage message) {
+    private static Envelope convert(StationMessage message, Queue queue) {
         TopicAddress address = message.address();
         Optional<String> topic = address.key().map(_ -> address.topic());
         MessageProperties properties = MessageProperties.NONE;
@@ -90,7 +92,10 @@ final class MessageMapping {
         }
         return topic.isPresent()
                 ? new Envelope(Exchange.TOPICS, WireFormat.shortened(routingKeyOf(topic.get())), properties)
-                : new Envelope("", message.station(), properties);
+                : new Envelope(
+                        "",
+                        queue.address().isGroupOnly() ? message.station() : VirtualHost.localName(queue.name()),
+                        properties);
     }
 
     private static @Nullable Property propertyOf(Header header) {

@@ -1,4 +1,4 @@
-package dev.stationmaster.engine.stationclient;
+package dev.stationmaster.engine.message;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,13 +9,13 @@ import java.util.function.IntPredicate;
 
 /// Converts between keys with `/` between their levels and subject tokens. Every key has its own subject: a byte that
 /// is not safe in a token becomes `%XX`, and an empty level becomes `%`.
-final class TopicKeys {
+public final class TopicKeys {
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final String EMPTY_LEVEL = "%";
 
     private TopicKeys() {}
 
-    static String toTokens(String key) {
+    public static String toTokens(String key) {
         List<String> tokens = new ArrayList<>();
         for (String level : key.split("/", -1)) {
             tokens.add(token(level));
@@ -23,7 +23,7 @@ final class TopicKeys {
         return String.join(".", tokens);
     }
 
-    static String fromTokens(String tokens) {
+    public static String fromTokens(String tokens) {
         List<String> levels = new ArrayList<>();
         for (String token : tokens.split("\\.", -1)) {
             levels.add(token.equals(EMPTY_LEVEL) ? "" : unescape(token));
@@ -32,7 +32,7 @@ final class TopicKeys {
     }
 
     /// The subject patterns of a key filter with MQTT's wildcards. A final `#` also matches its parent level.
-    static List<String> patterns(String prefix, String filter) {
+    public static List<String> patterns(String prefix, String filter) {
         StringBuilder pattern = new StringBuilder(prefix);
         String[] levels = filter.split("/", -1);
         for (int i = 0; i < levels.length; i++) {
@@ -49,7 +49,7 @@ final class TopicKeys {
     }
 
     /// The key as a header value, from which [#unescape] restores it.
-    static String toHeader(String key) {
+    public static String toHeader(String key) {
         boolean isPadded = !key.equals(key.strip());
         return escape(key, c -> c >= (isPadded ? '!' : ' ') && c < 0x7f && c != '%');
     }
@@ -74,7 +74,7 @@ final class TopicKeys {
     }
 
     /// Leaves a `%` alone that no two hex digits follow: NATS clients may publish any subject.
-    static String unescape(String text) {
+    public static String unescape(String text) {
         if (text.indexOf('%') < 0) {
             return text;
         }
