@@ -92,15 +92,23 @@ public final class StationClient {
         return Optional.ofNullable(backend.station(stationName)).map(Station::of);
     }
 
-    /// The stations that the user may read, by name.
+    /// The station into which the topics with this first level flow, whatever the user's rights. That of a queue
+    /// takes none.
+    public Optional<Station> topicStation(String firstLevel) {
+        return Optional.ofNullable(backend.station(firstLevel))
+                .filter(services::takesTopics)
+                .map(Station::of);
+    }
+
+    /// The stations that the user may read and that take topics, by name.
     public List<Station> readableStations() {
         return backend.directory().stations().stream()
-                .filter(station -> mayRead(station.name()))
+                .filter(station -> mayRead(station.name()) && services.takesTopics(station))
                 .map(Station::of)
                 .toList();
     }
 
-    /// Sets what runs shortly after a station was created or deleted.
+    /// Sets what runs shortly after a station that takes topics was created or deleted.
     public void watchStations(Runnable onChange) {
         stopWatching();
         Runnable watcher = () -> executor.execute(onChange);
@@ -114,11 +122,12 @@ public final class StationClient {
         }
     }
 
-    /// Where a topic is stored, by the stations that exist now.
+    /// Where a topic is stored, by the stations that exist now. Wait for [StationServices#queuesKnown] first.
     public TopicAddress locate(String topic) {
         int slash = topic.indexOf('/');
         String first = slash < 0 ? topic : topic.substring(0, slash);
-        if (first.equals(TopicAddress.DEFAULT_STATION) || backend.station(first) == null) {
+        StationRef station = backend.station(first);
+        if (first.equals(TopicAddress.DEFAULT_STATION) || station == null || !services.takesTopics(station)) {
             return new TopicAddress(TopicAddress.DEFAULT_STATION, Optional.of(topic));
         }
         return new TopicAddress(first, slash < 0 ? Optional.empty() : Optional.of(topic.substring(slash + 1)));

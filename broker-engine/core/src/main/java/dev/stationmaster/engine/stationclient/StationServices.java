@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -30,6 +31,7 @@ public final class StationServices implements AutoCloseable {
     /// From this level on, every node serves watches and page reads, and counts topic keys as a group's messages.
     public static final int FEATURE_LEVEL = 5;
 
+    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
     private static final Duration LOST_NODE_GRACE = Duration.ofSeconds(5);
     private static final long STATIONS_POLL_MILLIS = 100;
     private static final long PULL_EXPIRY_MILLIS_MIN = 2_000;
@@ -79,6 +81,25 @@ public final class StationServices implements AutoCloseable {
     CompletableFuture<TopicRouter> topicRouter(String protocol) {
         TopicRouting routing = topicRouting;
         return routing == null ? null : routing.routerFor(protocol);
+    }
+
+    /// Completes on any thread once this node can tell the stations of queues from those of topics.
+    public CompletableFuture<?> queuesKnown() {
+        CompletableFuture<TopicRouter> router = anyRouter();
+        return router == null ? DONE : router;
+    }
+
+    /// Whether topics flow into the station. Until [#queuesKnown], none flow into an ack-based one.
+    boolean takesTopics(StationRef station) {
+        CompletableFuture<TopicRouter> router = Station.isAckBased(station) ? anyRouter() : null;
+        return router == null
+                || (router.state() == Future.State.SUCCESS
+                        && !router.resultNow().isQueue(Station.of(station)));
+    }
+
+    private @Nullable CompletableFuture<TopicRouter> anyRouter() {
+        TopicRouting routing = topicRouting;
+        return routing == null ? null : routing.router();
     }
 
     /// Why a login must be refused for now; `""` if it need not.
@@ -192,10 +213,14 @@ public final class StationServices implements AutoCloseable {
 
     private void pollStations() {
         long version = backend.directory().version();
-        if (version != directoryVersion) {
+        if (version != directoryVersion
+                && !stationWatchers.isEmpty()
+                && queuesKnown().isDone()) {
             directoryVersion = version;
-            List<Long> ids =
-                    backend.directory().stations().stream().map(StationRef::id).toList();
+            List<Long> ids = backend.directory().stations().stream()
+                    .filter(this::takesTopics)
+                    .map(StationRef::id)
+                    .toList();
             if (!ids.equals(stationIds)) {
                 stationIds = ids;
                 stationWatchers.forEach(Runnable::run);

@@ -8,4 +8,7 @@ public interface TopicRouter {
     ///
     /// @return at most one copy for each station, and none for the station of the original
     List<Publication> copiesOf(Publication original);
+
+    /// Whether the station was created for a queue. Its name then has no effect on topics.
+    boolean isQueue(Station station);
 }

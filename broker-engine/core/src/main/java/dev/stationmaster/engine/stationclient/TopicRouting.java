@@ -22,9 +22,12 @@ final class TopicRouting {
     /// Null if a publish with this protocol has no copies.
     @Nullable
     CompletableFuture<TopicRouter> routerFor(String publisherProtocol) {
-        if (publisherProtocol.equals(protocol)) {
-            return null;
-        }
+        return publisherProtocol.equals(protocol) ? null : router();
+    }
+
+    /// Null while the table does not exist.
+    @Nullable
+    CompletableFuture<TopicRouter> router() {
         if (router == null && table.exists()) {
             router = loader.get();
         }

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.Publication;
+import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationServices;
 import dev.stationmaster.engine.stationclient.TopicAddress;
@@ -94,6 +95,11 @@ final class MessageRouter implements TopicRouter {
     /// Only for asking about the current rights of a user who made a binding or a queue.
     StationClient rightsOf(String user) {
         return users.computeIfAbsent(user, _ -> stations.openDetached(user, AmqpServer.PROTOCOL, "binding"));
+    }
+
+    @Override
+    public boolean isQueue(Station station) {
+        return topology.ownerOf(station).isPresent();
     }
 
     @Override

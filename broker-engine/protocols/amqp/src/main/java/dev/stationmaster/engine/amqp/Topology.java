@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.stationclient.RecordView;
+import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,6 +17,9 @@ final class Topology implements RecordView.Observer {
     private final Map<String, Exchange> exchanges = new ConcurrentHashMap<>();
     private final Map<String, Queue> queues = new ConcurrentHashMap<>();
     private final Map<String, BindingIndex> indexes = new ConcurrentHashMap<>();
+
+    /// The queues for which AMQP creates a station, by the station's name.
+    private final Map<String, Queue> owners = new ConcurrentHashMap<>();
 
     // By record key.
     private final Map<String, Binding> bindings = new ConcurrentHashMap<>();
@@ -39,6 +43,11 @@ final class Topology implements RecordView.Observer {
             Queue queue = TopologyFormat.decodeQueue(record.value(), record.revision());
             names.put(key, queue.name());
             queues.put(queue.name(), queue);
+            if (queue.stationId() != Queue.NOT_OWNED) {
+                owners.put(queue.station(), queue);
+            } else {
+                forgetOwner(queue);
+            }
         } else if (key.startsWith(TopologyFormat.BINDING)) {
             Binding binding = TopologyFormat.decodeBinding(record.value());
             indexes.computeIfAbsent(binding.source(), _ -> new BindingIndex()).put(key, binding);
@@ -50,6 +59,9 @@ final class Topology implements RecordView.Observer {
         String name = names.remove(key);
         Binding binding = bindings.remove(key);
         if (name != null) {
+            if (key.startsWith(TopologyFormat.QUEUE)) {
+                queue(name).ifPresent(this::forgetOwner);
+            }
             (key.startsWith(TopologyFormat.QUEUE) ? queues : exchanges).remove(name);
         } else if (binding != null) {
             indexes.computeIfPresent(binding.source(), (_, index) -> {
@@ -57,6 +69,15 @@ final class Topology implements RecordView.Observer {
                 return index.isEmpty() ? null : index;
             });
         }
+    }
+
+    private void forgetOwner(Queue queue) {
+        owners.computeIfPresent(queue.station(), (_, owner) -> owner.name().equals(queue.name()) ? null : owner);
+    }
+
+    /// The queue for which AMQP created the station.
+    Optional<Queue> ownerOf(Station station) {
+        return Optional.ofNullable(owners.get(station.name())).filter(queue -> queue.owns(station));
     }
 
     Optional<Exchange> exchange(String name) {

@@ -158,6 +158,11 @@ final class IncomingPublishes {
 
     /// Publishes at once, or holds back later packets until what this one needs is there.
     private void prepare(Pending entry, ApplicationMessage message, boolean isResent) {
+        CompletableFuture<?> queuesKnown = scope.services().stations().queuesKnown();
+        if (!queuesKnown.isDone()) {
+            connection.pauseUntil(client.onExecutor(queuesKnown).thenRun(() -> prepare(entry, message, isResent)));
+            return;
+        }
         TopicAddress address = client.locate(message.topic());
         boolean lacksStation = address.station().equals(TopicAddress.DEFAULT_STATION)
                 && client.station(address.station()).isEmpty();

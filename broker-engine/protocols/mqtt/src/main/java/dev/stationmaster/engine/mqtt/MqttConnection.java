@@ -211,6 +211,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         }
         int keepAliveSeconds = header.keepAliveTimeSeconds();
         pauseUntil(MqttLogin.check(services, counters, packet.payload())
+                .thenCombineAsync(services.stations().queuesKnown(), (identity, _) -> identity, channel.eventLoop())
                 .thenCompose(identity -> openSession(identity, request, keepAliveSeconds)));
     }
 

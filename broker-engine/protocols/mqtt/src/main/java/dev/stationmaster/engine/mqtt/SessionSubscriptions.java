@@ -65,7 +65,8 @@ final class SessionSubscriptions {
     }
 
     CompletableFuture<Void> subscribe(SubscribeRequest request) {
-        return enqueue(() -> declareDefaultStation(request.validFilters())
+        return enqueue(() -> client.onExecutor(scope.services().stations().queuesKnown())
+                .thenCompose(_ -> declareDefaultStation(request.validFilters()))
                 .thenCompose(_ -> follow())
                 .thenCompose(_ -> add(request)));
     }

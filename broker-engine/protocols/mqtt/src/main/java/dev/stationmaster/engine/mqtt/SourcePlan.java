@@ -165,6 +165,6 @@ final class SourcePlan {
         String first = filter.firstLevel();
         return filter.beginsWithWildcard() || first.equals(TopicAddress.DEFAULT_STATION)
                 ? Optional.empty()
-                : client.station(first);
+                : client.topicStation(first);
     }
 }

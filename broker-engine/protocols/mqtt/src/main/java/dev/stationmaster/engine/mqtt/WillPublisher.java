@@ -41,6 +41,7 @@ final class WillPublisher {
     }
 
     private void publish(StationClient client, ApplicationMessage message, String id) {
+        await(stations.queuesKnown());
         TopicAddress address =
                 await(CompletableFuture.supplyAsync(() -> client.locate(message.topic()), client.executor()));
         if (client.station(address.station()).isEmpty()) {
