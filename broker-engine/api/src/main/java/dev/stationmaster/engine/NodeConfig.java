@@ -45,8 +45,76 @@ public record NodeConfig(
     /// The ports of MQTT, AMQP and gRPC; 0 for any free one, -1 where it is not served. A bare broker serves none.
     ///
     /// @param mqttAnonymous the user whose rights an MQTT client without credentials has; `""` refuses those
-    public record Protocols(int mqtt, int amqp, int grpc, String mqttAnonymous) {
+    /// @param mqttMaxInflight unacknowledged deliveries to a client of MQTT 3.1 or 3.1.1
+    public record Protocols(int mqtt, int amqp, int grpc, String mqttAnonymous, int mqttMaxInflight) {
+        public static final int MQTT_INFLIGHT_DEFAULT = 32;
+        public static final int MQTT_INFLIGHT_MAX = 1024;
         public static final Protocols NONE = new Protocols(-1, -1, -1, "");
+
+        public Protocols {
+            if (mqttMaxInflight < 1 || mqttMaxInflight > MQTT_INFLIGHT_MAX) {
+                throw new IllegalArgumentException(
+                        "mqttMaxInflight must be between 1 and " + MQTT_INFLIGHT_MAX + ", got " + mqttMaxInflight);
+            }
+        }
+
+        public Protocols(int mqtt, int amqp, int grpc, String mqttAnonymous) {
+            this(mqtt, amqp, grpc, mqttAnonymous, MQTT_INFLIGHT_DEFAULT);
+        }
+
+        public static Builder builder() {
+            return new Builder(NONE);
+        }
+
+        public Builder toBuilder() {
+            return new Builder(this);
+        }
+
+        /// Builds a value of [Protocols].
+        public static final class Builder {
+            private int mqtt;
+            private int amqp;
+            private int grpc;
+            private String mqttAnonymous;
+            private int mqttMaxInflight;
+
+            private Builder(Protocols from) {
+                mqtt = from.mqtt;
+                amqp = from.amqp;
+                grpc = from.grpc;
+                mqttAnonymous = from.mqttAnonymous;
+                mqttMaxInflight = from.mqttMaxInflight;
+            }
+
+            public Builder mqtt(int value) {
+                mqtt = value;
+                return this;
+            }
+
+            public Builder amqp(int value) {
+                amqp = value;
+                return this;
+            }
+
+            public Builder grpc(int value) {
+                grpc = value;
+                return this;
+            }
+
+            public Builder mqttAnonymous(String value) {
+                mqttAnonymous = value;
+                return this;
+            }
+
+            public Builder mqttMaxInflight(int value) {
+                mqttMaxInflight = value;
+                return this;
+            }
+
+            public Protocols build() {
+                return new Protocols(mqtt, amqp, grpc, mqttAnonymous, mqttMaxInflight);
+            }
+        }
     }
 
     /// Addresses and TLS that differ between clients and nodes.

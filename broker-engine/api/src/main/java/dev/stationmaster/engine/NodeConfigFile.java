@@ -176,12 +176,19 @@ public final class NodeConfigFile {
             @Nullable Integer mqtt,
             @Nullable Integer amqp,
             @Nullable Integer grpc,
-            @Nullable String mqttAnonymous) {
+            @Nullable String mqttAnonymous,
+            @Nullable Integer mqttMaxInflight) {
         static @Nullable ProtocolsForm of(NodeConfig.Protocols protocols) {
             return protocols.equals(NodeConfig.Protocols.NONE)
                     ? null
                     : new ProtocolsForm(
-                            protocols.mqtt(), protocols.amqp(), protocols.grpc(), protocols.mqttAnonymous());
+                            protocols.mqtt(),
+                            protocols.amqp(),
+                            protocols.grpc(),
+                            protocols.mqttAnonymous(),
+                            protocols.mqttMaxInflight() == NodeConfig.Protocols.MQTT_INFLIGHT_DEFAULT
+                                    ? null
+                                    : protocols.mqttMaxInflight());
         }
 
         NodeConfig.Protocols toProtocols() {
@@ -189,7 +196,8 @@ public final class NodeConfigFile {
                     Objects.requireNonNullElse(mqtt, -1),
                     Objects.requireNonNullElse(amqp, -1),
                     Objects.requireNonNullElse(grpc, -1),
-                    Objects.requireNonNullElse(mqttAnonymous, ""));
+                    Objects.requireNonNullElse(mqttAnonymous, ""),
+                    Objects.requireNonNullElse(mqttMaxInflight, NodeConfig.Protocols.MQTT_INFLIGHT_DEFAULT));
         }
     }
 

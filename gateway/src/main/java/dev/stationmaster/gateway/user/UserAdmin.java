@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// once. Whether the caller may is decided before. Thread-safe.
 public final class UserAdmin {
     private static final Logger log = LoggerFactory.getLogger(UserAdmin.class);
-    private static final Pattern NAME = Pattern.compile("(?!\\.+$)[a-z0-9_.-]{1,60}");
+    private static final Pattern NAME = Pattern.compile("(?!\\.+$)[a-z0-9_.@-]{1,60}");
     private static final Pattern STATIONS = Pattern.compile("(\\$srv\\.)?[a-z0-9_.*-]{1,120}");
     private static final int PATTERNS_MAX = 200;
     private static final int AVATARS = 8;
@@ -68,7 +68,8 @@ public final class UserAdmin {
     private static String validName(UserRequest request) {
         String name = Objects.requireNonNullElse(request.name(), "").toLowerCase(Locale.ROOT);
         if (!NAME.matcher(name).matches()) {
-            throw refused("Invalid username \"" + name + "\" (expected: 1 to 60 characters from a-z, 0-9, _ . and -)");
+            throw refused(
+                    "Invalid username \"" + name + "\" (expected: 1 to 60 characters from a-z, 0-9, _ . @ and -)");
         }
         return name;
     }

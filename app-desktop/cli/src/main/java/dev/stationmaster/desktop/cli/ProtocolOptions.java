@@ -22,8 +22,17 @@ final class ProtocolOptions {
                     + " Use '' to refuse them again.")
     private @Nullable String mqttAnonymous;
 
+    @Option(
+            names = "--mqtt-max-inflight",
+            paramLabel = "COUNT",
+            description = "Unacknowledged deliveries to a client of MQTT 3.1 or 3.1.1, from 1 to 1024; saved for later"
+                    + " starts (default: 32).")
+    private @Nullable Integer mqttMaxInflight;
+
     ProtocolChoice choice() {
         return new ProtocolChoice(
-                Optional.ofNullable(protocols).map(ProtocolChoice::parse), Optional.ofNullable(mqttAnonymous));
+                Optional.ofNullable(protocols).map(ProtocolChoice::parse),
+                Optional.ofNullable(mqttAnonymous),
+                Optional.ofNullable(mqttMaxInflight));
     }
 }

@@ -30,7 +30,8 @@ record ClusterPlan(
         ProxySettings proxies,
         MetadataConfig database,
         Optional<ClusterTls> tls,
-        SupervisorStatus.Protocols protocols) {
+        SupervisorStatus.Protocols protocols,
+        ProtocolSettings protocolSettings) {
     static final int MAX_PAYLOAD = 8 << 20;
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(1);
 
@@ -40,7 +41,17 @@ record ClusterPlan(
 
     ClusterPlan with(ClusterIdentity newIdentity, ClusterPorts newPorts) {
         return new ClusterPlan(
-                data, newIdentity, secrets, newPorts, host, allowedOrigins, proxies, database, tls, protocols);
+                data,
+                newIdentity,
+                secrets,
+                newPorts,
+                host,
+                allowedOrigins,
+                proxies,
+                database,
+                tls,
+                protocols,
+                protocolSettings);
     }
 
     /// Where a client on this machine reaches what binds `host`.
@@ -165,7 +176,7 @@ record ClusterPlan(
                 tls.map(files -> new NodeConfig.Tls(host, reachableHost(), files.ofListeners())),
                 NodeConfig.Timeouts.DEFAULT,
                 new NodeConfig.Network(ClusterOptions.LOOPBACK, reachableHost(), Optional.empty()),
-                ProtocolSettings.forNode(ports.protocols(), key -> ports.of(key, node), protocols.mqttAnonymous()));
+                protocolSettings.forNode(ports.protocols(), key -> ports.of(key, node)));
     }
 
     NodeConfig.Member member(int node, String diskId) {

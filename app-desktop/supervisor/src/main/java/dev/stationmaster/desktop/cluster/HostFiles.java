@@ -149,7 +149,7 @@ public final class HostFiles {
                 plan.clientTls() ? Optional.of(new NodeConfig.Tls(ALL_ADDRESSES, "", LISTENER)) : Optional.empty(),
                 NodeConfig.Timeouts.DEFAULT.withElection(ELECTION_TIMEOUT),
                 new NodeConfig.Network("", "", Optional.of(new TlsFiles(CERTIFICATE, CERTIFICATE, TRUSTED))),
-                ProtocolSettings.forNode(protocols.wanted(), PortKey::standard, protocols.mqttAnonymous()));
+                protocols.forNode(protocols.wanted(), PortKey::standard));
     }
 
     private static GatewayFile gatewayFile(HostsPlan plan, Secrets secrets) {

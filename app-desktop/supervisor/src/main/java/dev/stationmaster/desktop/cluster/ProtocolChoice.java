@@ -1,5 +1,6 @@
 package dev.stationmaster.desktop.cluster;
 
+import dev.stationmaster.engine.NodeConfig;
 import dev.stationmaster.gateway.contract.ClientProtocol;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -8,22 +9,33 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// What `--protocols` and `--mqtt-anonymous` ask for. Immutable.
+/// What `--protocols` and the `--mqtt-` options ask for. Immutable.
 ///
 /// @param protocols empty: the stored ones
 /// @param mqttAnonymous a user, or `""` for none; empty: the stored one
-public record ProtocolChoice(Optional<Set<ClientProtocol>> protocols, Optional<String> mqttAnonymous) {
+/// @param mqttMaxInflight empty: the stored one
+public record ProtocolChoice(
+        Optional<Set<ClientProtocol>> protocols, Optional<String> mqttAnonymous, Optional<Integer> mqttMaxInflight) {
     public static final ProtocolChoice UNSPECIFIED = new ProtocolChoice(Optional.empty(), Optional.empty());
     private static final String NONE = "none";
 
-    /// @throws ClusterException for an invalid username
+    /// @throws ClusterException for an invalid username or window
     public ProtocolChoice {
         protocols = protocols.map(Set::copyOf);
         mqttAnonymous = mqttAnonymous.map(user -> user.toLowerCase(Locale.ROOT));
-        if (!mqttAnonymous.orElse("").matches("[a-z0-9_.-]{0,60}")) {
+        if (!mqttAnonymous.orElse("").matches("[a-z0-9_.@-]{0,60}")) {
             throw ClusterException.wrongUsage("--mqtt-anonymous must be a username of at most 60 characters from a-z,"
-                    + " 0-9, _ . and -, got '" + mqttAnonymous.orElse("") + "'");
+                    + " 0-9, _ . @ and -, got '" + mqttAnonymous.orElse("") + "'");
         }
+        int inflight = mqttMaxInflight.orElse(1);
+        if (inflight < 1 || inflight > NodeConfig.Protocols.MQTT_INFLIGHT_MAX) {
+            throw ClusterException.wrongUsage("--mqtt-max-inflight must be between 1 and "
+                    + NodeConfig.Protocols.MQTT_INFLIGHT_MAX + ", got " + inflight);
+        }
+    }
+
+    public ProtocolChoice(Optional<Set<ClientProtocol>> protocols, Optional<String> mqttAnonymous) {
+        this(protocols, mqttAnonymous, Optional.empty());
     }
 
     /// @param text such as `mqtt,amqp`, or `none`
@@ -46,6 +58,7 @@ public record ProtocolChoice(Optional<Set<ClientProtocol>> protocols, Optional<S
         protocols.ifPresent(
                 some -> arguments.add("--protocols=" + (some.isEmpty() ? NONE : String.join(",", ids(some)))));
         mqttAnonymous.ifPresent(user -> arguments.addAll(List.of("--mqtt-anonymous", user)));
+        mqttMaxInflight.ifPresent(count -> arguments.add("--mqtt-max-inflight=" + count));
         return arguments;
     }
 

@@ -10,13 +10,18 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The protocols of a cluster beside NATS, stored in `protocols.json` for later starts. A used data directory without
 /// that file is from an earlier release, and serves none: an upgrade must not open a port.
 ///
 /// @param protocols by ID; those of a later release are ignored
 /// @param mqttAnonymous the user of MQTT clients without credentials, `""` for none
-record ProtocolSettings(List<String> protocols, String mqttAnonymous) {
+/// @param mqttMaxInflight null for the default
+record ProtocolSettings(
+        List<String> protocols,
+        String mqttAnonymous,
+        @Nullable Integer mqttMaxInflight) {
     static final ProtocolSettings NEW_CLUSTER =
             new ProtocolSettings(List.of(ClientProtocol.MQTT.id(), ClientProtocol.AMQP.id()), "");
     private static final ProtocolSettings EARLIER_RELEASE = new ProtocolSettings(List.of(), "");
@@ -24,6 +29,10 @@ record ProtocolSettings(List<String> protocols, String mqttAnonymous) {
     ProtocolSettings {
         protocols = List.copyOf(Objects.requireNonNullElse(protocols, List.of()));
         mqttAnonymous = Objects.requireNonNullElse(mqttAnonymous, "");
+    }
+
+    ProtocolSettings(List<String> protocols, String mqttAnonymous) {
+        this(protocols, mqttAnonymous, null);
     }
 
     /// The settings that a start with these options would use.
@@ -52,7 +61,8 @@ record ProtocolSettings(List<String> protocols, String mqttAnonymous) {
     ProtocolSettings with(ProtocolChoice choice) {
         return new ProtocolSettings(
                 choice.protocols().map(ProtocolChoice::ids).orElse(protocols),
-                choice.mqttAnonymous().orElse(mqttAnonymous));
+                choice.mqttAnonymous().orElse(mqttAnonymous),
+                choice.mqttMaxInflight().orElse(mqttMaxInflight));
     }
 
     Set<ClientProtocol> wanted() {
@@ -82,13 +92,14 @@ record ProtocolSettings(List<String> protocols, String mqttAnonymous) {
     }
 
     /// The part of a node's configuration that serves these protocols.
-    static NodeConfig.Protocols forNode(Set<ClientProtocol> served, ToIntFunction<PortKey> port, String mqttAnonymous) {
+    NodeConfig.Protocols forNode(Set<ClientProtocol> served, ToIntFunction<PortKey> port) {
         ToIntFunction<ClientProtocol> portOrOff =
                 protocol -> served.contains(protocol) ? port.applyAsInt(PortKey.of(protocol)) : -1;
         return new NodeConfig.Protocols(
                 portOrOff.applyAsInt(ClientProtocol.MQTT),
                 portOrOff.applyAsInt(ClientProtocol.AMQP),
                 portOrOff.applyAsInt(ClientProtocol.GRPC),
-                mqttAnonymous);
+                mqttAnonymous,
+                Objects.requireNonNullElse(mqttMaxInflight, NodeConfig.Protocols.MQTT_INFLIGHT_DEFAULT));
     }
 }

@@ -180,7 +180,8 @@ public final class Supervisor {
                 ProxySettings.update(options),
                 database.connection(),
                 ClusterTls.prepare(options, identity.name()),
-                protocols.report(options, assignment));
+                protocols.report(options, assignment),
+                protocols);
         ControlSocket control = ControlSocket.open(data, this::handle);
         socket = control;
         writeSupervisorFile(control.path());

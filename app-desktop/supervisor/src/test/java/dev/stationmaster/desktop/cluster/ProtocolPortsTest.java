@@ -52,6 +52,19 @@ class ProtocolPortsTest {
     }
 
     @Test
+    void theMqttWindowIsRememberedAndReachesTheNodes() {
+        update(new ProtocolChoice(Optional.empty(), Optional.empty(), Optional.of(1000)));
+        form();
+
+        assertThat(update(ProtocolChoice.UNSPECIFIED)
+                        .forNode(Set.of(MQTT), _ -> 0)
+                        .mqttMaxInflight())
+                .isEqualTo(1000);
+        assertThatThrownBy(() -> new ProtocolChoice(Optional.empty(), Optional.empty(), Optional.of(1025)))
+                .hasMessageContaining("--mqtt-max-inflight must be between 1 and 1024, got 1025");
+    }
+
+    @Test
     void eachOptionIsRememberedUntilItIsGivenAgain() {
         update(ClusterFixture.choice("grpc, MQTT", "Devices"));
         form();

@@ -185,7 +185,8 @@ class ScalerTest implements Scaler.NodeControl {
                 ProxySettings.update(options),
                 new MetadataConfig("jdbc:postgresql:unused", "unused", "unused"),
                 Optional.empty(),
-                SupervisorStatus.Protocols.NONE);
+                SupervisorStatus.Protocols.NONE,
+                ProtocolSettings.NEW_CLUSTER);
         Releases releases =
                 new Releases(new Installation(ClusterFixture.classPathOfFakes()), data().keptReleases(), plan.nodes());
         SupervisorLoop loop = new SupervisorLoop();

@@ -1,11 +1,13 @@
 package dev.stationmaster.engine.stationclient;
 
+import dev.stationmaster.engine.ingest.BinaryMessageIds;
 import dev.stationmaster.engine.message.ClientIdentity;
 import dev.stationmaster.engine.message.HeaderBlock;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /// The headers in which a [Publication] is stored.
 public final class MessageHeaders {
@@ -46,8 +48,10 @@ public final class MessageHeaders {
     }
 
     /// @param marksTopic whether the topic key is missing from the subject
+    /// @param idScope the topic within which its header `msg-id` deduplicates; `""` for all
     /// @throws IllegalArgumentException if its timing cannot be honored
-    static byte[] encode(Publication publication, ClientIdentity from, String producer, boolean marksTopic) {
+    static byte[] encode(
+            Publication publication, ClientIdentity from, String producer, boolean marksTopic, String idScope) {
         List<Header> timing = TimingProperties.headersOf(publication, System.currentTimeMillis());
         List<Header> headers = new ArrayList<>(publication.headers().size() + 4);
         headers.add(new Header(PRODUCER, producer));
@@ -59,6 +63,9 @@ public final class MessageHeaders {
         boolean hasId = !publication.messageId().isEmpty();
         if (hasId) {
             headers.add(new Header(MESSAGE_ID, TopicKeys.toHeader(publication.messageId())));
+        }
+        if (!hasId && !idScope.isEmpty()) {
+            ownId(publication).ifPresent(id -> headers.add(BinaryMessageIds.scopedCopy(idScope, id)));
         }
         headers.addAll(timing);
         if (publication.expiresAtMillis() != 0 && !TimingProperties.schedules(timing)) {
@@ -75,5 +82,16 @@ public final class MessageHeaders {
             }
         }
         return HeaderBlock.of(headers);
+    }
+
+    private static Optional<String> ownId(Publication publication) {
+        for (Header header : publication.headers()) {
+            if (header.name().equalsIgnoreCase(MESSAGE_ID)
+                    && !header.value().isEmpty()
+                    && isAllowed(header.name(), header.value())) {
+                return Optional.of(header.value());
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -109,7 +109,7 @@ final class PublishPipeline {
     }
 
     void publishCopy(Publication publication, Consumer<PublishResult> callback) {
-        trySend(enqueue(publication, callback), publication);
+        trySend(enqueue(publication, callback), publication, "");
     }
 
     private InFlight enqueue(Publication publication, Consumer<PublishResult> callback) {
@@ -135,12 +135,17 @@ final class PublishPipeline {
         if (!backend.access().mayWrite(identity, publication.station())) {
             String reason = "user " + identity.user() + " may not write to station " + publication.station();
             complete(publish, new PublishResult.Refused(Kind.NOT_ALLOWED, reason));
-        } else if (trySend(publish, publication) && router != null) {
-            sendCopies(publish, router.copiesOf(publication));
+            return;
+        }
+        String topic = publication.isTopicKey() && publication.key().isPresent()
+                ? new TopicAddress(publication.station(), publication.key()).topic()
+                : "";
+        if (trySend(publish, publication, topic) && router != null) {
+            sendCopies(publish, router.copiesOf(publication), topic);
         }
     }
 
-    private void sendCopies(InFlight original, List<Publication> copies) {
+    private void sendCopies(InFlight original, List<Publication> copies, String idScope) {
         if (copies.isEmpty()) {
             return;
         }
@@ -150,12 +155,12 @@ final class PublishPipeline {
             original.copies.add(copy);
             inFlightCopies++;
             inFlightBytes += copy.bytes;
-            trySend(copy, publication);
+            trySend(copy, publication, idScope);
         }
     }
 
     /// @return false if this node refused it
-    private boolean trySend(InFlight publish, Publication publication) {
+    private boolean trySend(InFlight publish, Publication publication, String idScope) {
         StationRef station = backend.station(publication.station());
         if (station == null) {
             String reason = "station " + publication.station() + " does not exist";
@@ -177,7 +182,7 @@ final class PublishPipeline {
         }
         byte[] headers;
         try {
-            headers = MessageHeaders.encode(publication, identity, producer, marksTopic);
+            headers = MessageHeaders.encode(publication, identity, producer, marksTopic, idScope);
         } catch (IllegalArgumentException e) {
             complete(publish, new PublishResult.Refused(Kind.INVALID, String.valueOf(e.getMessage())));
             return false;

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,11 @@ public final class RecordTable {
     static final Duration TOMBSTONE_TTL = Duration.ofMinutes(10);
     static final int PAGE_BYTES = 128 * 1024;
 
+    private static final String ORDER_HEADER = "Sm-Order";
+
+    /// Older records yield to any write: after a restore, a source may use its sequences again.
+    private static final Duration ORDER_WINDOW = Duration.ofMinutes(1);
+
     private final StationServices services;
     private final StationBackend backend;
     private final String streamName;
@@ -54,6 +60,16 @@ public final class RecordTable {
     ///
     /// @param through pass it to get the next page
     public record Page(List<StoredRecord> records, long through, boolean isLast) {}
+
+    /// Ranks the writes that follow from the messages of one log.
+    ///
+    /// @param source names the log, without spaces
+    public record Order(String source, long sequence) {
+        /// Writes of different sources have no order.
+        public boolean isAfter(Order other) {
+            return source.equals(other.source) && sequence > other.sequence;
+        }
+    }
 
     RecordTable(StationServices services, StationBackend backend, String name) {
         this.services = services;
@@ -73,12 +89,16 @@ public final class RecordTable {
     }
 
     private CompletableFuture<Optional<StoredRecord>> newest(String key) {
+        return newestMessage(key).thenApply(message -> message.map(this::recordOf));
+    }
+
+    private CompletableFuture<Optional<StoredMessage>> newestMessage(String key) {
         StreamRef stream = stream();
         return stream == null
                 ? CompletableFuture.completedFuture(Optional.empty())
                 : services.reader()
                         .read(stream.id(), new ReadRequest(ReadRequest.LAST, List.of(subjectOf(key)), 1, 0))
-                        .thenApply(page -> page.messages().stream().findFirst().map(this::recordOf));
+                        .thenApply(page -> page.messages().stream().findFirst());
     }
 
     /// The records after a revision whose keys match a filter with MQTT's wildcards, by ascending revision.
@@ -142,6 +162,35 @@ public final class RecordTable {
                 : CompletableFuture.completedFuture(0L);
     }
 
+    /// Writes unless the key was just written or deleted with a later order.
+    ///
+    /// @param value empty to delete the key
+    /// @return the key's revision
+    public CompletableFuture<Long> putInOrder(String key, byte[] value, Order order, Duration ttl) {
+        List<Header> headers = List.of(new Header(ORDER_HEADER, order.source() + " " + order.sequence()));
+        Duration lifetime = value.length == 0 ? TOMBSTONE_TTL : ttl;
+        return newestMessage(key)
+                .thenCompose(newest -> {
+                    long revision = newest.map(StoredMessage::sequence).orElse(0L);
+                    return newest.filter(message -> supersedes(message, order)).isPresent()
+                            ? CompletableFuture.completedFuture(revision)
+                            : withStream(stream -> append(stream, key, value, revision, lifetime, headers));
+                })
+                .exceptionallyCompose(failure -> StationException.of(failure).kind() == Kind.CONFLICT
+                        ? putInOrder(key, value, order, ttl)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private static boolean supersedes(StoredMessage stored, Order order) {
+        String header = HeaderBlock.value(stored.headers(), ORDER_HEADER);
+        long ageMillis = System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(stored.timeNanos());
+        if (header == null || ageMillis > ORDER_WINDOW.toMillis()) {
+            return false;
+        }
+        int space = header.indexOf(' ');
+        return new Order(header.substring(0, space), Long.parseLong(header.substring(space + 1))).isAfter(order);
+    }
+
     private CompletableFuture<Long> write(String key, byte[] value, long expected, Duration ttl) {
         CompletableFuture<Long> written = withStream(stream -> append(stream, key, value, expected, ttl));
         if (expected != ABSENT) {
@@ -164,7 +213,12 @@ public final class RecordTable {
     }
 
     private CompletableFuture<Long> append(StreamRef stream, String key, byte[] value, long expected, Duration ttl) {
-        List<Header> headers = new ArrayList<>(2);
+        return append(stream, key, value, expected, ttl, List.of());
+    }
+
+    private CompletableFuture<Long> append(
+            StreamRef stream, String key, byte[] value, long expected, Duration ttl, List<Header> extra) {
+        List<Header> headers = new ArrayList<>(extra);
         if (expected != ANY) {
             headers.add(new Header("Nats-Expected-Last-Subject-Sequence", Long.toString(expected)));
         }

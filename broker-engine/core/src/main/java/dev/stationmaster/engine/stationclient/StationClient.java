@@ -87,6 +87,10 @@ public final class StationClient {
         return backend.access().mayWrite(identity, name);
     }
 
+    public boolean userExists(String user) {
+        return backend.directory().users().isEmpty() || backend.directory().user(user) != null;
+    }
+
     /// Whatever the user's rights.
     public Optional<Station> station(String stationName) {
         return Optional.ofNullable(backend.station(stationName)).map(Station::of);

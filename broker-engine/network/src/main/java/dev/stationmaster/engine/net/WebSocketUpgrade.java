@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The HTTP request that turns a connection into a WebSocket: checks it, answers, and puts the session behind it.
 ///
-/// The path `/mqtt` leads to the MQTT server, with its sub-protocol; any other but `/leafnode` to NATS. The only
+/// An MQTT subprotocol or the path `/mqtt` leads to the MQTT server; any other path but `/leafnode` to NATS. The only
 /// extension is [WebSocketCompression].
 /// A client that sends `Nats-No-Masking: true` may leave its frames unmasked. Who does not finish his request
 /// in time is cut off.
@@ -39,6 +39,7 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
     private static final String AGGREGATOR = "aggregator";
     private static final String NO_MASKING = "Nats-No-Masking";
     private static final int REQUEST_BYTES_MAX = 8192;
+    private static final List<String> MQTT_SUBPROTOCOLS = List.of("mqtt", "mqttv3.1");
     private static final String FRAMES = "frames";
 
     /// Allowed in a frame beside one payload: its control line, and what a client had buffered before it.
@@ -141,7 +142,7 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
         String address = clientAddress(request);
         channel.pipeline().remove(AGGREGATOR);
         boolean isMqtt = isMqtt(request);
-        new WebSocketServerHandshaker13("/", isMqtt ? "mqtt" : null, config)
+        new WebSocketServerHandshaker13("/", isMqtt ? String.join(",", MQTT_SUBPROTOCOLS) : null, config)
                 .handshake(channel, request, extra, channel.newPromise())
                 .addListener(done -> {
                     if (done.isSuccess()) {
@@ -202,7 +203,8 @@ final class WebSocketUpgrade extends SimpleChannelInboundHandler<FullHttpRequest
     }
 
     private static boolean isMqtt(FullHttpRequest request) {
-        return request.uri().split("\\?", 2)[0].endsWith("/mqtt");
+        return request.uri().split("\\?", 2)[0].endsWith("/mqtt")
+                || MQTT_SUBPROTOCOLS.stream().anyMatch(name -> hasToken(request, "Sec-WebSocket-Protocol", name));
     }
 
     private static boolean hasToken(FullHttpRequest request, String header, String token) {

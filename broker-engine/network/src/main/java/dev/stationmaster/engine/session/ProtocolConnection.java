@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -142,9 +143,11 @@ public final class ProtocolConnection implements Connection {
     }
 
     /// Checks a user's password. Completes on the connection's executor, with nothing if the login is refused.
+    ///
+    /// @param user in any case: names are stored in lower case, and a device's may be fixed in its firmware
     public CompletableFuture<Optional<ClientIdentity>> login(String user, String password) {
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
-        Credentials shown = new Credentials(user, password, "", "").from(peer);
+        Credentials shown = new Credentials(user.toLowerCase(Locale.ROOT), password, "", "").from(peer);
         services.authenticator().authenticate(shown, verdict::complete);
         return verdict.thenApplyAsync(result -> onVerdict(shown, result), executor);
     }

@@ -48,7 +48,7 @@ final class ProtocolPart implements ProtocolHost, AutoCloseable {
         this.parts = parts;
         this.reassembly = new ReassemblyBudget(Math.max(REASSEMBLY_BYTES, 2L * config.maxPayload()), Ticker.system());
         NodeConfig.Protocols protocols = config.protocols();
-        this.mqtt = new MqttProvider(this, protocols.mqtt(), protocols.mqttAnonymous());
+        this.mqtt = new MqttProvider(this, protocols.mqtt(), protocols.mqttAnonymous(), protocols.mqttMaxInflight());
         this.providers =
                 List.of(mqtt, new AmqpProvider(this, protocols.amqp()), new GrpcProvider(this, protocols.grpc()));
     }
@@ -68,7 +68,7 @@ final class ProtocolPart implements ProtocolHost, AutoCloseable {
         }
     }
 
-    /// Takes the connections on the WebSocket port's path `/mqtt`; empty if MQTT is not served.
+    /// Takes the MQTT connections of the WebSocket port; empty if MQTT is not served.
     Optional<Consumer<Channel>> mqttOverWebSocket() {
         return config.protocols().mqtt() < 0 || config.isBare() ? Optional.empty() : Optional.of(mqtt::accept);
     }

@@ -50,6 +50,16 @@ public final class ProtocolCluster implements AutoCloseable {
 
     private ProtocolCluster() {}
 
+    public static ProtocolCluster startWithMqttWindow(Path base, int inflightMax) throws Exception {
+        ProtocolCluster cluster = new ProtocolCluster();
+        cluster.stores.users().create(User.create(ROOT, User.UserType.ROOT, HASH));
+        NodeConfig config = format(base, 1, Optional.empty(), "").getFirst();
+        cluster.configs.add(config.withProtocols(
+                config.protocols().toBuilder().mqttMaxInflight(inflightMax).build()));
+        cluster.startAll();
+        return cluster;
+    }
+
     public static ProtocolCluster start(Path base, int size) throws Exception {
         return start(base, size, Optional.empty(), "");
     }

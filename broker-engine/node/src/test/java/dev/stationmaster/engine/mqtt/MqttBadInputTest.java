@@ -93,7 +93,6 @@ class MqttBadInputTest extends MqttClusterSupport {
         "topic with U+0000, 30 04 0001 00 00, 81",
         "topic with a wildcard, 30 04 0001 23 00, 81",
         "empty topic, 30 03 0000 00, 82",
-        "$ topic with QoS 0, 30 04 0001 24 00, 90",
         "alias 0, 30 07 0001 61 03 23 0000, 94",
         "alias above the maximum, 30 07 0001 61 03 23 0041, 94",
         "alias that was not set, 30 06 0000 03 23 0001, 82",
@@ -120,7 +119,7 @@ class MqttBadInputTest extends MqttClusterSupport {
     @CsvSource({
         "not MQTT, 47 45 54 20 2f, ''",
         "more than 64 KB, 10 81 80 04, ''",
-        "MQTT 3.1, 10 0f 0006 4d5149736470 03 02 0000 0001 61, 20020001",
+        "MQTT 3.1 without an ID, 10 0e 0006 4d5149736470 03 02 0000 0000, 20020002",
         "level 6, 10 0c 0004 4d515454 06 02 0000 0000, 20020001",
         "persistent without an ID, 10 0c 0004 4d515454 04 00 0000 0000, 20020002",
         "wrong password, 10 15 0004 4d515454 04 c2 0000 0000 0004 726f6f74 0001 78, 20020004",
@@ -154,8 +153,8 @@ class MqttBadInputTest extends MqttClusterSupport {
                 .contains("limit of 1048576 bytes");
 
         assertThat(client.publish(message("t".repeat(1025), "x", 1))).isEqualTo(0x90);
-        assertThat(client.publish(message("$SYS/x", "x", 2))).isEqualTo(0x90);
-        for (String filter : List.of("$SYS/#", "a/#/b", "a+", "$share/g/#", "$share/g", "f".repeat(1025))) {
+        assertThat(client.publish(message("$SYS/x", "x", 2))).isEqualTo(0x87);
+        for (String filter : List.of("a/#/b", "a+", "$share/g/#", "$share/g", "f".repeat(1025))) {
             assertThat(client.subscribe(filter, 0)).as(filter).isEqualTo(0x8f);
         }
         MqttMessageBuilders.SubscribeBuilder many =

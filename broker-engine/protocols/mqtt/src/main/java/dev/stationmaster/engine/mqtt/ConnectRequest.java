@@ -13,23 +13,24 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param requestedExpirySeconds how long the session is to outlive the connection
 /// @param receiveMaximum within the server's limit
+/// @param isBridge whether it is another broker, which must not get its own messages back
 record ConnectRequest(
         String clientId,
         boolean isIdAssigned,
         boolean isCleanStart,
         long requestedExpirySeconds,
         int receiveMaximum,
-        @Nullable Will will) {
-    static final int LEVEL_V3 = 4;
+        @Nullable Will will,
+        int level,
+        boolean isBridge) {
+    static final int LEVEL_V31 = 3;
     static final int LEVEL_V5 = 5;
 
+    /// @param inflightMax the Receive Maximum of versions that have none
     /// @throws MqttException if it is refused
-    static ConnectRequest of(MqttConnectMessage packet) {
+    static ConnectRequest of(MqttConnectMessage packet, boolean isBridge, int inflightMax) {
         MqttConnectVariableHeader header = packet.variableHeader();
-        if (header.version() != LEVEL_V3 && header.version() != LEVEL_V5) {
-            throw new MqttException(
-                    ReasonCode.UNSUPPORTED_PROTOCOL_VERSION, "MQTT 3.1 is not supported; use 3.1.1 or 5");
-        }
+
         boolean isV5 = header.version() == LEVEL_V5;
         MqttProperties properties = header.properties();
         if (properties.getProperty(PropertyIds.AUTHENTICATION_METHOD) != null) {
@@ -38,9 +39,7 @@ record ConnectRequest(
                     "enhanced authentication is not supported; use a user name and a password");
         }
         long receiveMaximum = PropertyIds.number(
-                properties,
-                PropertyIds.RECEIVE_MAXIMUM,
-                isV5 ? MqttLimits.RECEIVE_MAXIMUM : MqttLimits.RECEIVE_MAXIMUM_V3);
+                properties, PropertyIds.RECEIVE_MAXIMUM, isV5 ? MqttLimits.RECEIVE_MAXIMUM : inflightMax);
         if (receiveMaximum == 0 || PropertyIds.number(properties, PropertyIds.MAXIMUM_PACKET_SIZE, 1) == 0) {
             throw MqttException.protocolError("receive maximum and maximum packet size must be at least 1");
         }
@@ -53,7 +52,9 @@ record ConnectRequest(
                 header.isCleanSession(),
                 PropertyIds.number(properties, PropertyIds.SESSION_EXPIRY, impliedExpiry),
                 (int) Math.min(receiveMaximum, MqttLimits.RECEIVE_MAXIMUM),
-                willOf(header, packet.payload()));
+                willOf(header, packet.payload()),
+                header.version(),
+                isBridge);
     }
 
     private static void checkClientId(String clientId, boolean mayBeEmpty) {
@@ -83,6 +84,9 @@ record ConnectRequest(
         if (!problem.isEmpty()) {
             throw new MqttException(ReasonCode.TOPIC_NAME_INVALID, problem);
         }
+        if (TopicNames.isReserved(topic)) {
+            throw new MqttException(ReasonCode.NOT_AUTHORIZED, "topic " + topic + " is reserved for the broker");
+        }
         MqttProperties properties = payload.willProperties();
         Will will = new Will(
                 new ApplicationMessage(
@@ -100,6 +104,10 @@ record ConnectRequest(
                     "a will cannot have Nats-Schedule or Nats-TTL; set its will delay or message expiry interval");
         }
         return will;
+    }
+
+    String versionName() {
+        return level == LEVEL_V5 ? "5" : level == LEVEL_V31 ? "3.1" : "3.1.1";
     }
 
     long expirySeconds() {

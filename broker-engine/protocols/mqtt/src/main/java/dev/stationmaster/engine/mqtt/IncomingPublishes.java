@@ -74,9 +74,12 @@ final class IncomingPublishes {
                 packetId,
                 message.payload().length + message.properties().size());
         connection.counters().onMessageReceived(entry.bytes);
+        scope.services().statistics().received().onPublish(message.payload().length);
         String problem = TopicNames.problem(message.topic());
         if (!problem.isEmpty()) {
             refuse(entry, ReasonCode.TOPIC_NAME_INVALID, problem);
+        } else if (TopicNames.isReserved(message.topic())) {
+            discardReserved(entry, message);
         } else if (message.retain() && message.hasTimingProperty()) {
             refuse(
                     entry,
@@ -88,6 +91,16 @@ final class IncomingPublishes {
             prepare(entry, message, packet.fixedHeader().isDup());
         }
         applyBackpressure();
+    }
+
+    /// A bridge forwards such topics from its own broker, and would never get past one that closes the connection.
+    private void discardReserved(Pending entry, ApplicationMessage message) {
+        if (writer.isV5() && message.qos() > 0) {
+            refuse(entry, ReasonCode.NOT_AUTHORIZED, "topic " + message.topic() + " is reserved for the broker");
+        } else {
+            connection.count(ReasonCode.NOT_AUTHORIZED);
+            complete(entry);
+        }
     }
 
     void handleRelease(int packetId) {
@@ -220,7 +233,7 @@ final class IncomingPublishes {
         boolean isSchemaViolation = refused.kind() == Kind.SCHEMA;
         if (isSchemaViolation && retains && message.payload().length == 0) {
             // Otherwise nothing could clear a retained message under a schema.
-            acceptAfter(entry, scope.services().retained().clear(message.topic()));
+            acceptAfter(entry, scope.services().retained().clear(message));
         } else if (isSchemaViolation && (refused.isDeadLetter() || message.qos() == 0)) {
             connection.count(ReasonCode.PAYLOAD_FORMAT_INVALID);
             accept(entry);

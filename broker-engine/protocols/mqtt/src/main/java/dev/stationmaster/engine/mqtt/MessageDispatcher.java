@@ -21,6 +21,7 @@ final class MessageDispatcher {
     private final SessionScope scope;
     private final OutgoingPublishes outgoing;
     private final RetainedReplay retained;
+    private final StatisticsFeed statistics;
     private final int receiveMaximum;
 
     /// By the filter's text. Changed by [SessionSubscriptions].
@@ -39,6 +40,7 @@ final class MessageDispatcher {
         this.scope = scope;
         this.outgoing = new OutgoingPublishes(scope, qos2, receiveMaximum, this::wake);
         this.retained = new RetainedReplay(scope, this::wake);
+        this.statistics = new StatisticsFeed(scope, this::wake);
         this.receiveMaximum = receiveMaximum;
     }
 
@@ -48,6 +50,10 @@ final class MessageDispatcher {
 
     RetainedReplay retained() {
         return retained;
+    }
+
+    StatisticsFeed statistics() {
+        return statistics;
     }
 
     Map<String, MqttSubscription> subscriptions() {
@@ -72,7 +78,7 @@ final class MessageDispatcher {
     /// Members resume first, so that a busy listener cannot starve them.
     void wake() {
         updateMembers();
-        if (!isScheduled && (!ready.isEmpty() || retained.isActive())) {
+        if (!isScheduled && (!ready.isEmpty() || retained.isActive() || statistics.hasPending())) {
             isScheduled = true;
             scope.client().executor().execute(this::run);
         }
@@ -99,6 +105,11 @@ final class MessageDispatcher {
 
     /// @return false if no source has anything for now
     private boolean trySendNext() {
+        if (statistics.hasPending()) {
+            StatisticsFeed.Update update = statistics.take();
+            outgoing.trySend(update.message(), update.options(), null, null);
+            return true;
+        }
         RetainedReplay.Match match = retained.poll();
         if (match != null) {
             outgoing.trySend(match.message(), match.subscription().optionsFor(match.message(), true), null, null);

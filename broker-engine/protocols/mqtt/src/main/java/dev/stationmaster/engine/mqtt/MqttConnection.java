@@ -46,6 +46,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
     private final Channel channel;
     private final ProtocolConnection counters;
     private final PacketFramer framer;
+    private final ProtocolDialect dialect = new ProtocolDialect();
     private final PacketWriter writer;
     private final ConnectionTimers timers;
     private final ArrayDeque<Queued> queue = new ArrayDeque<>(1);
@@ -68,14 +69,14 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         this.channel = channel;
         this.counters = services.context().newConnection(channel.remoteAddress(), channel.eventLoop(), this);
         this.framer = new PacketFramer(services.context().reassembly(), services.packetBytesMax(), this);
-        this.writer = new PacketWriter(channel);
+        this.writer = new PacketWriter(channel, services.statistics().sent());
         this.timers = new ConnectionTimers(channel, writer, this);
     }
 
     void install() {
         isAdmitted = counters.onOpened();
         counters.watch(channel);
-        channel.pipeline().addLast(framer, new MqttDecoder(Integer.MAX_VALUE), this);
+        channel.pipeline().addLast(framer, dialect, new MqttDecoder(Integer.MAX_VALUE, Integer.MAX_VALUE), this);
         channel.closeFuture().addListener(_ -> channel.eventLoop().execute(this::onSocketClosed));
     }
 
@@ -105,6 +106,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void onPacketEnd(int bytes) {
+        services.statistics().received().onPacket(bytes);
         MqttMessage packet = decoded;
         decoded = null;
         if (packet == null) {
@@ -119,9 +121,9 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
 
     private static MqttException decodingError(Throwable cause) {
         ReasonCode code = switch (cause) {
-            // The decoder rejects client IDs only for MQTT 3.1.
-            case MqttUnacceptableProtocolVersionException _, MqttIdentifierRejectedException _ ->
-                ReasonCode.UNSUPPORTED_PROTOCOL_VERSION;
+            case MqttUnacceptableProtocolVersionException _ -> ReasonCode.UNSUPPORTED_PROTOCOL_VERSION;
+            // An empty one in MQTT 3.1.
+            case MqttIdentifierRejectedException _ -> ReasonCode.CLIENT_IDENTIFIER_NOT_VALID;
             default -> ReasonCode.MALFORMED_PACKET;
         };
         return new MqttException(code, "invalid packet: " + cause.getMessage());
@@ -195,11 +197,11 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         if (header.version() == ConnectRequest.LEVEL_V5) {
             writer.useVersion5();
         }
-        ConnectRequest request = ConnectRequest.of(packet);
+        ConnectRequest request = ConnectRequest.of(packet, dialect.isBridge(), services.inflightMax());
         writer.setClientLimits(
                 PropertyIds.number(header.properties(), PropertyIds.MAXIMUM_PACKET_SIZE, Long.MAX_VALUE),
                 PropertyIds.number(header.properties(), PropertyIds.REQUEST_PROBLEM_INFORMATION, 1) != 0);
-        counters.describe(request.clientId(), writer.isV5() ? "5" : "3.1.1");
+        counters.describe(request.clientId(), request.versionName());
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls != null) {
             counters.onTls(tls.engine().getSession());
@@ -231,6 +233,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
     void onAccepted() {
         isAccepted = true;
         counters.onAccepted();
+        services.statistics().countClients(1);
     }
 
     /// Handles no further packet until the future completes, which it must do on the event loop. Its failure closes
@@ -323,7 +326,9 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         LOG.debug("[client {}] Closing the MQTT connection with {}: {}", counters.clientId(), code, error);
         if (isAccepted) {
             writer.disconnect(code, error);
-        } else if (hasConnectPacket || code == ReasonCode.UNSUPPORTED_PROTOCOL_VERSION) {
+        } else if (hasConnectPacket
+                || code == ReasonCode.UNSUPPORTED_PROTOCOL_VERSION
+                || code == ReasonCode.CLIENT_IDENTIFIER_NOT_VALID) {
             writer.refuseConnect(code, error);
         }
         end(reason, error);
@@ -343,6 +348,7 @@ final class MqttConnection extends ChannelInboundHandlerAdapter
         timers.stop();
         drain();
         counters.onClosed(reason, error);
+        services.statistics().countClients(isAccepted ? -1 : 0);
         closeSocket();
         if (session != null) {
             session.close();

@@ -11,9 +11,6 @@ final class MqttLimits {
     /// Unacknowledged publishes in each direction.
     static final int RECEIVE_MAXIMUM = 1024;
 
-    /// Unacknowledged deliveries to a client of version 3.1.1, which cannot choose.
-    static final int RECEIVE_MAXIMUM_V3 = 32;
-
     /// QoS 2 publishes that await their PUBREL, from a client of version 3.1.1, which cannot be told a limit.
     static final int UNRELEASED_V3 = 16_384;
 

@@ -7,11 +7,16 @@ import dev.stationmaster.engine.protocolserver.ProtocolHost;
 /// Provides MQTT. Thread-safe.
 public final class MqttProvider extends ChannelProvider<MqttServer> {
     private final String anonymousUser;
+    private final int inflightMax;
+    private final long startNanos = System.nanoTime();
 
     /// @param port negative if MQTT is disabled
-    public MqttProvider(ProtocolHost host, int port, String anonymousUser) {
+    /// @param anonymousUser whose rights a client without credentials gets; `""` to refuse it
+    /// @param inflightMax unacknowledged deliveries to a client that cannot state a Receive Maximum
+    public MqttProvider(ProtocolHost host, int port, String anonymousUser, int inflightMax) {
         super(host, "MQTT", port);
         this.anonymousUser = anonymousUser;
+        this.inflightMax = inflightMax;
     }
 
     @Override
@@ -21,6 +26,6 @@ public final class MqttProvider extends ChannelProvider<MqttServer> {
 
     @Override
     protected MqttServer newServer(ProtocolContext context) {
-        return new MqttServer(context, anonymousUser);
+        return new MqttServer(context, anonymousUser, inflightMax, startNanos);
     }
 }

@@ -5,13 +5,13 @@ import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.stationclient.StationServices;
 import io.netty.channel.Channel;
 
-/// Serves MQTT 3.1.1 and 5. Thread-safe.
+/// Serves MQTT 3.1, 3.1.1 and 5. Thread-safe.
 public final class MqttServer implements ChannelServer {
     private final MqttServices services;
     private final SessionSweeper sweeper;
 
-    /// @param anonymousUser whose rights a client without credentials gets; `""` to refuse it
-    public MqttServer(ProtocolContext context, String anonymousUser) {
+    /// @param startNanos of the node
+    MqttServer(ProtocolContext context, String anonymousUser, int inflightMax, long startNanos) {
         StationServices stations = context.stations();
         ClientIdRegistry clients = new ClientIdRegistry(stations);
         RetainedMessages retained =
@@ -19,7 +19,14 @@ public final class MqttServer implements ChannelServer {
         SessionIndex index = new SessionIndex(clients);
         SessionRecords sessions = new SessionRecords(stations, index, new WillPublisher(stations, retained));
         stations.table(SessionRecords.TABLE).view().observe(index);
-        this.services = new MqttServices(context, anonymousUser, clients, sessions, retained);
+        this.services = new MqttServices(
+                context,
+                anonymousUser,
+                inflightMax,
+                clients,
+                sessions,
+                retained,
+                new BrokerStatistics(index, retained, startNanos));
         this.sweeper = new SessionSweeper(index, sessions, stations.liveness());
     }
 

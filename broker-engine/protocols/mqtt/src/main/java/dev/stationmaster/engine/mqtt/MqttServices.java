@@ -6,12 +6,15 @@ import dev.stationmaster.engine.stationclient.StationServices;
 /// What the MQTT connections of a node share. Thread-safe.
 ///
 /// @param anonymousUser whose rights a client without credentials gets; `""` to refuse it
+/// @param inflightMax unacknowledged deliveries to a client that cannot state a Receive Maximum
 record MqttServices(
         ProtocolContext context,
         String anonymousUser,
+        int inflightMax,
         ClientIdRegistry clients,
         SessionRecords sessions,
-        RetainedMessages retained) {
+        RetainedMessages retained,
+        BrokerStatistics statistics) {
 
     StationServices stations() {
         return context.stations();

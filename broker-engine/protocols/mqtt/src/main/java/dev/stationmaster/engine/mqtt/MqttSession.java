@@ -97,7 +97,8 @@ final class MqttSession implements ClientIdRegistry.Holder {
         keepsWill = true;
         scope.writer()
                 .accept(
-                        session.isResumed(),
+                        // Version 3.1 has no such flag.
+                        session.isResumed() && request.level() != ConnectRequest.LEVEL_V31,
                         request.isIdAssigned() ? request.clientId() : "",
                         expirySeconds == request.requestedExpirySeconds() ? -1 : expirySeconds,
                         services.packetBytesMax());
@@ -120,8 +121,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
             case PUBCOMP -> outgoing.handleComplete(packetId(packet));
             case PINGREQ -> scope.writer().pingResponse();
             case SUBSCRIBE -> {
-                SubscribeRequest subscribe = SubscribeRequest.of(
-                        (MqttSubscribeMessage) packet, scope.writer().isV5());
+                SubscribeRequest subscribe = SubscribeRequest.of((MqttSubscribeMessage) packet, request);
                 // A subscription starts after what its client has published before.
                 connection.pauseUntil(open.incoming()
                         .drained()
@@ -193,6 +193,7 @@ final class MqttSession implements ClientIdRegistry.Holder {
         return open.incoming()
                 .drained()
                 .thenCompose(_ -> open.subscriptions().idle())
+                .thenRun(open.subscriptions()::close)
                 .thenCompose(_ -> open.qos2().save())
                 .exceptionally(_ -> null);
     }

@@ -27,6 +27,7 @@ final class PacketWriter {
     private static final int REMAINING_LENGTH_MAX = (1 << 28) - 1;
 
     private final Channel channel;
+    private final BrokerStatistics.Traffic traffic;
     private final ChannelFutureListener countWrite = _ -> this.completedWrites++;
     private @Nullable ByteBuf batch;
     private boolean isFlushScheduled;
@@ -38,7 +39,8 @@ final class PacketWriter {
     /// How a subscription receives a message.
     record Options(int qos, boolean retain, List<Integer> subscriptionIds) {}
 
-    PacketWriter(Channel channel) {
+    PacketWriter(Channel channel, BrokerStatistics.Traffic traffic) {
+        this.traffic = traffic;
         this.channel = channel;
     }
 
@@ -164,6 +166,7 @@ final class PacketWriter {
             }
         }
         out.writeBytes(message.payload());
+        traffic.onPublish(message.payload().length);
         if (out.readableBytes() >= BATCH_BYTES) {
             flush();
         }
@@ -216,6 +219,7 @@ final class PacketWriter {
     }
 
     private ByteBuf begin(int firstByte, int remainingLength) {
+        traffic.onPacket(1 + withLength(remainingLength));
         ByteBuf out = batch;
         if (out == null) {
             out = channel.alloc().ioBuffer(Math.max(256, 1 + withLength(remainingLength)));

@@ -7,8 +7,12 @@ import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The last retained message of each topic, in a record whose key is the topic: `length:u32 | JSON | payload`.
 /// Thread-safe; futures complete on any thread.
@@ -25,8 +29,23 @@ final class RetainedMessages {
     private long countedNanos = System.nanoTime() - COUNT_INTERVAL_NANOS;
     private long count;
 
+    /// By topic, for those with a write in flight: the updates that wait for it. Guarded by `this`.
+    private final Map<String, Waiting> writing = new HashMap<>();
+
+    /// Of several updates, only the last is written.
+    private static final class Waiting {
+        final CompletableFuture<Long> written = new CompletableFuture<>();
+
+        @Nullable
+        Retained last;
+    }
+
     /// @param position of the same message in its station
     record Retained(int version, MessagePosition position, ApplicationMessage message) {
+        RecordTable.Order order() {
+            return new RecordTable.Order(position.stationId() + "." + position.partition(), position.sequence());
+        }
+
         byte[] toBytes() {
             byte[] json = RecordJson.write(new Retained(version, position, message.withPayload(EMPTY)));
             return ByteBuffer.allocate(Integer.BYTES + json.length + message.payload().length)
@@ -69,7 +88,7 @@ final class RetainedMessages {
                     ? CompletableFuture.completedFuture(false)
                     : table.create().thenApply(_ -> true);
         }
-        if (!isFull()) {
+        if (count() < countMax) {
             return CompletableFuture.completedFuture(true);
         }
         return table.get(message.topic()).thenApply(existing -> {
@@ -80,34 +99,67 @@ final class RetainedMessages {
         });
     }
 
-    /// By a count that is refreshed in the background, so the limit can be overshot briefly.
-    private synchronized boolean isFull() {
+    /// How many topics have a retained message, or had one in the last ten minutes. The count is refreshed in the
+    /// background, so the limit can be overshot briefly.
+    synchronized long count() {
         long now = System.nanoTime();
         if (now - countedNanos >= COUNT_INTERVAL_NANOS) {
             countedNanos = now;
             table.count().thenAccept(this::setCount);
         }
-        return count >= countMax;
+        return count;
     }
 
     private synchronized void setCount(long counted) {
         count = counted;
     }
 
-    /// An empty payload clears the topic.
+    /// Completes when the topic has this value, or that of a later message. An empty payload clears the topic.
     CompletableFuture<Long> update(ApplicationMessage message, MessagePosition position) {
-        if (message.payload().length == 0) {
-            return clear(message.topic());
+        Retained update = new Retained(RecordJson.VERSION, position, message);
+        synchronized (this) {
+            Waiting waiting = writing.putIfAbsent(message.topic(), new Waiting());
+            if (waiting != null) {
+                if (waiting.last == null || !waiting.last.order().isAfter(update.order())) {
+                    waiting.last = update;
+                }
+                return waiting.written;
+            }
         }
+        return write(update);
+    }
+
+    /// For a message that its station did not store.
+    CompletableFuture<Long> clear(ApplicationMessage message) {
+        return update(message, new MessagePosition(0, "", 0, 0));
+    }
+
+    private CompletableFuture<Long> write(Retained update) {
+        ApplicationMessage message = update.message();
         Duration ttl = message.expiresAtMillis() == 0
                 ? Duration.ZERO
                 : Duration.ofMillis(Math.max(1, message.expiresAtMillis() - System.currentTimeMillis()));
-        byte[] value = new Retained(RecordJson.VERSION, position, message).toBytes();
-        return table.put(message.topic(), value, RecordTable.ANY, ttl);
+        byte[] value = message.payload().length == 0 ? EMPTY : update.toBytes();
+        return table.putInOrder(message.topic(), value, update.order(), ttl)
+                .whenComplete((_, _) -> writeNext(message.topic()));
     }
 
-    CompletableFuture<Long> clear(String topic) {
-        return table.delete(topic, RecordTable.ANY);
+    private void writeNext(String topic) {
+        Waiting waiting;
+        synchronized (this) {
+            waiting = writing.remove(topic);
+            if (waiting == null || waiting.last == null) {
+                return;
+            }
+            writing.put(topic, new Waiting());
+        }
+        write(Objects.requireNonNull(waiting.last)).whenComplete((revision, failure) -> {
+            if (failure == null) {
+                waiting.written.complete(revision);
+            } else {
+                waiting.written.completeExceptionally(failure);
+            }
+        });
     }
 
     CompletableFuture<RecordTable.Page> page(TopicFilter filter, long afterRevision) {

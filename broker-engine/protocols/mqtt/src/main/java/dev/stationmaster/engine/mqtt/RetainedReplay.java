@@ -140,7 +140,8 @@ final class RetainedReplay {
         StationClient client = scope.client();
         // The topic may have moved to another station since.
         String station = client.locate(message.topic()).station();
-        boolean isSkipped = !client.mayRead(station)
+        boolean isSkipped = !pass.subscription.filter().matches(message.topic())
+                || !client.mayRead(station)
                 || !client.mayRead(at.station())
                 || client.station(station).filter(Station::isAckBased).isPresent()
                 || (message.expiresAtMillis() != 0 && message.expiresAtMillis() <= System.currentTimeMillis())

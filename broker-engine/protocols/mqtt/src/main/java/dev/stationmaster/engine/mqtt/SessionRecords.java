@@ -7,7 +7,7 @@ import dev.stationmaster.engine.mqtt.SessionRecord.Presence;
 import dev.stationmaster.engine.mqtt.SessionRecord.State;
 import dev.stationmaster.engine.stationclient.BlockingCalls;
 import dev.stationmaster.engine.stationclient.RecordTable;
-import dev.stationmaster.engine.stationclient.StationAdministration;
+import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
 import dev.stationmaster.engine.stationclient.StationException.Kind;
 import dev.stationmaster.engine.stationclient.StationServices;
@@ -42,7 +42,7 @@ final class SessionRecords {
     private final String process;
 
     /// With all rights: a session's groups must go even if its user has.
-    private final StationAdministration admin;
+    private final StationClient node;
 
     record Revised(SessionRecord record, long revision) {}
 
@@ -57,8 +57,7 @@ final class SessionRecords {
         this.index = index;
         this.wills = wills;
         this.process = stations.liveness().id();
-        this.admin = stations.openDetached("", ApplicationMessage.PROTOCOL, "mqtt-sessions")
-                .admin();
+        this.node = stations.openDetached("", ApplicationMessage.PROTOCOL, "mqtt-sessions");
     }
 
     /// Resumes or replaces the stored session. Call it once the client ID is claimed.
@@ -87,10 +86,11 @@ final class SessionRecords {
             if (isBeingEnded(old.presence(), now)) {
                 throw new StationException(Kind.CONFLICT, "the previous session of this client is being deleted");
             }
-            if (!old.user().equals(client.user()) && !found.record().presence().isExpired(now)) {
+            boolean isOwner = old.user().equals(client.user());
+            if (!isOwner && !found.record().presence().isExpired(now) && node.userExists(old.user())) {
                 throw belongsToAnotherUser(request.clientId());
             }
-            if (!request.isCleanStart() && !old.presence().isExpired(now)) {
+            if (isOwner && !request.isCleanStart() && !old.presence().isExpired(now)) {
                 maybePublishWill(name, old);
                 Revised resumed = await(put(name, old.with(connected, request.will()), found.revision()));
                 return new Opened(resumed, true, await(packets.get(name)));
@@ -154,7 +154,7 @@ final class SessionRecords {
     }
 
     CompletableFuture<Void> deleteGroup(String station, String name) {
-        return admin.deleteGroup(station, name);
+        return node.admin().deleteGroup(station, name);
     }
 
     /// Records the end of a connection, unless its session has moved on. It keeps trying, because no sweep touches a

@@ -38,6 +38,7 @@ final class SessionSubscriptions {
     private boolean isFollowQueued;
     private boolean isRetryScheduled;
     private boolean hasWarned;
+    private int reportedCount;
 
     /// @param stored null unless the session is persistent
     SessionSubscriptions(SessionScope scope, MessageDispatcher dispatcher, SessionRecords.@Nullable Revised stored) {
@@ -53,6 +54,7 @@ final class SessionSubscriptions {
     void start() {
         if (stored != null) {
             stored.record().subscriptions().forEach(this::activate);
+            active.values().forEach(subscription -> dispatcher.statistics().add(subscription, false));
             report();
             queueFollow();
         }
@@ -78,6 +80,7 @@ final class SessionSubscriptions {
                 MqttSubscription removed = active.remove(text);
                 if (removed != null) {
                     dispatcher.retained().cancel(removed.filter());
+                    dispatcher.statistics().remove(removed.filter());
                 }
                 codes.add((removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS).value());
             }
@@ -179,6 +182,7 @@ final class SessionSubscriptions {
                 replaced == null ? System.currentTimeMillis() : replaced.sinceMillis(),
                 replaced == null ? Map.copyOf(starts) : replaced.starts());
         activate(subscription);
+        dispatcher.statistics().add(subscription, entry.wantsRetained(replaced == null));
         if (!filter.isShared() && entry.wantsRetained(replaced == null)) {
             dispatcher.retained().start(subscription);
         }
@@ -268,7 +272,14 @@ final class SessionSubscriptions {
         }
     }
 
+    /// The connection has ended.
+    void close() {
+        scope.services().statistics().countSubscriptions(-reportedCount);
+    }
+
     private void report() {
+        scope.services().statistics().countSubscriptions(active.size() - reportedCount);
+        reportedCount = active.size();
         scope.connection()
                 .counters()
                 .setSubscriptions(activeFilters().stream()

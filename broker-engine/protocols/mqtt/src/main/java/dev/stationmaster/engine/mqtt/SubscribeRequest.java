@@ -34,7 +34,8 @@ record SubscribeRequest(int packetId, int identifier, List<Entry> entries) {
     }
 
     /// @throws MqttException if the connection must be closed
-    static SubscribeRequest of(MqttSubscribeMessage packet, boolean isV5) {
+    static SubscribeRequest of(MqttSubscribeMessage packet, ConnectRequest client) {
+        boolean isV5 = client.level() == ConnectRequest.LEVEL_V5;
         List<MqttTopicSubscription> requested = packet.payload().topicSubscriptions();
         checkFilters(requested.stream().map(MqttTopicSubscription::topicFilter).toList());
         long identifier = PropertyIds.number(
@@ -54,8 +55,8 @@ record SubscribeRequest(int packetId, int identifier, List<Entry> entries) {
             entries.add(new Entry(
                     subscription.topicFilter(),
                     option.qos().value(),
-                    option.isNoLocal(),
-                    option.isRetainAsPublished(),
+                    option.isNoLocal() || client.isBridge(),
+                    option.isRetainAsPublished() || client.isBridge(),
                     option.retainHandling()));
         }
         return new SubscribeRequest(packet.variableHeader().messageId(), (int) Math.max(identifier, 0), entries);

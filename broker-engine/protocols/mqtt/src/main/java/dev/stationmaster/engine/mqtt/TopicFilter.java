@@ -74,7 +74,7 @@ record TopicFilter(String shareName, String pattern) {
     }
 
     boolean matches(String topic) {
-        if (topic.startsWith("$")) {
+        if (topic.startsWith("$") && beginsWithWildcard()) {
             return false;
         }
         int patternAt = 0;

@@ -1,11 +1,15 @@
 package dev.stationmaster.engine.mqtt;
 
 import io.netty.buffer.ByteBufUtil;
+import java.util.regex.Pattern;
 
 /// The rules for topic names (section 4.7 of the specification), and this broker's limits on them.
 final class TopicNames {
     /// What the decoder puts in place of bytes that are not valid UTF-8.
     private static final char REPLACEMENT = (char) 0xfffd;
+
+    private static final Pattern RESERVED = Pattern.compile("\\$(SYS|share)(/.*)?", Pattern.DOTALL);
+    private static final Pattern BRIDGE_STATE = Pattern.compile("\\$SYS/broker/connection/[^/]+/state");
 
     private TopicNames() {}
 
@@ -36,6 +40,13 @@ final class TopicNames {
         if (bytes > MqttLimits.TOPIC_BYTES) {
             return "topic of " + bytes + " bytes exceeds the limit of " + MqttLimits.TOPIC_BYTES + " bytes";
         }
-        return topic.startsWith("$") ? "topics that begin with $ are not supported: " + topic : "";
+        return "";
+    }
+
+    /// Whether clients may not publish to it. Bridges report their state under `$SYS`.
+    static boolean isReserved(String topic) {
+        return topic.startsWith("$")
+                && RESERVED.matcher(topic).matches()
+                && !BRIDGE_STATE.matcher(topic).matches();
     }
 }

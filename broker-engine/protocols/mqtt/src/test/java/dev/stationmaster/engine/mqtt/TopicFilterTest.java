@@ -33,6 +33,7 @@ class TopicFilterTest {
         "'#', /, true",
         "'#', $SYS/a, false",
         "+/a, $SYS/a, false",
+        "$SYS/#, $SYS/a, true",
         "a//b, a//b, true",
         "$share/g/a/+, a/b, true"
     })
@@ -41,8 +42,7 @@ class TopicFilterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "a#", "#/a", "a/b+", "$share//a", "$share/g/", "$share/+/a", "$share/g/+/a", "$queue/a"})
+    @ValueSource(strings = {"", "a#", "#/a", "a/b+", "$share//a", "$share/g/", "$share/+/a", "$share/g/+/a"})
     void refuses(String filter) {
         assertThatThrownBy(() -> TopicFilter.parse(filter)).isInstanceOf(MqttException.class);
     }

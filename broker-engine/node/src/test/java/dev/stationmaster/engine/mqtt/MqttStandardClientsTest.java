@@ -1,0 +1,219 @@
+package dev.stationmaster.engine.mqtt;
+
+import static dev.stationmaster.engine.mqtt.MqttTestClient.bytes;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.code;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.message;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.numbers;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.v3;
+import static dev.stationmaster.engine.mqtt.MqttTestClient.v5;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stationmaster.engine.boot.ProtocolCluster;
+import dev.stationmaster.engine.message.HeaderBlock.Header;
+import dev.stationmaster.engine.mqtt.MqttTestClient.Received;
+import dev.stationmaster.engine.stationclient.RecordTable;
+import dev.stationmaster.engine.stationclient.StoredRecord;
+import dev.stationmaster.testing.IntegrationTest;
+import io.netty.handler.codec.mqtt.MqttConnAckMessage;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.handler.codec.mqtt.MqttProperties;
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttVersion;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What clients that were written for other brokers rely on, on one node.
+@IntegrationTest
+class MqttStandardClientsTest extends MqttClusterSupport {
+    private static final int WINDOW = 40;
+
+    private static ProtocolCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        cluster = ProtocolCluster.startWithMqttWindow(folder, WINDOW);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Override
+    ProtocolCluster cluster() {
+        return cluster;
+    }
+
+    @Test
+    void version31MayRepeatASubscribe() throws Exception {
+        MqttTestClient client = connect(v3("old").protocolVersion(MqttVersion.MQTT_3_1));
+        byte[] subscribe = client.encode(MqttMessageBuilders.subscribe()
+                .messageId(1)
+                .addSubscription(MqttQoS.AT_LEAST_ONCE, "old")
+                .build());
+        subscribe[0] |= 0b1000;
+
+        client.send(subscribe);
+        client.next(MqttMessageType.SUBACK);
+        client.publish("old", "here");
+
+        assertThat(client.take(1)).containsExactly("here");
+    }
+
+    @Test
+    void aBridgeReportsItsStateGetsNoEchoAndSeesTheRetainFlag() throws Exception {
+        String state = "$SYS/broker/connection/edge/state";
+        MqttTestClient bridge = open(1);
+        byte[] connect = bridge.encode(v3("edge")
+                .willFlag(true)
+                .willTopic(state)
+                .willMessage(bytes("0"))
+                .build());
+        connect[8] |= (byte) 0x80;
+        bridge.send(connect);
+        assertThat(code(bridge.next(MqttMessageType.CONNACK))).isZero();
+        MqttTestClient local = connect(v5(""));
+        local.subscribe("$SYS/broker/connection/#", 1);
+        bridge.subscribe("bridged", 1);
+
+        bridge.publish("$SYS/broker/connection/forged", "discarded");
+        bridge.publish(state, "1");
+        bridge.publish("bridged", "own");
+        local.publish(message("bridged", "other", 1).retained(true));
+
+        Received received = bridge.receive();
+        assertThat(received.text()).isEqualTo("other");
+        assertThat(received.retain()).isTrue();
+        bridge.close();
+        assertThat(local.take(2)).containsExactly("1", "0");
+    }
+
+    @Test
+    void dollarTopicsReachOnlyFiltersThatNameThem() throws Exception {
+        MqttTestClient client = connect(v5(""));
+        client.publish(message("$app/dollar", "retained", 1).retained(true));
+
+        client.subscribe("+/dollar", 1);
+        client.publish("$app/dollar", "live");
+        client.publish("plain/dollar", "plain");
+        assertThat(client.take(1)).containsExactly("plain");
+
+        client.subscribe("$app/#", 1);
+        assertThat(client.take(1)).containsExactly("retained");
+    }
+
+    @Test
+    void theBrokerReportsItsFiguresUnderSys() throws Exception {
+        MqttTestClient client = connect(v3(""));
+
+        assertThat(client.subscribe("$SYS/broker/version", 0)).isZero();
+        client.subscribe("$SYS/+/clients/connected", 1);
+
+        Received version = client.receive();
+        assertThat(version.text()).startsWith("Stationmaster version ");
+        assertThat(version.retain()).isTrue();
+        assertThat(Integer.parseInt(client.receive().text())).isPositive();
+    }
+
+    @Test
+    void theSubprotocolSelectsMqttOnAnyPath() throws Exception {
+        URI root = URI.create("ws://127.0.0.1:" + cluster.config(1).ports().websocket() + "/");
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            for (String name : List.of("mqtt", "mqttv3.1")) {
+                WebSocket socket = http.newWebSocketBuilder()
+                        .subprotocols(name)
+                        .buildAsync(root, new WebSocket.Listener() {})
+                        .join();
+                socket.abort();
+                assertThat(socket.getSubprotocol()).isEqualTo(name);
+            }
+        }
+    }
+
+    @Test
+    void version3GetsTheConfiguredWindow() throws Exception {
+        MqttTestClient client = connect(v3(""));
+        MqttTestClient witness = connect(v5(""));
+        client.subscribe("window", 1);
+        witness.subscribe("window", 0);
+        for (int i = 0; i <= WINDOW; i++) {
+            witness.publish("window", "m");
+        }
+        witness.take(WINDOW + 1);
+
+        for (int i = 0; i < WINDOW; i++) {
+            client.receive();
+        }
+
+        assertThat(client.ping()).isZero();
+    }
+
+    @Test
+    void aUserLogsInWithTheNameAsItWasTyped() throws Exception {
+        cluster.addUser("dves_user@home", List.of("mqtt"), List.of("mqtt"));
+
+        assertThat(code(open(1).connect(v3("").username("DVES_USER@home")))).isZero();
+    }
+
+    @Test
+    void theSessionOfADeletedUserYieldsItsClientIdButNotItsState() throws Exception {
+        cluster.addUser("former", List.of("mqtt"), List.of());
+        MqttTestClient first = connect(v3("fixed").username("former").cleanSession(false));
+        first.subscribe("fixed", 1);
+        first.disconnect();
+        cluster.stores().users().remove("former");
+        eventually()
+                .until(() ->
+                        !cluster.services(1).openDetached("", "test", "test").userExists("former"));
+
+        MqttConnAckMessage response = open(1).connect(v3("fixed").cleanSession(false));
+
+        assertThat(code(response)).isZero();
+        assertThat(response.variableHeader().isSessionPresent()).isFalse();
+    }
+
+    @Test
+    void aMessageIdDeduplicatesWithinItsTopicOnly() throws Exception {
+        MqttTestClient client = connect(v5(""));
+        client.subscribe("flow/+", 1);
+        MqttProperties id = numbers();
+        id.add(new MqttProperties.UserProperty("msg-id", "1"));
+
+        client.publish(message("flow/raw", "raw", 1).properties(id));
+        client.publish(message("flow/raw", "repeated", 1).properties(id));
+        client.publish(message("flow/clean", "forwarded", 1).properties(id));
+        client.publish("flow/end", "end");
+
+        assertThat(MessageProperties.of(client.receive().properties()).user())
+                .containsExactly(new Header("msg-id", "1"));
+        assertThat(client.take(2)).containsExactly("forwarded", "end");
+    }
+
+    @Test
+    void aLateUpdateOfAnEarlierMessageDoesNotReplaceARetainedValue() {
+        RecordTable table = cluster.services(1).table("mqtt_ordered");
+        RetainedMessages retained = new RetainedMessages(table, 10);
+
+        update(retained, "set", "second", 2);
+        update(retained, "set", "first", 1);
+        update(retained, "cleared", "", 4);
+        update(retained, "cleared", "third", 3);
+
+        StoredRecord set = table.get("set").join().orElseThrow();
+        assertThat(RetainedMessages.Retained.parse(set).message().payload()).isEqualTo(bytes("second"));
+        assertThat(table.get("cleared").join()).isEmpty();
+    }
+
+    private static void update(RetainedMessages retained, String topic, String text, long sequence) {
+        ApplicationMessage message = new ApplicationMessage(topic, 1, true, MessageProperties.NONE, 0, bytes(text));
+        retained.update(message, new MessagePosition(1, "mqtt", 1, sequence)).join();
+    }
+}
