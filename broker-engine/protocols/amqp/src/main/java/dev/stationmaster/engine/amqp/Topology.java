@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.stationclient.RecordView;
+import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StoredRecord;
 import java.util.Collection;
 import java.util.Collections;
@@ -68,6 +69,11 @@ final class Topology implements RecordView.Observer {
                 return index.isEmpty() ? null : index;
             });
         }
+    }
+
+    /// The queue for which AMQP created the station.
+    Optional<Queue> ownerOf(Station station) {
+        return creatorOf(station.name()).flatMap(this::queue).filter(queue -> queue.owns(station));
     }
 
     Optional<Exchange> exchange(String name) {
