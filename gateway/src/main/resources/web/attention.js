@@ -14,6 +14,7 @@ import { t } from './texts.js';
  * @property {string} group
  * @property {string[]} stations
  * @property {boolean} dismissible
+ * @property {{vhost: string, name: string} | null} [exchange]
  * @typedef {{items: Item[], more: Record<string, number>, unchecked: string[]}} Attention
  */
 
@@ -33,7 +34,7 @@ export function attentionList({ items, more, unchecked }) {
 function itemRow(item) {
   const named = { ...item, station: shownName(item.station), stations: item.stations.map(shownName) };
   const dismiss = async () => {
-    await post('attention/dismiss', { kind: item.kind, station: item.station });
+    await post('attention/dismiss', { kind: item.kind, station: item.station, vhost: item.exchange?.vhost, exchange: item.exchange?.name });
     tell(t.attention.dismissed);
   };
   return row(item.severity, t.attention.item(named, now()) ?? [item.text, ''], address(item), item.dismissible ? dismiss : null);
@@ -45,7 +46,7 @@ function itemRow(item) {
  */
 function moreRow(last, number) {
   const list = last.group ? 'groups' : last.kind === 'dead-letters' ? 'dead-letters' : 'stations';
-  return row(last.severity, ['', t.attention.more(number)], `${ROOT}/${list}`);
+  return row(last.severity, ['', t.attention.more(number)], last.exchange ? '' : `${ROOT}/${list}`);
 }
 
 /**

@@ -251,6 +251,8 @@ export const de = {
         case 'lagging-group': return [`${group} ist im Rückstand.`, lag()];
         case 'schema-rejections': return [`Schema ${item.schema} hat ${some(number, 'Nachricht', 'Nachrichten')} für ${station} abgelehnt.`,
           `${latest}${item.client && `, von Producer ${item.client}`}.`];
+        case 'dropped-messages': return [`Exchange ${item.exchange.name || 'amq.default'}${item.exchange.vhost === '/' ? '' : ` im virtuellen Host ${item.exchange.vhost}`} hat ${some(number, 'Nachricht', 'Nachrichten')} ohne passende Queue verworfen.`,
+          `${latest}${item.exchange.routingKey ? `, mit Routing Key ${item.exchange.routingKey}` : ''}.`];
         case 'dead-letters': return [`${some(number, 'Dead Letter', 'Dead Letters')} in ${station}.`, latest + (item.reason ? `: ${item.reason}` : '.')];
         case 'refused-clients': return [`${some(number, 'Client-Verbindung wurde', 'Client-Verbindungen wurden')} abgelehnt.`,
           `${latest}, ${item.user && `Benutzer ${item.user} `}von ${item.client}: ${item.reason}`];
@@ -260,7 +262,7 @@ export const de = {
       }
     },
     more: number => `${count(number)} weitere dieser Art.`,
-    checks: { groups: 'Gruppen', schemas: 'Ablehnungen durch Schemas', connections: 'abgelehnte Clients', 'dead-letters': 'Dead Letters', replicas: 'Replikate' },
+    checks: { groups: 'Gruppen', schemas: 'Ablehnungen durch Schemas', connections: 'abgelehnte Clients', 'dead-letters': 'Dead Letters', replicas: 'Replikate', exchanges: 'verworfene AMQP-Nachrichten' },
     unchecked: checks => `Nicht vollständig geprüft: ${checks.map(check => de.attention.checks[check] ?? check).join(', ')}.`,
     dismiss: 'Ausblenden',
     dismissed: 'Für alle Benutzer ausgeblendet, bis es wieder auftritt.',

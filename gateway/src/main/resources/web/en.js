@@ -238,6 +238,8 @@ export const en = {
         case 'lagging-group': return [`${group} is behind.`, lag()];
         case 'schema-rejections': return [`Schema ${item.schema} rejected ${some(number, 'message', 'messages')} for ${station}.`,
           `${latest}${item.client && `, from producer ${item.client}`}.`];
+        case 'dropped-messages': return [`Exchange ${item.exchange.name || 'amq.default'}${item.exchange.vhost === '/' ? '' : ` in virtual host ${item.exchange.vhost}`} dropped ${some(number, 'message', 'messages')} that matched no queue.`,
+          `${latest}${item.exchange.routingKey ? `, with routing key ${item.exchange.routingKey}` : ''}.`];
         case 'dead-letters': return [`${some(number, 'dead letter', 'dead letters')} in ${station}.`, latest + (item.reason ? `: ${item.reason}` : '.')];
         case 'refused-clients': return [`${some(number, 'client connection was', 'client connections were')} refused.`,
           `${latest}, ${item.user && `user ${item.user} `}from ${item.client}: ${item.reason}`];
@@ -247,7 +249,7 @@ export const en = {
       }
     },
     more: number => `${count(number)} more of this kind.`,
-    checks: { groups: 'consumer groups', schemas: 'schema rejections', connections: 'refused clients', 'dead-letters': 'dead letters', replicas: 'replicas' },
+    checks: { groups: 'consumer groups', schemas: 'schema rejections', connections: 'refused clients', 'dead-letters': 'dead letters', replicas: 'replicas', exchanges: 'dropped AMQP messages' },
     unchecked: checks => `Could not fully check: ${checks.map(check => en.attention.checks[check] ?? check).join(', ')}.`,
     dismiss: 'Dismiss',
     dismissed: 'Dismissed for all users, until it occurs again.',

@@ -7,6 +7,7 @@ import dev.stationmaster.gateway.api.BackupEndpoints;
 import dev.stationmaster.gateway.api.CompatStationEndpoints;
 import dev.stationmaster.gateway.api.CompatUserEndpoints;
 import dev.stationmaster.gateway.api.ConnectionEndpoints;
+import dev.stationmaster.gateway.api.ExchangeEndpoints;
 import dev.stationmaster.gateway.api.IntegrationEndpoints;
 import dev.stationmaster.gateway.api.ScaleEndpoints;
 import dev.stationmaster.gateway.api.ScheduleEndpoints;
@@ -398,6 +399,10 @@ class EveryChangeIsToldTest {
             }
             // So do these; StreamEditTest and SchedulingTest check their entries.
             if (route.equals(StationEndpoints.UPDATE_LIMITS) || route.equals(ScheduleEndpoints.SEND)) {
+                continue;
+            }
+            // The node routes it; ExchangesTest checks its entry.
+            if (route.equals(ExchangeEndpoints.SEND)) {
                 continue;
             }
             String call = route.toString();

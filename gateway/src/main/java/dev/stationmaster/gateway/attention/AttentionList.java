@@ -1,6 +1,5 @@
 package dev.stationmaster.gateway.attention;
 
-import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Refusal;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
@@ -23,6 +22,7 @@ public final class AttentionList {
             AttentionView.EXPIRING_BACKLOG,
             AttentionView.REMOVED_UNREAD,
             AttentionView.SCHEMA_REJECTIONS,
+            AttentionView.DROPPED_MESSAGES,
             AttentionView.STUCK_GROUP,
             AttentionView.REFUSED_CLIENTS,
             AttentionView.DEAD_LETTERS,
@@ -72,9 +72,8 @@ public final class AttentionList {
             throw Refusal.invalid("Invalid kind '" + ItemText.shorten(kind) + "' (expected one of: "
                     + String.join(", ", DISMISSIBLE) + ")");
         }
-        String station = StationsReply.nameOf(Objects.requireNonNullElse(request.station(), ""));
         for (Item item : runChecks(rights).items()) {
-            if (item.kind().equals(kind) && item.station().equals(station)) {
+            if (request.matches(item)) {
                 if (!item.dismissible()) {
                     throw Refusal.forbidden("User " + rights.user() + " is not allowed to dismiss " + kind);
                 }

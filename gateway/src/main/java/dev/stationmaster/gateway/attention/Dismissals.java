@@ -4,9 +4,12 @@ import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import dev.stationmaster.metadata.MetadataException;
 import dev.stationmaster.metadata.SettingsStore;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /// The dismissed items, in the database so that all users and gateways share them. Each is stored with the time of its
@@ -30,7 +33,7 @@ final class Dismissals {
         try {
             Map<String, String> settings = store.all();
             return item -> item.latestMillis() != null
-                    && item.latestMillis() <= parseMillis(settings.getOrDefault(key(item), ""));
+                    && occurredMillis(item) <= parseMillis(settings.getOrDefault(key(item), ""));
         } catch (MetadataException _) {
             return _ -> false;
         }
@@ -49,7 +52,19 @@ final class Dismissals {
     }
 
     private static String key(Item item) {
-        return PREFIX + item.kind() + "." + item.station();
+        AttentionView.DroppingExchange exchange = item.exchange();
+        String subject = exchange == null
+                ? item.station()
+                : UUID.nameUUIDFromBytes((exchange.vhost() + '\0' + exchange.name()).getBytes(StandardCharsets.UTF_8))
+                        .toString();
+        return PREFIX + item.kind() + "." + subject;
+    }
+
+    /// Some exchanges drop by design, such as one for events that nobody listens to. Uninterrupted drops are therefore
+    /// one occurrence.
+    private static long occurredMillis(Item item) {
+        AttentionView.DroppingExchange exchange = item.exchange();
+        return exchange == null ? Objects.requireNonNull(item.latestMillis()) : exchange.sinceMillis();
     }
 
     private static long parseMillis(String value) {

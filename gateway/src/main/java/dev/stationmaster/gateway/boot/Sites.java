@@ -8,6 +8,7 @@ import dev.stationmaster.gateway.api.DashboardEndpoints;
 import dev.stationmaster.gateway.attention.AttentionCheck;
 import dev.stationmaster.gateway.attention.AttentionList;
 import dev.stationmaster.gateway.attention.DeadLetterCheck;
+import dev.stationmaster.gateway.attention.DroppedMessageCheck;
 import dev.stationmaster.gateway.attention.GroupCheck;
 import dev.stationmaster.gateway.attention.RefusedClientCheck;
 import dev.stationmaster.gateway.attention.RejectionCheck;
@@ -70,6 +71,7 @@ import dev.stationmaster.gateway.management.DashboardRoutes;
 import dev.stationmaster.gateway.management.DeadLetterRoutes;
 import dev.stationmaster.gateway.management.DefinitionsRoutes;
 import dev.stationmaster.gateway.management.EventRoutes;
+import dev.stationmaster.gateway.management.ExchangeRoutes;
 import dev.stationmaster.gateway.management.GroupRoutes;
 import dev.stationmaster.gateway.management.HistoryRoutes;
 import dev.stationmaster.gateway.management.IntegrationRoutes;
@@ -107,6 +109,7 @@ import dev.stationmaster.gateway.schema.SchemaReadings;
 import dev.stationmaster.gateway.schema.SchemaShelf;
 import dev.stationmaster.gateway.schema.SchemaTrials;
 import dev.stationmaster.gateway.schema.StationSchemas;
+import dev.stationmaster.gateway.station.Exchanges;
 import dev.stationmaster.gateway.station.LossPreviews;
 import dev.stationmaster.gateway.station.Moves;
 import dev.stationmaster.gateway.station.StationAdmin;
@@ -246,6 +249,7 @@ final class Sites {
                                                 metadata.deadLetters(),
                                                 new GoodMessages(messages, metadata.deadLetters())::of))::addTo)
                 .with(new BucketRoutes(new Buckets(brokers.internal()))::addTo)
+                .with(new ExchangeRoutes(new Exchanges(brokers.internal(), watch::look))::addTo)
                 .with(history()::addTo)
                 .with(groups(groups, groupAdmin, messages, undos)::addTo)
                 .with(new EventRoutes(watching.events(), Caller::rights)::addTo)
@@ -275,6 +279,7 @@ final class Sites {
         List<AttentionCheck> checks = List.of(
                 new GroupCheck(rights -> groups.view(Optional.empty(), GroupsQuery.LIMIT_MAX, rights)),
                 new RejectionCheck(brokers.internal()),
+                new DroppedMessageCheck(brokers.internal()),
                 new RefusedClientCheck(
                         () -> closed.list(ClosedConnectionsView.Outcome.REFUSED, "", Integer.MAX_VALUE), clock),
                 new DeadLetterCheck(deadLetters::counts, metadata.deadLetters(), clock),

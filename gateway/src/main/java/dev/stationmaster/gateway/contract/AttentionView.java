@@ -1,7 +1,10 @@
 package dev.stationmaster.gateway.contract;
 
+import dev.stationmaster.engine.contract.ExchangeGraph;
+import dev.stationmaster.engine.contract.StationsReply;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,9 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
 
     /// A schema rejected `count` messages, the latest within the last minutes.
     public static final String SCHEMA_REJECTIONS = "schema-rejections";
+
+    /// An AMQP exchange dropped `count` messages that matched no queue, the latest within the last hour.
+    public static final String DROPPED_MESSAGES = "dropped-messages";
 
     /// A group with a lag of `count` makes no progress.
     public static final String STUCK_GROUP = "stuck-group";
@@ -46,12 +52,19 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
     public static final String CHECK_CONNECTIONS = "connections";
     public static final String CHECK_DEAD_LETTERS = "dead-letters";
     public static final String CHECK_REPLICAS = "replicas";
+    public static final String CHECK_EXCHANGES = "exchanges";
 
     /// What a client knows when it cannot ask the gateway.
     public static final AttentionView UNKNOWN = new AttentionView(
             List.of(),
             Map.of(),
-            List.of(CHECK_GROUPS, CHECK_SCHEMAS, CHECK_CONNECTIONS, CHECK_DEAD_LETTERS, CHECK_REPLICAS));
+            List.of(
+                    CHECK_GROUPS,
+                    CHECK_SCHEMAS,
+                    CHECK_CONNECTIONS,
+                    CHECK_DEAD_LETTERS,
+                    CHECK_REPLICAS,
+                    CHECK_EXCHANGES));
 
     private static final Set<String> GROUP_KINDS = Set.of(EXPIRING_BACKLOG, REMOVED_UNREAD, STUCK_GROUP, LAGGING_GROUP);
 
@@ -69,6 +82,7 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
     /// @param reason of the latest dead letter or refusal, shortened
     /// @param stations the first few of those with one replica
     /// @param nodes that hold those stations
+    /// @param exchange that dropped messages; null for the other kinds
     public record Item(
             String kind,
             String severity,
@@ -84,11 +98,48 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
             String user,
             String reason,
             List<String> stations,
-            List<Integer> nodes) {
+            List<Integer> nodes,
+            @Nullable DroppingExchange exchange) {
 
         public Item {
             stations = List.copyOf(stations);
             nodes = List.copyOf(nodes);
+        }
+
+        /// Without an exchange.
+        public Item(
+                String kind,
+                String severity,
+                String text,
+                long count,
+                @Nullable Long latestMillis,
+                boolean dismissible,
+                String station,
+                String group,
+                @Nullable Diagnosis diagnosis,
+                String schema,
+                String client,
+                String user,
+                String reason,
+                List<String> stations,
+                List<Integer> nodes) {
+            this(
+                    kind,
+                    severity,
+                    text,
+                    count,
+                    latestMillis,
+                    dismissible,
+                    station,
+                    group,
+                    diagnosis,
+                    schema,
+                    client,
+                    user,
+                    reason,
+                    stations,
+                    nodes,
+                    null);
         }
 
         public static Builder builder(String kind, String severity, String text) {
@@ -112,6 +163,7 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
             private String reason = "";
             private List<String> stations = List.of();
             private List<Integer> nodes = List.of();
+            private @Nullable DroppingExchange exchange;
 
             private Builder(String kind, String severity, String text) {
                 this.kind = kind;
@@ -179,6 +231,11 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
                 return this;
             }
 
+            public Builder exchange(DroppingExchange value) {
+                exchange = value;
+                return this;
+            }
+
             public Item build() {
                 return new Item(
                         kind,
@@ -195,15 +252,52 @@ public record AttentionView(List<Item> items, Map<String, Integer> more, List<St
                         user,
                         reason,
                         stations,
-                        nodes);
+                        nodes,
+                        exchange);
             }
         }
     }
 
+    /// The AMQP exchange of an item.
+    ///
+    /// @param name `""` for the default exchange
+    /// @param routingKey of the latest dropped message; null if it names a queue that the caller may not read
+    /// @param sinceMillis of the first drop after an hour without any
+    public record DroppingExchange(
+            String vhost, String name, @Nullable String routingKey, long sinceMillis) {}
+
     /// `POST /api/console/attention/dismiss`: hides an item from all users until its problem occurs again.
     ///
     /// @param station of the item; null or `""` if it has none
-    public record Dismissal(String kind, @Nullable String station) {}
+    /// @param vhost of the item's exchange; null for `/`
+    /// @param exchange of the item; null or `""` for the default exchange, or if it has none
+    public record Dismissal(
+            String kind,
+            @Nullable String station,
+            @Nullable String vhost,
+            @Nullable String exchange) {
+        public Dismissal(String kind, @Nullable String station) {
+            this(kind, station, null, null);
+        }
+
+        public static Dismissal of(Item item) {
+            DroppingExchange dropping = item.exchange();
+            return dropping == null
+                    ? new Dismissal(item.kind(), item.station())
+                    : new Dismissal(item.kind(), item.station(), dropping.vhost(), dropping.name());
+        }
+
+        public boolean matches(Item item) {
+            DroppingExchange dropping = item.exchange();
+            String name = exchange == null || exchange.equals(ExchangeGraph.DEFAULT_EXCHANGE) ? "" : exchange;
+            return item.kind().equals(kind)
+                    && item.station().equals(StationsReply.nameOf(Objects.requireNonNullElse(station, "")))
+                    && (dropping == null
+                            || (dropping.name().equals(name)
+                                    && dropping.vhost()
+                                            .equals(Objects.requireNonNullElse(vhost, ExchangeGraph.DEFAULT_VHOST))));
+        }
+    }
 
     public AttentionView {
         items = List.copyOf(items);

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.ExchangeRequests;
 import dev.stationmaster.engine.contract.RejectionsReply;
 import dev.stationmaster.engine.contract.StationsReply;
 import dev.stationmaster.gateway.Json;
@@ -61,7 +62,8 @@ class AttentionListTest {
     private final List<StationFigures> stations = new ArrayList<>();
     private final List<GroupsView.Row> groups = new ArrayList<>();
     private final List<ClosedConnectionsView.Row> refused = new ArrayList<>();
-    private final Map<String, Object> replies = new HashMap<>();
+    private final Map<String, Object> replies =
+            new HashMap<>(Map.of(ExchangeRequests.DROPS, new ExchangeRequests.Drops(List.of(), List.of())));
     private Instant now = START;
     private int nodes = 3;
     private long sequence;
@@ -191,6 +193,45 @@ class AttentionListTest {
     }
 
     @Test
+    void aDismissedExchangeStaysHiddenUntilItsDropsBeginAgain() {
+        drops(List.of(), drop("celeryev", 1000, 2000), drop("orders", 1000, 2000));
+        list().dismiss(new Dismissal(AttentionView.DROPPED_MESSAGES, null, null, "celeryev"), Rights.ROOT);
+
+        drops(List.of(), drop("celeryev", 1000, 9000), drop("orders", 1000, 2000));
+        assertThat(droppingExchanges(Rights.ROOT)).containsExactly("orders");
+
+        drops(List.of(), drop("celeryev", 8_000_000, 8_000_000));
+        assertThat(droppingExchanges(Rights.ROOT)).containsExactly("celeryev");
+    }
+
+    @Test
+    void dropsAreFilteredByRightsAndUnknownWithoutAllNodes() {
+        drops(List.of(2), drop("celeryev", 1000, 2000), drop("orders", 1000, 2000));
+
+        AttentionView view = list().view(3, READS_ORDERS);
+
+        assertThat(view.unchecked()).contains("exchanges");
+        assertThat(view.items()).singleElement().satisfies(item -> {
+            assertThat(item.exchange()).isEqualTo(new AttentionView.DroppingExchange("/", "orders", null, 1000));
+            assertThat(item.dismissible()).isFalse();
+        });
+    }
+
+    private void drops(List<Integer> silent, ExchangeRequests.Drop... exchanges) {
+        replies.put(ExchangeRequests.DROPS, new ExchangeRequests.Drops(List.of(exchanges), silent));
+    }
+
+    private static ExchangeRequests.Drop drop(String exchange, long firstMillis, long lastMillis) {
+        return new ExchangeRequests.Drop("/", exchange, exchange, "payroll", 7, firstMillis, lastMillis, "payroll");
+    }
+
+    private List<String> droppingExchanges(Rights rights) {
+        return list().view(3, rights).items().stream()
+                .map(item -> item.exchange().name())
+                .toList();
+    }
+
+    @Test
     void aLongReasonIsCutToTheStartOfItsFirstLine() {
         deadLetter("orders", "😀".repeat(500) + "\n\tat Main.main");
 
@@ -287,7 +328,8 @@ class AttentionListTest {
                                 .filter(_ -> isDatabaseUp),
                         metadata.deadLetters(),
                         clock),
-                new ReplicaCheck(link()));
+                new ReplicaCheck(link()),
+                new DroppedMessageCheck(link()));
         return new AttentionList(this::picture, checks, metadata.settings(), clock);
     }
 

@@ -59,6 +59,7 @@ final class Screens {
             new Place.Logs("", 0),
             new Place.Users(),
             new Place.Connections(),
+            Place.Exchanges.ALL,
             new Place.Activity(),
             new Place.Connect(),
             new Place.Settings());

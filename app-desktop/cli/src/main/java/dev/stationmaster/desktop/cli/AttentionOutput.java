@@ -1,6 +1,7 @@
 package dev.stationmaster.desktop.cli;
 
 import dev.stationmaster.desktop.i18n.AttentionText;
+import dev.stationmaster.desktop.i18n.ExchangeText;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.gateway.contract.AttentionView;
@@ -47,6 +48,11 @@ record AttentionOutput(Remote remote, int nodes) {
         Diagnosis diagnosis = item.diagnosis();
         if (diagnosis != null) {
             return Optional.of(groupCommand(item, diagnosis));
+        }
+        AttentionView.DroppingExchange exchange = item.exchange();
+        if (exchange != null) {
+            return Optional.of(remote.shellCommand(
+                    "exchange", "info", "--vhost=" + exchange.vhost(), ExchangeText.name(exchange.name())));
         }
         return switch (item.kind()) {
             case AttentionView.SCHEMA_REJECTIONS -> Optional.of(remote.shellCommand("schema", "show", item.schema()));

@@ -54,6 +54,7 @@ import tools.jackson.databind.json.JsonMapper;
             NotifyCommand.class,
             UserCommand.class,
             ConnectionCommand.class,
+            ExchangeCommand.class,
             AuditCommand.class,
             OpenCommand.class,
             ProduceCommand.class,

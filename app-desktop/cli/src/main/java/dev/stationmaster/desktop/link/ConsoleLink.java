@@ -95,6 +95,8 @@ public interface ConsoleLink {
 
     ConnectionsLink connections();
 
+    ExchangesLink exchanges();
+
     ClusterView cluster();
 
     /// The same without Raft groups, partitions and events, which grow with the cluster.

@@ -100,6 +100,11 @@ public final class HttpConsoleLink implements ConsoleLink, AutoCloseable {
     }
 
     @Override
+    public ExchangesLink exchanges() {
+        return new HttpExchangesLink(api);
+    }
+
+    @Override
     public ClusterView cluster() {
         return api.send(ClusterEndpoints.GET.call());
     }

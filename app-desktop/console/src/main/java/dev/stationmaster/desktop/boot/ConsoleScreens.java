@@ -29,6 +29,8 @@ import dev.stationmaster.desktop.feature.doctor.DoctorModel;
 import dev.stationmaster.desktop.feature.doctor.DoctorPane;
 import dev.stationmaster.desktop.feature.drill.DrillsModel;
 import dev.stationmaster.desktop.feature.drill.DrillsScreen;
+import dev.stationmaster.desktop.feature.exchanges.ExchangesModel;
+import dev.stationmaster.desktop.feature.exchanges.ExchangesScreen;
 import dev.stationmaster.desktop.feature.firstrun.FirstRunModel;
 import dev.stationmaster.desktop.feature.firstrun.FirstRunScreen;
 import dev.stationmaster.desktop.feature.groups.GroupModel;
@@ -217,6 +219,9 @@ final class ConsoleScreens {
                         new ConnectionsModel(
                                 desk.session()::link, desk.session().rights().manages(), desk.runner(), clock),
                         filter);
+            case Place.Exchanges exchanges ->
+                new ExchangesScreen(
+                        desk, life, new ExchangesModel(exchanges, desk.session()::link, desk.runner(), clock), clock);
             case Place.Settings() -> new SettingsScreen(desk, life, notifying(), loginItem);
         };
     }

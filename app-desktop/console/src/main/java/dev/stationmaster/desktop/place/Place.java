@@ -108,6 +108,14 @@ public sealed interface Place {
         }
     }
 
+    /// The AMQP exchanges, bindings and queues.
+    ///
+    /// @param vhost `""` for the first one that is in use
+    /// @param filter `""` for all
+    record Exchanges(String vhost, String filter) implements Place {
+        public static final Exchanges ALL = new Exchanges("", "");
+    }
+
     /// The clients that the nodes recently refused.
     record RefusedConnections() implements Place {}
 
@@ -129,6 +137,7 @@ public sealed interface Place {
         LOGS(Glyph.LOGS, new Logs("", 0)),
         USERS(Glyph.USER, new Users()),
         CONNECTIONS(Glyph.CONNECTIONS, new Connections()),
+        EXCHANGES(Glyph.EXCHANGES, Exchanges.ALL),
         SETTINGS(Glyph.SETTINGS, new Settings());
 
         private final Glyph glyph;
@@ -179,6 +188,7 @@ public sealed interface Place {
             case Users() -> Entry.USERS;
             case Connections(var _) -> Entry.CONNECTIONS;
             case RefusedConnections(), ClosedConnections() -> Entry.CONNECTIONS;
+            case Exchanges(var _, var _) -> Entry.EXCHANGES;
             case Settings() -> Entry.SETTINGS;
         };
     }
@@ -249,6 +259,11 @@ public sealed interface Place {
                         : Address.of("connections").with("filter", filter);
             case RefusedConnections() -> Address.of("connections", "refused");
             case ClosedConnections() -> Address.of("connections", "closed");
+            case Exchanges(var vhost, var filter) -> {
+                Address all = Address.of("exchanges");
+                Address host = vhost.isEmpty() ? all : all.with("vhost", vhost);
+                yield filter.isEmpty() ? host : host.with("filter", filter);
+            }
             case Settings() -> Address.of("settings");
         };
         return address.toString();
@@ -278,6 +293,10 @@ public sealed interface Place {
                     case "users" -> Optional.of(new Users());
                     case "connections" ->
                         Optional.of(new Connections(address.parameters().getOrDefault("filter", "")));
+                    case "exchanges" ->
+                        Optional.of(new Exchanges(
+                                address.parameters().getOrDefault("vhost", ""),
+                                address.parameters().getOrDefault("filter", "")));
                     case "settings" -> Optional.of(new Settings());
                     default -> Optional.empty();
                 };

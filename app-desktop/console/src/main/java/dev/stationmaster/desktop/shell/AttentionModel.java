@@ -32,7 +32,7 @@ public final class AttentionModel extends LiveModel<AttentionView> {
 
     public void dismiss(AttentionView.Item item, Runnable done, Consumer<Throwable> failed) {
         ConsoleLink link = session.link();
-        AttentionView.Dismissal dismissal = new AttentionView.Dismissal(item.kind(), item.station());
+        AttentionView.Dismissal dismissal = AttentionView.Dismissal.of(item);
         once(
                 dismissal.toString(),
                 _ -> {

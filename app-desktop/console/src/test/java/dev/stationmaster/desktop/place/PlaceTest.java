@@ -38,6 +38,8 @@ class PlaceTest {
                 new Place.Logs("node-2", 1_700_000_000_000L),
                 new Place.Connect(),
                 new Place.Connections(),
+                Place.Exchanges.ALL,
+                new Place.Exchanges("/shop eu", "order.#"),
                 new Place.Connections("member:pay/fraud/fraud-1 node:2"),
                 new Place.RefusedConnections(),
                 new Place.ClosedConnections(),

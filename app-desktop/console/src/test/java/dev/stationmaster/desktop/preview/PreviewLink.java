@@ -101,6 +101,7 @@ public class PreviewLink implements ConsoleLink {
     public final PreviewSchedules schedules = new PreviewSchedules();
 
     private final PreviewConnections connections = new PreviewConnections();
+    private final PreviewExchanges exchanges = new PreviewExchanges(this::answer);
 
     private final PreviewLetters letters = new PreviewLetters();
     /// Every time of the preview stands relative to this moment.
@@ -566,6 +567,11 @@ public class PreviewLink implements ConsoleLink {
     @Override
     public PreviewConnections connections() {
         return connections;
+    }
+
+    @Override
+    public PreviewExchanges exchanges() {
+        return exchanges;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.stationmaster.desktop.action.Action;
+import dev.stationmaster.desktop.control.BoxDiagram;
 import dev.stationmaster.desktop.control.CanvasControl;
 import dev.stationmaster.desktop.control.DiagramView;
 import dev.stationmaster.desktop.control.FlowChart;
@@ -75,6 +76,7 @@ class EveryScreenTest extends WindowTest {
             new Place.Connections(),
             new Place.Connections("station:orders"),
             new Place.RefusedConnections(),
+            Place.Exchanges.ALL,
             new Place.Settings());
 
     private final List<String> faults = new ArrayList<>();
@@ -111,6 +113,7 @@ class EveryScreenTest extends WindowTest {
                         JourneyChart.class,
                         RailwayMap.class,
                         DiagramView.class,
+                        BoxDiagram.class,
                         FlowChart.class);
     }
 
@@ -271,7 +274,7 @@ class EveryScreenTest extends WindowTest {
                 .contains("act-connect")
                 .allMatch(
                         id -> id.matches(
-                                "banner-partitions|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|(messages|stations)-columns|stations-star|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
+                                "banner-partitions|(exchange|queue)-.*|logs-.*|doctor-.*|state-.*|setting-.*|word-.*|copy-command|(messages|stations)-columns|stations-star|schema-load|payload-(copy|schema)|act-(lanes-.*|open|connect|order|open-group|previous|next|value|follow|read|saved-filters|search-on|more"
                                         + "|more-letters|journey|letter-journey|compare|load-whole|messages-export|user-password)"));
     }
 

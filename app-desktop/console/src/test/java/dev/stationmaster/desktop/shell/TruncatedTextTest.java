@@ -114,7 +114,7 @@ public class TruncatedTextTest {
             case "from" -> "newest";
             case "process" -> "";
             case "atMillis" -> 0L;
-            case "where", "filter" -> "";
+            case "where", "filter", "vhost" -> "";
             default -> throw new AssertionError("Add an example for " + part + " of " + place);
         };
     }

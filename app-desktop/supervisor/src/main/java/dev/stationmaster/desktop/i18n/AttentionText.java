@@ -2,6 +2,7 @@ package dev.stationmaster.desktop.i18n;
 
 import static dev.stationmaster.desktop.i18n.Texts.t;
 
+import dev.stationmaster.engine.contract.ExchangeGraph;
 import dev.stationmaster.gateway.contract.AttentionView;
 import dev.stationmaster.gateway.contract.AttentionView.Item;
 import dev.stationmaster.gateway.contract.Diagnosis;
@@ -18,6 +19,16 @@ public final class AttentionText {
         String station = StationName.of(item.station());
         String count = Figures.count(item.count());
         String key = "attention." + item.kind();
+        AttentionView.DroppingExchange exchange = item.exchange();
+        if (exchange != null) {
+            boolean isInDefault = exchange.vhost().equals(ExchangeGraph.DEFAULT_VHOST);
+            return t(
+                    "attention.dropped-messages" + (isInDefault ? "" : ".vhost"),
+                    count,
+                    item.count(),
+                    ExchangeText.name(exchange.name()),
+                    exchange.vhost());
+        }
         return switch (item.kind()) {
             case AttentionView.EXPIRING_BACKLOG,
                     AttentionView.REMOVED_UNREAD,
@@ -35,6 +46,11 @@ public final class AttentionText {
         Diagnosis diagnosis = item.diagnosis();
         if (diagnosis != null && AttentionView.isAboutGroups(item.kind())) {
             return groupDetail(item, diagnosis, nowMillis);
+        }
+        AttentionView.DroppingExchange exchange = item.exchange();
+        if (exchange != null) {
+            return ExchangeText.latest(
+                    Objects.requireNonNullElse(item.latestMillis(), nowMillis), exchange.routingKey(), nowMillis);
         }
         long agoMillis = nowMillis - Objects.requireNonNullElse(item.latestMillis(), nowMillis);
         String ago = Figures.span(Math.max(1000, agoMillis / 1000 * 1000));
@@ -88,6 +104,7 @@ public final class AttentionText {
                     AttentionView.STUCK_GROUP,
                     AttentionView.LAGGING_GROUP,
                     AttentionView.SCHEMA_REJECTIONS,
+                    AttentionView.DROPPED_MESSAGES,
                     AttentionView.DEAD_LETTERS -> "attention.more." + kind;
             default -> "attention.more";
         };

@@ -26,6 +26,8 @@ public enum NodeMeter {
     PROTOCOL_MESSAGES(Type.COUNTER, "memphis_protocol_messages", "Messages from and to MQTT, AMQP and gRPC clients"),
     /// Labels `protocol` and `reason`.
     PROTOCOL_REFUSALS(Type.COUNTER, "memphis_protocol_refusals", "Refused requests of MQTT, AMQP and gRPC clients"),
+    /// Label `outcome`: `dropped` or `returned`.
+    AMQP_UNROUTABLE(Type.COUNTER, "memphis_amqp_unroutable_messages", "AMQP messages that matched no queue"),
     DISK_CAPACITY(Type.GAUGE, "memphis_node_disk_capacity_bytes", "Size of the volume that holds the node's data"),
     DISK_HEADROOM(Type.GAUGE, "memphis_node_disk_headroom_bytes", "Disk space left until the node rejects messages"),
     MEMORY_LIMIT(Type.GAUGE, "memphis_node_memory_limit_bytes", "Heap that the node's streams may use"),

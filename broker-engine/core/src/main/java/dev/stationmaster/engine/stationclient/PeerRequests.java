@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,12 @@ public final class PeerRequests {
                         .thenAccept(response -> router.deliver(request.reply(), Message.of(request.reply(), response)));
             }
         });
+    }
+
+    /// As [StationServices#servePeers], for a request that a node serves before it has started those services.
+    public static PeerRequests serve(
+            StationBackend backend, String name, Function<byte[], CompletableFuture<byte[]>> handler) {
+        return new PeerRequests(backend, name, "_SM.MEMBER." + UUID.randomUUID() + ".", handler);
     }
 
     /// Completes on any thread, with the responses that came in time. Never fails.

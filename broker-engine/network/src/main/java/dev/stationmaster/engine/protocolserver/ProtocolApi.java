@@ -1,7 +1,7 @@
 package dev.stationmaster.engine.protocolserver;
 
 import dev.stationmaster.engine.message.Message;
-import dev.stationmaster.engine.router.Router;
+import dev.stationmaster.engine.stationclient.StationBackend;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -10,12 +10,12 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Serves the JSON requests of the gateway and the supervisor to a protocol. Thread-safe.
-public record ProtocolApi(Router router) {
+public record ProtocolApi(StationBackend backend) {
     private static final Logger LOG = LoggerFactory.getLogger(ProtocolApi.class);
 
     /// @param handler runs on a virtual thread; the message of its exception becomes the response's `error`
     public <T> void serve(String subject, Class<T> requestType, Function<T, Object> handler) {
-        router.serve(subject, (request, from) -> {
+        backend.router().serve(subject, (request, from) -> {
             if (!from.internal()) {
                 respond(request, Map.of("error", "only the gateway may send requests to " + subject));
                 return;
@@ -31,11 +31,20 @@ public record ProtocolApi(Router router) {
         });
     }
 
+    /// Serves the other nodes' polls of this name. Call it once for each name.
+    ///
+    /// @param handler runs on a virtual thread
+    public <Q, R> NodePoll<Q, R> poll(
+            String name, Class<Q> requestType, Class<R> responseType, Function<Q, R> handler) {
+        return new NodePoll<>(backend, name, requestType, responseType, handler);
+    }
+
     private void respond(Message request, Object response) {
         if (request.hasReply()) {
-            router.deliver(
-                    request.reply(),
-                    Message.of(request.reply(), JsonMapper.shared().writeValueAsBytes(response)));
+            backend.router()
+                    .deliver(
+                            request.reply(),
+                            Message.of(request.reply(), JsonMapper.shared().writeValueAsBytes(response)));
         }
     }
 }

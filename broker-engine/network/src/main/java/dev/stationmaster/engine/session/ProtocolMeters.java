@@ -10,6 +10,7 @@ import java.util.function.LongConsumer;
 /// The meters of one protocol on this node. Thread-safe.
 public final class ProtocolMeters {
     private final String protocol;
+    private final NodeMetrics metrics;
     private final LongConsumer opened;
     private final LongConsumer closed;
     private final LongConsumer received;
@@ -28,6 +29,7 @@ public final class ProtocolMeters {
     /// @param protocol `mqtt`, `amqp` or `grpc`
     public ProtocolMeters(NodeMetrics metrics, String protocol) {
         this.protocol = protocol;
+        this.metrics = metrics;
         this.opened = metrics.recorder(NodeMeter.PROTOCOL_CONNECTIONS, "protocol", protocol, "event", "opened");
         this.closed = metrics.recorder(NodeMeter.PROTOCOL_CONNECTIONS, "protocol", protocol, "event", "closed");
         this.received = metrics.recorder(NodeMeter.PROTOCOL_MESSAGES, "protocol", protocol, "direction", "in");
@@ -36,6 +38,11 @@ public final class ProtocolMeters {
             String label = reason.name().toLowerCase(Locale.ROOT);
             refused.put(reason, metrics.recorder(NodeMeter.PROTOCOL_REFUSALS, "protocol", protocol, "reason", label));
         }
+    }
+
+    /// For the meters that only one protocol has.
+    public NodeMetrics metrics() {
+        return metrics;
     }
 
     String protocol() {

@@ -56,7 +56,7 @@ final class ProtocolPart implements ProtocolHost, AutoCloseable {
     /// Not called on a bare broker, which has no stations.
     synchronized void setBackend(StationBackend stationBackend) {
         backend = stationBackend;
-        providers.forEach(provider -> provider.serve(new ProtocolApi(stationBackend.router())));
+        providers.forEach(provider -> provider.serve(new ProtocolApi(stationBackend)));
     }
 
     /// Prepares the listeners; connections wait until [#serve].

@@ -111,7 +111,13 @@ public final class AttentionCard implements ClusterPageExtension {
         Map<Object, AttentionRow> next = new LinkedHashMap<>();
         for (int i = 0; i < view.items().size(); i++) {
             Item item = view.items().get(i);
-            Object key = List.of(item.kind(), item.severity(), item.station(), item.group(), item.schema());
+            Object key = List.of(
+                    item.kind(),
+                    item.severity(),
+                    item.station(),
+                    item.group(),
+                    item.schema(),
+                    AttentionView.Dismissal.of(item));
             // Items of a kind that this release does not know may differ only in their text.
             row(next.containsKey(key) ? List.of(key, i) : key, next, () -> itemRow(item))
                     .show(AttentionText.title(item), AttentionText.detail(item, clock.millis()));

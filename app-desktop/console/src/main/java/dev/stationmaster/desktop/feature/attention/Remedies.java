@@ -4,6 +4,7 @@ import static dev.stationmaster.desktop.i18n.Texts.t;
 
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
+import dev.stationmaster.desktop.i18n.ExchangeText;
 import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.place.Place;
 import dev.stationmaster.desktop.shell.Desk;
@@ -52,6 +53,13 @@ public final class Remedies {
             }
             case AttentionView.DEAD_LETTERS ->
                 remedies.add(open("dead-letters", new Place.DeadLetters(item.station())));
+            case AttentionView.DROPPED_MESSAGES -> {
+                AttentionView.DroppingExchange exchange = item.exchange();
+                if (exchange != null) {
+                    remedies.add(open(
+                            "exchange", new Place.Exchanges(exchange.vhost(), ExchangeText.name(exchange.name()))));
+                }
+            }
             case AttentionView.REFUSED_CLIENTS -> {
                 remedies.add(open("refused", new Place.RefusedConnections()));
                 remedies.add(open("users", new Place.Users()));
@@ -72,6 +80,7 @@ public final class Remedies {
             return Optional.of(open("groups", new Place.Groups()));
         }
         return switch (kind) {
+            case AttentionView.DROPPED_MESSAGES -> Optional.of(open("exchanges", Place.Exchanges.ALL));
             case AttentionView.SCHEMA_REJECTIONS -> Optional.of(open("schemas", new Place.Schemas("")));
             // Only a user who can read all stations may list the dead letters of all.
             case AttentionView.DEAD_LETTERS ->

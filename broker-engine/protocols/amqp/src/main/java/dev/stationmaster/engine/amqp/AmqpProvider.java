@@ -9,11 +9,16 @@ import dev.stationmaster.engine.protocolserver.ProtocolHost;
 import dev.stationmaster.engine.stationclient.StationServices;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Provides AMQP, and routes the topic publishes of other protocols through its bindings. Thread-safe.
 public final class AmqpProvider extends ChannelProvider<AmqpServer> {
     private final ProtocolHost host;
+
+    /// Set when the server is created; read by the polls of other nodes, which must not create it.
+    private volatile @Nullable AmqpServer started;
 
     /// @param port negative if AMQP is disabled
     public AmqpProvider(ProtocolHost host, int port) {
@@ -33,6 +38,7 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
 
     @Override
     public void serve(ProtocolApi api) {
+        new ExchangeApi(api, this::server, () -> Optional.ofNullable(started)).serve(api);
         api.serve(
                 AmqpRequests.TEMPORARY,
                 Object.class,
@@ -56,6 +62,8 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
 
     @Override
     protected AmqpServer newServer(ProtocolContext context) {
-        return new AmqpServer(context);
+        AmqpServer server = new AmqpServer(context);
+        started = server;
+        return server;
     }
 }

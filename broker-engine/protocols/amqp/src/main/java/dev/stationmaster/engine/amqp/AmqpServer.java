@@ -20,6 +20,7 @@ public final class AmqpServer implements ChannelServer {
 
     private final AmqpServices services;
     private final Sweeper sweeper;
+    private final ApiPublisher publisher;
     private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
 
@@ -30,16 +31,19 @@ public final class AmqpServer implements ChannelServer {
         RecordTable table = stations.table(TABLE);
         Topology topology = new Topology();
         TopologyStore store = new TopologyStore(table, topology, stations);
+        ExchangeCounters counters = ExchangeCounters.start(context, topology);
         this.services = new AmqpServices(
                 context,
                 node,
                 topology,
                 store,
-                new MessageRouter(topology, stations, node),
+                new MessageRouter(topology, stations, node, counters),
+                counters,
                 new QueueLifecycle(topology, store, node, stations),
                 new QueueUsage(stations),
                 stations.newReplyInboxes());
         this.sweeper = new Sweeper(services);
+        this.publisher = new ApiPublisher(services);
         this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
         this.loaded = table.view().loaded();
@@ -61,6 +65,19 @@ public final class AmqpServer implements ChannelServer {
     /// this node knows the bindings.
     public CompletableFuture<TopicRouter> topicRouter() {
         return loaded.thenApply(_ -> services.router());
+    }
+
+    ExchangeCounters counters() {
+        return services.counters();
+    }
+
+    ApiPublisher publisher() {
+        return publisher;
+    }
+
+    /// Blocks until this node knows the topology.
+    AmqpServices loadedServices() {
+        return BlockingCalls.await(loaded.thenApply(_ -> services));
     }
 
     StoredTopology stored() {

@@ -13,6 +13,7 @@ record AmqpServices(
         Topology topology,
         TopologyStore store,
         MessageRouter router,
+        ExchangeCounters counters,
         QueueLifecycle queues,
         QueueUsage usage,
         ReplyInboxes replies) {}

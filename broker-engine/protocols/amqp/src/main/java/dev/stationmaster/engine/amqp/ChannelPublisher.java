@@ -4,12 +4,14 @@ import dev.stationmaster.engine.amqp.ContentAssembler.Content;
 import dev.stationmaster.engine.amqp.MessageProperties.Property;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.Publication;
+import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,6 +30,8 @@ final class ChannelPublisher {
     private final DirectReplies replies;
     private final MessageRouter router;
     private final Rights rights;
+    private final ExchangeCounters counters;
+    private final String defaultExchange;
 
     ChannelPublisher(ConnectionScope scope, AmqpChannel channel, Confirms confirms, DirectReplies replies) {
         this.scope = scope;
@@ -36,6 +40,8 @@ final class ChannelPublisher {
         this.replies = replies;
         this.router = scope.services().router();
         this.rights = new Rights(scope.client());
+        this.counters = scope.services().counters();
+        this.defaultExchange = scope.host().qualify("");
     }
 
     /// @return completes when the next frame may be handled
@@ -99,8 +105,9 @@ final class ChannelPublisher {
         for (String address : replyAddresses) {
             isReplied |= replies.send(address, envelope, content.body());
         }
+        counters.onDefaultExchange(defaultExchange, queues);
         if (queues.isEmpty() && !isReplied) {
-            onUnroutable(content);
+            onUnroutable(defaultExchange, content);
         }
         store(envelope, content.body(), queues, Optional.empty());
     }
@@ -113,13 +120,13 @@ final class ChannelPublisher {
                 envelope.properties().headers(),
                 topic.map(TopicAddress::station).orElse(""));
         if (queues.isEmpty() && topic.isEmpty()) {
-            onUnroutable(content);
+            onUnroutable(exchange.name(), content);
         }
         store(envelope, content.body(), queues, topic);
     }
 
     /// With those in the headers `CC` and `BCC`, RabbitMQ's sender-selected distribution.
-    private static List<String> routingKeys(Envelope envelope) {
+    static List<String> routingKeys(Envelope envelope) {
         FieldTable headers = envelope.properties().headers();
         if (headers.get(CC).isEmpty() && headers.get(BCC).isEmpty()) {
             return List.of(envelope.routingKey());
@@ -145,19 +152,34 @@ final class ChannelPublisher {
         if (properties.text(Property.REPLY_TO).orElse("").equals(DirectReplies.QUEUE)) {
             properties = properties.withText(Property.REPLY_TO, replies.address());
         }
-        if (properties.headers().get(BCC).isPresent()) {
-            properties = properties.withHeaders(properties.headers().without(BCC));
-        }
-        return sent.with(properties);
+        return sent.with(withoutBcc(properties));
     }
 
-    private void onUnroutable(Content content) {
+    static MessageProperties withoutBcc(MessageProperties properties) {
+        return properties.headers().get(BCC).isPresent()
+                ? properties.withHeaders(properties.headers().without(BCC))
+                : properties;
+    }
+
+    private void onUnroutable(String exchange, Content content) {
+        counters.onUnroutable(exchange, content.envelope().routingKey(), content.isMandatory() && channel.isOpen());
         if (content.isMandatory() && channel.isOpen()) {
             scope.out().returnUnroutable(channel.number(), content.envelope(), content.body());
         }
     }
 
     private void store(Envelope envelope, byte[] body, Collection<Queue> queues, Optional<TopicAddress> topic) {
+        store(scope.client(), confirms::begin, envelope, body, queues, topic);
+    }
+
+    /// @param begin is called once the message is known to be valid
+    static void store(
+            StationClient client,
+            Supplier<CopyResults> begin,
+            Envelope envelope,
+            byte[] body,
+            Collection<Queue> queues,
+            Optional<TopicAddress> topic) {
         long expiresAtMillis = expiryOf(envelope.properties(), queues);
         List<Header> headers = MessageMapping.plainHeaders(envelope.properties());
         List<Header> timing = MessageMapping.timingHeaders(envelope.properties());
@@ -166,38 +188,27 @@ final class ChannelPublisher {
                 ? envelope.encode()
                 : envelope.with(MessageMapping.withoutTiming(envelope.properties()))
                         .encode();
-        Confirms.InFlight message = confirms.begin();
+        CopyResults message = begin.get();
         if (topic.isPresent()) {
             String station = topic.get().station();
-            scope.client()
-                    .publish(
-                            new Publication(
-                                    station,
-                                    topic.get().key(),
-                                    true,
-                                    headers,
-                                    stored,
-                                    body,
-                                    "",
-                                    expiresAtMillis,
-                                    false),
-                            message.expect(
-                                    Queue.undeclared(station, new QueueAddress(station, QueueAddress.GROUP, false))));
+            client.publish(
+                    new Publication(
+                            station, topic.get().key(), true, headers, stored, body, "", expiresAtMillis, false),
+                    message.expect(Queue.undeclared(station, new QueueAddress(station, QueueAddress.GROUP, false))));
         }
         for (Queue queue : queues) {
-            scope.client()
-                    .publishCopy(
-                            new Publication(
-                                    queue.station(),
-                                    Optional.empty(),
-                                    false,
-                                    headers,
-                                    stored,
-                                    body,
-                                    "",
-                                    expiresAtMillis,
-                                    false),
-                            message.expect(queue));
+            client.publishCopy(
+                    new Publication(
+                            queue.station(),
+                            Optional.empty(),
+                            false,
+                            headers,
+                            stored,
+                            body,
+                            "",
+                            expiresAtMillis,
+                            false),
+                    message.expect(queue));
         }
         message.seal();
     }

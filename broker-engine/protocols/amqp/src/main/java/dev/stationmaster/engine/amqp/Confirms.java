@@ -22,7 +22,7 @@ final class Confirms {
     private @Nullable CompletableFuture<Void> drained;
 
     /// One message.
-    final class InFlight {
+    final class InFlight implements CopyResults {
         /// 0 without confirm mode.
         private final long number;
 
@@ -35,14 +35,14 @@ final class Confirms {
             this.number = number;
         }
 
-        /// @return takes the result of one more copy
-        Consumer<PublishResult> expect(Queue queue) {
+        @Override
+        public Consumer<PublishResult> expect(Queue queue) {
             awaited++;
             return result -> onResult(queue, result);
         }
 
-        /// No more copies follow.
-        void seal() {
+        @Override
+        public void seal() {
             if (--awaited == 0) {
                 drain();
             }

@@ -23,13 +23,15 @@ final class MessageRouter implements TopicRouter {
     private final Topology topology;
     private final StationServices stations;
     private final StationClient node;
+    private final RouteListener counters;
     private final Map<String, StationClient> users = new ConcurrentHashMap<>();
 
     /// @param node has all rights
-    MessageRouter(Topology topology, StationServices stations, StationClient node) {
+    MessageRouter(Topology topology, StationServices stations, StationClient node, RouteListener counters) {
         this.topology = topology;
         this.stations = stations;
         this.node = node;
+        this.counters = counters;
     }
 
     /// Where a queue of this name is, or would be.
@@ -96,7 +98,17 @@ final class MessageRouter implements TopicRouter {
     /// @param topicStation where the message is stored as a topic's, or `""`. The exchange's own bindings
     ///     then apply only if their users may read that station, which gets no second copy.
     Collection<Queue> route(Exchange exchange, List<String> routingKeys, FieldTable headers, String topicStation) {
-        Route route = new Route(exchange.name(), routingKeys, headers);
+        return route(exchange, routingKeys, headers, topicStation, counters);
+    }
+
+    /// Reports the way to a listener instead of counting it.
+    Collection<Queue> route(
+            Exchange exchange,
+            List<String> routingKeys,
+            FieldTable headers,
+            String topicStation,
+            RouteListener listener) {
+        Route route = new Route(exchange.name(), routingKeys, headers, listener);
         route.visit(exchange, topicStation);
         for (Exchange next = route.pending.poll(); next != null; next = route.pending.poll()) {
             route.visit(next, "");
@@ -113,15 +125,18 @@ final class MessageRouter implements TopicRouter {
         private final String first;
         private final List<String> routingKeys;
         private final FieldTable headers;
+        private final RouteListener listener;
         private boolean hasMatch;
 
-        Route(String first, List<String> routingKeys, FieldTable headers) {
+        Route(String first, List<String> routingKeys, FieldTable headers, RouteListener listener) {
+            this.listener = listener;
             this.first = first;
             this.routingKeys = routingKeys;
             this.headers = headers;
         }
 
         void visit(Exchange exchange, String topicStation) {
+            listener.onExchange(exchange);
             hasMatch = false;
             BindingIndex bindings = topology.bindingsFrom(exchange.name()).orElse(null);
             for (int i = 0; bindings != null && i < routingKeys.size(); i++) {
@@ -129,7 +144,10 @@ final class MessageRouter implements TopicRouter {
                         exchange.type(), routingKeys.get(i), headers, binding -> follow(binding, topicStation));
             }
             if (!hasMatch) {
-                exchange.alternate().ifPresent(this::enqueue);
+                exchange.alternate().ifPresent(alternate -> {
+                    listener.onAlternate(exchange, alternate);
+                    enqueue(alternate);
+                });
             }
         }
 
@@ -138,11 +156,13 @@ final class MessageRouter implements TopicRouter {
                 return;
             }
             hasMatch = true;
+            int reached = found.size() + pending.size();
             if (binding.isToExchange()) {
                 enqueue(binding.destination());
             } else {
                 destination(binding.destination()).ifPresent(queue -> found.putIfAbsent(queue.station(), queue));
             }
+            listener.onBinding(binding, found.size() + pending.size() > reached);
         }
 
         private void enqueue(String exchange) {

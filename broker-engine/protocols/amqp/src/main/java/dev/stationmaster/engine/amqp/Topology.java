@@ -93,6 +93,11 @@ final class Topology implements RecordView.Observer {
         return Optional.ofNullable(indexes.get(exchange));
     }
 
+    /// A live view of the declared ones.
+    Collection<Exchange> exchanges() {
+        return Collections.unmodifiableCollection(exchanges.values());
+    }
+
     int exchangeCount() {
         return exchanges.size();
     }

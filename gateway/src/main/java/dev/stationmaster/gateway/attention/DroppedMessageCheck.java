@@ -1,0 +1,81 @@
+package dev.stationmaster.gateway.attention;
+
+import dev.stationmaster.engine.contract.ExchangeGraph;
+import dev.stationmaster.engine.contract.ExchangeRequests;
+import dev.stationmaster.engine.contract.ExchangeRequests.Drop;
+import dev.stationmaster.engine.contract.ExchangeRequests.Drops;
+import dev.stationmaster.gateway.Json;
+import dev.stationmaster.gateway.broker.BrokerException;
+import dev.stationmaster.gateway.broker.BrokerLink;
+import dev.stationmaster.gateway.contract.AttentionView;
+import dev.stationmaster.gateway.contract.AttentionView.Item;
+import dev.stationmaster.gateway.contract.Rights;
+import dev.stationmaster.gateway.watch.Picture;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/// Finds the AMQP exchanges that drop messages because no queue matches. Their publishers are not notified.
+public final class DroppedMessageCheck implements AttentionCheck {
+    private static final Duration TIMEOUT = Duration.ofMillis(1500);
+
+    private final Cached<Optional<Drops>> drops;
+
+    public DroppedMessageCheck(BrokerLink link) {
+        this.drops = new Cached<>(() -> read(link));
+    }
+
+    /// Empty if no node responds, or one of an earlier release.
+    private static Optional<Drops> read(BrokerLink link) {
+        try {
+            JsonNode reply =
+                    Json.mapper().readTree(link.request(ExchangeRequests.DROPS, Json.bytes(Map.of()), TIMEOUT));
+            return reply.has("exchanges")
+                    ? Optional.of(Json.mapper().treeToValue(reply, Drops.class))
+                    : Optional.empty();
+        } catch (BrokerException | JacksonException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public String name() {
+        return AttentionView.CHECK_EXCHANGES;
+    }
+
+    @Override
+    public Result run(Picture picture, Rights rights) {
+        if (!picture.isCurrent()) {
+            return Result.UNKNOWN;
+        }
+        return drops.get()
+                .map(reply ->
+                        new Result(items(reply, rights), reply.silentNodes().isEmpty()))
+                .orElse(Result.UNKNOWN);
+    }
+
+    private static List<Item> items(Drops reply, Rights rights) {
+        return reply.exchanges().stream()
+                .filter(drop -> rights.mayRead(drop.roleName()))
+                .sorted(Comparator.comparingLong(Drop::count).reversed().thenComparing(Drop::roleName))
+                .map(drop -> item(drop, rights))
+                .toList();
+    }
+
+    private static Item item(Drop drop, Rights rights) {
+        String text = (drop.exchange().isEmpty() ? "The default exchange" : "Exchange " + drop.exchange())
+                + (drop.vhost().equals(ExchangeGraph.DEFAULT_VHOST) ? "" : " in virtual host " + drop.vhost())
+                + " dropped " + ItemText.count(drop.count(), "message") + " that matched no queue.";
+        String key = rights.mayRead(drop.keyRoleName()) ? drop.routingKey() : null;
+        return Item.builder(AttentionView.DROPPED_MESSAGES, AttentionView.WARNING, text)
+                .count(drop.count())
+                .latestMillis(drop.lastMillis())
+                .exchange(new AttentionView.DroppingExchange(drop.vhost(), drop.exchange(), key, drop.firstMillis()))
+                .dismissible(rights.mayWrite(drop.roleName()))
+                .build();
+    }
+}
