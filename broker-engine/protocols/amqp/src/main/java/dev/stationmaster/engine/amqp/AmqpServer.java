@@ -20,6 +20,7 @@ public final class AmqpServer implements ChannelServer {
 
     private final AmqpServices services;
     private final Sweeper sweeper;
+    private final GroupQueueMigration migration;
     private final ApiPublisher publisher;
     private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
@@ -41,8 +42,10 @@ public final class AmqpServer implements ChannelServer {
                 counters,
                 new QueueLifecycle(topology, store, node, stations),
                 new QueueUsage(stations),
+                new TransactionBudget(),
                 stations.newReplyInboxes());
         this.sweeper = new Sweeper(services);
+        this.migration = new GroupQueueMigration(services);
         this.publisher = new ApiPublisher(services);
         this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
@@ -58,6 +61,7 @@ public final class AmqpServer implements ChannelServer {
     public synchronized void sweep() {
         if (loaded.isDone()) {
             sweeper.sweep();
+            migration.sweep();
         }
     }
 

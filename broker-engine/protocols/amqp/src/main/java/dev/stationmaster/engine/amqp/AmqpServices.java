@@ -16,4 +16,5 @@ record AmqpServices(
         ExchangeCounters counters,
         QueueLifecycle queues,
         QueueUsage usage,
+        TransactionBudget transactions,
         ReplyInboxes replies) {}
