@@ -41,6 +41,7 @@ class MetricsBaselineTest {
                 .isZero();
         // The meters of a protocol appear at its first connection.
         new Socket(InetAddress.getLoopbackAddress(), cluster.protocolPort(1, "mqtt")).close();
+        new Socket(InetAddress.getLoopbackAddress(), cluster.protocolPort(1, "amqp")).close();
 
         try (HttpClient http = HttpClient.newHttpClient()) {
             get(http, cluster.rest() + "/monitoring/status");
