@@ -580,7 +580,7 @@ public final class FakeBrokers implements Brokers {
 
         private PubAck store(Outgoing message) {
             synchronized (FakeBrokers.this) {
-                String name = message.subject().replace(".final", "");
+                String name = message.subject().replaceFirst("\\.final(\\..*)?$", "");
                 Stream stream = streams.get(name);
                 if (stream == null) {
                     throw new BrokerException(Kind.NO_RESPONDERS, "nats: no responders available for request");

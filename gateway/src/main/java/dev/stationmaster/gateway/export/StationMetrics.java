@@ -37,7 +37,7 @@ final class StationMetrics {
 
     private void queue(DeclaredQueue queue) {
         out.gauge(
-                "memphis_station_queue_info",
+                "memphis_station_queue.info",
                 "The AMQP queue that a station stores",
                 ACCOUNT.and("station", queue.station())
                         .and("vhost", queue.vhost())

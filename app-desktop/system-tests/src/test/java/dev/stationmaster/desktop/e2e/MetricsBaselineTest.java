@@ -3,6 +3,8 @@ package dev.stationmaster.desktop.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
 import dev.stationmaster.testing.ApiBaseline;
 import dev.stationmaster.testing.Checkout;
 import dev.stationmaster.testing.GeneratedPage;
@@ -39,10 +41,14 @@ class MetricsBaselineTest {
         assertThat(cluster.run("consume", "metrics-baseline", "--group", "metrics-baseline", "--count", "1")
                         .exit())
                 .isZero();
+        ConnectionFactory factory = new ConnectionFactory();
+        factory.setUri("amqp://root:memphis@127.0.0.1:" + cluster.protocolPort(1, "amqp"));
         // The meters of a protocol appear at its first connection.
         new Socket(InetAddress.getLoopbackAddress(), cluster.protocolPort(1, "mqtt")).close();
 
-        try (HttpClient http = HttpClient.newHttpClient()) {
+        try (HttpClient http = HttpClient.newHttpClient();
+                Connection amqp = factory.newConnection()) {
+            amqp.createChannel().queueDeclare("metrics-baseline-queue", false, true, false, null);
             get(http, cluster.rest() + "/monitoring/status");
             // Metrics appear with the gateway's next poll, and a page lacks those of a node that responded late.
             await().atMost(TIMEOUT)
@@ -52,6 +58,9 @@ class MetricsBaselineTest {
                         String page = get(http, cluster.exporter());
                         assertThat(page.contains("consumer_group=\"metrics-baseline\""))
                                 .as("the consumer group is exported")
+                                .isTrue();
+                        assertThat(page.contains("queue=\"metrics-baseline-queue\""))
+                                .as("the queue is exported")
                                 .isTrue();
                         ApiBaseline.in("app-desktop/system-tests/src/test/baselines/metrics.txt")
                                 .assertKeptBy(describe(page));

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -22,8 +23,8 @@ public final class ResentHeaders {
     /// The time at which the original expires, which would also end the new message.
     private static final String EXPIRES = "sm-expires";
 
-    /// Longer text may have no plain copy, so that the absence of one does not mean that the user removed it.
-    private static final int COPIED_LENGTH_MAX = 1024;
+    /// Beside a longer `sm-amqp` the copies may not fit, so the absence of one does not mean that the user removed it.
+    private static final int COPIED_LENGTH_MAX = 32 * 1024;
 
     private ResentHeaders() {}
 
@@ -38,8 +39,8 @@ public final class ResentHeaders {
         }
         Map<String, String> given = new LinkedHashMap<>();
         headers.forEach(header -> given.putIfAbsent(header.getKey(), header.getValue()));
-        copied(envelope).stream().filter(name -> !given.containsKey(name)).forEach(envelope::remove);
         Map<String, String> uncopied = uncopied(envelope);
+        copied(envelope).stream().filter(name -> !given.containsKey(name)).forEach(envelope::remove);
         Set<String> amqpOnly = new HashSet<>();
         given.forEach((name, text) -> {
             if (isInternal(name)) {
@@ -99,30 +100,33 @@ public final class ResentHeaders {
     }
 
     private static Map<String, String> uncopied(AmqpEnvelope envelope) {
+        Set<String> copied = copied(envelope);
         Map<String, String> lines = new LinkedHashMap<>();
         envelope.headers().forEach((name, value) -> {
-            if (isName(name) && !isInternal(name) && !envelope.isProperty(name) && !isCopied(name, value.text())) {
+            if (isName(name) && !isInternal(name) && !envelope.isProperty(name) && !copied.contains(name)) {
                 lines.put(name, AmqpProperties.text(value.toJson()));
             }
         });
         return lines;
     }
 
-    private static List<String> copied(AmqpEnvelope envelope) {
+    private static Set<String> copied(AmqpEnvelope envelope) {
+        if (envelope.encode().length() > COPIED_LENGTH_MAX) {
+            return Set.of();
+        }
         return Stream.concat(
                         AmqpEnvelope.COPIED_PROPERTIES.stream().filter(name -> isCopied(name, envelope.property(name))),
                         envelope.headers().entrySet().stream()
                                 .filter(header -> isCopied(
                                         header.getKey(), header.getValue().text()))
                                 .map(Map.Entry::getKey))
-                .toList();
+                .collect(Collectors.toSet());
     }
 
     private static boolean isCopied(String name, Optional<String> value) {
         return isName(name)
                 && !isInternal(name)
-                && value.filter(text -> text.length() <= COPIED_LENGTH_MAX && AmqpProperties.isPlain(text))
-                        .isPresent();
+                && value.filter(AmqpProperties::isPlain).isPresent();
     }
 
     private static boolean hasText(AmqpEnvelope envelope, String name, String text) {
