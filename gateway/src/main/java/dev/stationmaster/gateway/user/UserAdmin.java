@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 /// once. Whether the caller may is decided before. Thread-safe.
 public final class UserAdmin {
     private static final Logger log = LoggerFactory.getLogger(UserAdmin.class);
-    private static final Pattern NAME = Pattern.compile("(?!\\.+$)[a-z0-9_.-]{1,60}");
+    private static final Pattern NAME = Pattern.compile("(?!\\.+$)[a-z0-9_.@-]{1,60}");
     private static final Pattern STATIONS = Pattern.compile("(\\$srv\\.)?[a-z0-9_.*-]{1,120}");
-    private static final int PATTERNS_MAX = 200;
+    public static final int PATTERNS_MAX = 200;
     private static final int AVATARS = 8;
 
     private final UserStore users;
@@ -68,7 +68,8 @@ public final class UserAdmin {
     private static String validName(UserRequest request) {
         String name = Objects.requireNonNullElse(request.name(), "").toLowerCase(Locale.ROOT);
         if (!NAME.matcher(name).matches()) {
-            throw refused("Invalid username \"" + name + "\" (expected: 1 to 60 characters from a-z, 0-9, _ . and -)");
+            throw refused(
+                    "Invalid username \"" + name + "\" (expected: 1 to 60 characters from a-z, 0-9, _ . @ and -)");
         }
         return name;
     }
@@ -91,7 +92,7 @@ public final class UserAdmin {
     /// @param name validated and in lower case
     UserRequest.Done create(String name, UserRequest request, User.Profile profile) throws InterruptedException {
         User valid = validate(name, request, profile);
-        String password = givenOrMade(request.password());
+        String password = givenOrMade(request.password(), Boolean.TRUE.equals(request.allowShortPassword()));
         User user = User.create(name, valid.type(), PasswordHash.of(password));
         if (users.create(user.withProfile(profile).withPermissions(valid.permissions()))
                 .isEmpty()) {
@@ -107,6 +108,14 @@ public final class UserAdmin {
         if (!restored.isEmpty()) {
             news.spread(restored.getLast().name());
         }
+    }
+
+    /// Stores a hash as it is given.
+    public void setPasswordHash(String name, String hash) throws InterruptedException {
+        if (!users.setPasswordHash(name, hash)) {
+            throw unknown(name);
+        }
+        news.spread(name);
     }
 
     public User setAvatar(String name, int avatarId) {
@@ -140,7 +149,11 @@ public final class UserAdmin {
             throw refused(
                     "The default password is not allowed on " + host + "; it can be used only on the loopback address");
         }
-        String password = isDefault ? PasswordRule.DEFAULT : givenOrMade(wish.password());
+        boolean allowsShort = Boolean.TRUE.equals(wish.allowShortPassword());
+        if (allowsShort && user.type() == User.UserType.ROOT) {
+            throw refused("A short password cannot be allowed for the root user");
+        }
+        String password = isDefault ? PasswordRule.DEFAULT : givenOrMade(wish.password(), allowsShort);
         store(user, password);
         news.spread(user.name());
         return new UserRequest.Done(user.name(), wish.password() == null ? password : null);
@@ -183,14 +196,20 @@ public final class UserAdmin {
         }
     }
 
-    private static String givenOrMade(@Nullable String given) {
+    private static String givenOrMade(@Nullable String given, boolean allowsShort) {
         if (given == null) {
             return PasswordRule.make();
         }
-        PasswordRule.fault(given).ifPresent(fault -> {
-            throw refused(fault);
+        PasswordRule.fault(given, allowsShort).ifPresent(fault -> {
+            boolean isOnlyShort = PasswordRule.fault(given, true).isEmpty();
+            throw refused(fault
+                    + (isOnlyShort ? "; except for root, an administrator can allow it (--allow-short-password)" : ""));
         });
         return given;
+    }
+
+    public static boolean isValidPattern(String pattern) {
+        return STATIONS.matcher(pattern).matches();
     }
 
     private static Permissions permissions(Role role) {
@@ -200,7 +219,7 @@ public final class UserAdmin {
                         "A permission list of " + patterns.size() + " patterns exceeds the limit of " + PATTERNS_MAX);
             }
             for (String pattern : patterns) {
-                if (!STATIONS.matcher(pattern).matches()) {
+                if (!isValidPattern(pattern)) {
                     throw refused(
                             "Invalid pattern \"" + pattern
                                     + "\" (expected: 1 to 120 characters from a-z, 0-9, _ . - and *, optionally prefixed with $srv.)");

@@ -21,6 +21,7 @@ public final class AmqpServer implements ChannelServer {
 
     private final AmqpServices services;
     private final Sweeper sweeper;
+    private final GroupQueueMigration migration;
     private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
 
@@ -30,7 +31,7 @@ public final class AmqpServer implements ChannelServer {
         StationClient node = stations.openDetached("", PROTOCOL, PROTOCOL);
         RecordTable table = stations.table(TABLE);
         Topology topology = new Topology();
-        TopologyStore store = new TopologyStore(table, topology);
+        TopologyStore store = new TopologyStore(table, topology, stations);
         this.services = new AmqpServices(
                 context,
                 node,
@@ -39,8 +40,10 @@ public final class AmqpServer implements ChannelServer {
                 new MessageRouter(topology, stations, node),
                 new QueueLifecycle(topology, store, node, stations),
                 new QueueUsage(stations),
+                new TransactionBudget(),
                 stations.newReplyInboxes());
         this.sweeper = new Sweeper(services);
+        this.migration = new GroupQueueMigration(services);
         this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
         this.loaded = table.view().loaded();
@@ -55,6 +58,7 @@ public final class AmqpServer implements ChannelServer {
     public synchronized void sweep() {
         if (loaded.isDone()) {
             sweeper.sweep();
+            migration.sweep();
         }
     }
 
