@@ -119,10 +119,12 @@ public final class StationAdministration {
         });
     }
 
-    /// Removes the limit on a group's deliveries.
-    public CompletableFuture<Void> removeDeliveryLimit(String stationName, String group) {
+    /// Changes how often a group delivers a message.
+    ///
+    /// @param deliveriesMax -1 for no limit
+    public CompletableFuture<Void> setDeliveryLimit(String stationName, String group, int deliveriesMax) {
         return run(() -> operations.putGroup(
-                readable(stationName), group, 0, false, (draft, _) -> draft.maxDeliver = -1, () -> {}));
+                readable(stationName), group, 0, false, (draft, _) -> draft.maxDeliver = deliveriesMax, () -> {}));
     }
 
     /// Empty if the group does not exist. Either right on the station suffices.

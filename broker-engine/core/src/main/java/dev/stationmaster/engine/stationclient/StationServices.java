@@ -142,10 +142,6 @@ public final class StationServices implements AutoCloseable {
         return new PeerRequests(backend, name, newInbox(), handler);
     }
 
-    public QueueAdministration queues() {
-        return new QueueAdministration(backend);
-    }
-
     /// Lets the queues of all nodes send their evicted messages to this one. Call it once.
     public void serveEvictions(EvictedMessages.Handler handler) {
         EvictedMessages.serve(backend, thread, handler);

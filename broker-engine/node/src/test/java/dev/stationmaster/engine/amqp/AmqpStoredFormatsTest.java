@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stationmaster.engine.amqp.MessageProperties.Property;
 import java.util.Arrays;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,7 +51,15 @@ class AmqpStoredFormatsTest {
                 "Errors",
                 new QueueAddress("errors-1", "amqp", false),
                 new QueueSettings(
-                        true, false, true, new QueueArguments(-1, 5000, -1, 3, Optional.of(""), Optional.of("dead"))),
+                        true,
+                        false,
+                        true,
+                        QueueArguments.parse(FieldTable.EMPTY
+                                .with("x-expires", FieldValue.of(5000))
+                                .with("x-delivery-limit", FieldValue.of(3))
+                                .with("x-dead-letter-exchange", FieldValue.of(""))
+                                .with("x-dead-letter-routing-key", FieldValue.of("dead")))),
+                Queue.Kind.UNMIGRATED,
                 new Queue.Declarer("ada", "c", "p"),
                 Queue.State.CONSUMED,
                 12,
@@ -62,6 +69,19 @@ class AmqpStoredFormatsTest {
         assertThat(TopologyFormat.decodeQueue(withUnknownField(QUEUE), 4)).isEqualTo(queue);
         assertThat(TopologyFormat.queueKey("Errors"))
                 .isEqualTo("queue/cb702378f31507efa79a2a2c6046050bc9f578f149c88e3c0a3d9532ab4b5300");
+    }
+
+    @Test
+    void aQueueWithAPolicy() {
+        String stored = """
+                {"version":2,"name":"jobs","station":"jobs","group":"amqp","group_only":false,"station_id":12,\
+                "state":"ready","user":"ada","connection":"c","process":"p","durable":true,"exclusive":false,\
+                "auto_delete":false,"kind":"policy","arguments":"DngtbWF4LXByaW9yaXR5bAAAAAAAAAAK"}""";
+
+        Queue queue = TopologyFormat.decodeQueue(withUnknownField(stored), 4);
+
+        assertThat(queue.groupSpec().queue().orElseThrow().format()).isEqualTo("overflow=drop-head max-priority=10");
+        assertThat(text(TopologyFormat.encode(queue))).isEqualTo(stored);
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.stationmaster.engine.protocolserver.ProtocolContext;
 import dev.stationmaster.engine.stationclient.Settlement;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -187,7 +186,7 @@ final class AmqpChannel {
     }
 
     private CompletableFuture<Void> consume(AMQP.Basic.Consume consume, FieldTable arguments) {
-        QueueArguments.refuseUnknown(arguments, Set.of(), "consumer");
+        ConsumerArguments parsed = ConsumerArguments.parse(arguments);
         String tag = consume.getConsumerTag().isEmpty() ? "amq.ctag-" + UUID.randomUUID() : consume.getConsumerTag();
         if (consumers.hasConsumer(tag) || replies.hasConsumer(tag)) {
             throw new AmqpException(ReplyCode.NOT_ALLOWED, "consumer tag '" + tag + "' is in use on channel " + number);
@@ -200,7 +199,7 @@ final class AmqpChannel {
             confirm.run();
             return DONE;
         }
-        return consumers.consume(consume, topology.queueName(consume.getQueue()), tag, confirm);
+        return consumers.consume(consume, parsed, topology.queueName(consume.getQueue()), tag, confirm);
     }
 
     private CompletableFuture<Void> cancel(AMQP.Basic.Cancel cancel) {

@@ -22,6 +22,7 @@ public final class AmqpServer implements ChannelServer {
     private final AmqpServices services;
     private final Sweeper sweeper;
     private final GroupQueueMigration migration;
+    private final QueuePolicyMigration policyMigration;
     private final ApiPublisher publisher;
     private final StoredTopology stored;
     private final CompletableFuture<Void> loaded;
@@ -47,10 +48,12 @@ public final class AmqpServer implements ChannelServer {
                 stations.newReplyInboxes());
         this.sweeper = new Sweeper(services);
         this.migration = new GroupQueueMigration(services);
+        this.policyMigration = new QueuePolicyMigration(services);
         this.publisher = new ApiPublisher(services);
         this.stored = new StoredTopology(services, table);
         table.view().observe(topology);
         this.loaded = table.view().loaded();
+        loaded.thenRun(() -> stations.serveEvictions(new DeadLetterRouter(services, node)));
     }
 
     @Override
@@ -63,6 +66,7 @@ public final class AmqpServer implements ChannelServer {
         if (loaded.isDone()) {
             sweeper.sweep();
             migration.sweep();
+            policyMigration.sweep();
         }
     }
 

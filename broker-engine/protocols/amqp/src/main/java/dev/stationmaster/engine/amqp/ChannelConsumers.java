@@ -6,8 +6,10 @@ import dev.stationmaster.engine.stationclient.Credit;
 import dev.stationmaster.engine.stationclient.Delivery;
 import dev.stationmaster.engine.stationclient.Settlement;
 import dev.stationmaster.engine.stationclient.StationMessage;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,8 @@ final class ChannelConsumers {
         this.channelCredit = scope.client().newCredit(Credit.UNLIMITED);
     }
 
-    /// Unlike in RabbitMQ's quorum queues, it also applies to running consumers.
+    /// As in RabbitMQ, a count applies to the consumers that start later. It also applies to the running consumers of
+    /// a shared station, and to those of a client that expects this of any other server.
     void setPrefetch(AMQP.Basic.Qos request) {
         int count = request.getPrefetchCount();
         if (request.getPrefetchSize() != 0) {
@@ -63,6 +66,8 @@ final class ChannelConsumers {
             prefetch = count == 0 ? UNACKED_MAX : count;
             consumers.values().stream()
                     .filter(consumer -> !consumer.isNoAck())
+                    .filter(consumer ->
+                            scope.wantsChannelPrefetch() || consumer.queue().stationId() == Queue.NOT_OWNED)
                     .forEach(consumer -> consumer.credit().setLimit(prefetch));
         }
     }
@@ -72,19 +77,34 @@ final class ChannelConsumers {
     }
 
     /// @param confirm runs before the first delivery
-    CompletableFuture<Void> consume(AMQP.Basic.Consume request, String queueName, String tag, Runnable confirm) {
+    CompletableFuture<Void> consume(
+            AMQP.Basic.Consume request, ConsumerArguments arguments, String queueName, String tag, Runnable confirm) {
         Supplier<Credit> credit =
                 () -> request.getNoAck() ? scope.client().newCredit(Credit.UNLIMITED) : channelCredit.child(prefetch);
         return join(queueName, tag, credit).thenCompose(consumer -> {
+            requireSupported(consumer.queue(), request, arguments);
             Runnable uncount = scope.services().usage().addConsumer(consumer.queue(), request.getExclusive());
             consumers.put(tag, consumer);
             consumer.setNoAck(request.getNoAck());
             confirm.run();
-            consumer.start(uncount);
+            consumer.start(arguments, uncount);
             return consumer.queue().settings().isAutoDelete()
                     ? scope.run(() -> scope.services().queues().markConsumed(consumer.queue()))
                     : AmqpChannel.DONE;
         });
+    }
+
+    private static void requireSupported(Queue queue, AMQP.Basic.Consume request, ConsumerArguments arguments) {
+        if (request.getExclusive() && queue.settings().arguments().policy().hasSingleActiveConsumer()) {
+            throw new AmqpException(
+                    ReplyCode.ACCESS_REFUSED,
+                    "queue '" + queue.name() + "' has a single active consumer, so no consumer can be exclusive");
+        }
+        if (arguments.priority() != 0 && !queue.hasPolicy()) {
+            throw AmqpException.precondition("the argument " + ConsumerArguments.PRIORITY + " cannot apply to queue '"
+                    + queue.name() + "', because it shares station " + queue.station()
+                    + " or the cluster's upgrade is not complete");
+        }
     }
 
     private CompletableFuture<QueueMember> join(String queueName, String tag, Supplier<Credit> credit) {
@@ -159,7 +179,7 @@ final class ChannelConsumers {
     }
 
     void deliver(QueueMember member, Delivery delivery, StationMessage message) {
-        Envelope envelope = MessageMapping.envelopeOf(message, member.queue());
+        Envelope envelope = withDeliveryCount(MessageMapping.envelopeOf(message, member.queue()), member, delivery);
         long tag = member.isNoAck() ? unacked.nextTag() : unacked.add(member, delivery);
         scope.counters().onMessageSent(message.size());
         if (member.isConsumer()) {
@@ -176,21 +196,41 @@ final class ChannelConsumers {
         }
     }
 
+    /// A quorum queue tells how often a message was returned.
+    private static Envelope withDeliveryCount(Envelope envelope, QueueMember member, Delivery delivery) {
+        if (delivery.count() == 1
+                || !member.queue().settings().arguments().policy().isQuorum()) {
+            return envelope;
+        }
+        MessageProperties properties = envelope.properties();
+        FieldValue returns = FieldValue.of(delivery.count() - 1L);
+        return envelope.with(properties.withHeaders(properties.headers().with("x-delivery-count", returns)));
+    }
+
     void settle(List<Unacked> deliveries, Settlement settlement) {
+        Map<QueueMember, List<Delivery>> requeued = new LinkedHashMap<>();
         for (Unacked settled : deliveries) {
             Delivery delivery = settled.delivery();
             boolean dies = settlement == Settlement.GIVE_UP || (settlement == Settlement.RETRY && delivery.isLast());
             if (dies && settled.member().queue().hasDeadLetterExchange()) {
-                deadLetters.add(settled, settlement == Settlement.GIVE_UP ? "rejected" : "delivery_limit");
+                deadLetters.add(
+                        settled,
+                        settlement == Settlement.GIVE_UP ? DeathHistory.REJECTED : DeathHistory.DELIVERY_LIMIT);
                 continue;
             }
             switch (settlement) {
                 case ACK -> delivery.ack();
-                case RETRY -> delivery.retry();
-                case GIVE_UP -> delivery.giveUp("rejected");
+                case RETRY ->
+                    requeued.computeIfAbsent(settled.member(), _ -> new ArrayList<>())
+                            .add(delivery);
+                case GIVE_UP -> delivery.giveUp(DeathHistory.REJECTED);
             }
             maybeLeave(settled.member());
         }
+        requeued.forEach((member, returned) -> {
+            member.requeue(returned);
+            maybeLeave(member);
+        });
     }
 
     private void maybeLeave(QueueMember member) {
@@ -221,6 +261,14 @@ final class ChannelConsumers {
         if (!members.isEmpty()) {
             members.stream().filter(QueueMember::isGone).toList().forEach(this::onGone);
         }
+        if (members.stream().anyMatch(member -> member.timeoutMillis() >= 0)) {
+            unacked.overdue()
+                    .ifPresent(late -> channel.fail(
+                            AmqpException.precondition("delivery acknowledgement on channel " + channel.number()
+                                    + " timed out after " + late.member().timeoutMillis() + " ms ("
+                                    + QueueArguments.CONSUMER_TIMEOUT + ")"),
+                            0));
+        }
     }
 
     /// Completes when the dead letters so far are routed.
@@ -230,7 +278,7 @@ final class ChannelConsumers {
 
     /// Nothing is delivered afterwards.
     void stop() {
-        members.forEach(QueueMember::stop);
+        members.forEach(QueueMember::suspend);
     }
 
     /// Requeues what is unacknowledged. Completes when the settlements are recorded and unused queues are deleted.

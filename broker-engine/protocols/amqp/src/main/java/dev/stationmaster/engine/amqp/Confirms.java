@@ -4,7 +4,6 @@ import dev.stationmaster.engine.session.ProtocolMeters.Refusal;
 import dev.stationmaster.engine.stationclient.PublishResult;
 import dev.stationmaster.engine.stationclient.StationException;
 import java.util.ArrayDeque;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// those of an event loop turn. Without confirm mode, a failure closes the channel, so that it is not silent.
 /// Confined to the event loop.
 final class Confirms {
-    /// The errors of a stream that discards new messages.
-    private static final Set<String> QUEUE_FULL_REASONS = Set.of("maximum messages exceeded", "maximum bytes exceeded");
-
     private final ConnectionScope scope;
     private final AmqpChannel channel;
     private final ArrayDeque<InFlight> inFlight = new ArrayDeque<>(1);
@@ -69,7 +65,7 @@ final class Confirms {
             if (refused.kind() == StationException.Kind.NOT_FOUND && isDeleted(queue)) {
                 return;
             }
-            if (isRejectedByQueue(refused)) {
+            if (refused.equals(QueueCopy.REJECTED)) {
                 onRejected(queue);
                 return;
             }
@@ -107,11 +103,6 @@ final class Confirms {
     Confirms(ConnectionScope scope, AmqpChannel channel) {
         this.scope = scope;
         this.channel = channel;
-    }
-
-    /// Whether the queue's own length limit refused the message, not the node's storage.
-    static boolean isRejectedByQueue(PublishResult.Refused refused) {
-        return refused.kind() == StationException.Kind.LIMIT && QUEUE_FULL_REASONS.contains(refused.reason());
     }
 
     void enable() {

@@ -19,7 +19,8 @@ record ConnectionScope(
         QueueDeclarations queues,
         ExchangeDeclarations exchanges,
         Set<QueueMember> members,
-        boolean wantsCancelNotice) {
+        boolean wantsCancelNotice,
+        boolean wantsChannelPrefetch) {
 
     static ConnectionScope of(
             AmqpServices services,
@@ -40,7 +41,8 @@ record ConnectionScope(
                 queues,
                 exchanges,
                 new LinkedHashSet<>(),
-                handshake.wantsCancelNotice());
+                handshake.wantsCancelNotice(),
+                handshake.wantsChannelPrefetch());
     }
 
     /// Runs a declaration, and completes on the event loop.

@@ -105,6 +105,10 @@ final class FieldValue {
         return encoded[0] == 'V';
     }
 
+    boolean isBoolean() {
+        return encoded[0] == 't';
+    }
+
     boolean isTrue() {
         return encoded[0] == 't' && encoded[1] != 0;
     }

@@ -23,6 +23,10 @@ final class Handshake {
     /// The release of RabbitMQ whose behaviour is served. Clients compare it to decide which features they use.
     private static final String VERSION = "4.2.0";
 
+    /// Celery changes the prefetch count of running consumers. It asks for a channel-wide count only if the server's
+    /// product is RabbitMQ, and expects the same effect from any other.
+    private static final List<String> CELERY_CLIENTS = List.of("py-amqp");
+
     private static final int LOAD_SECONDS_MAX = 8;
     private static final String CANCEL_NOTICE = "consumer_cancel_notify";
     private static final String BLOCKED_NOTICE = "connection.blocked";
@@ -56,7 +60,8 @@ final class Handshake {
             String name,
             Tuning tuning,
             boolean wantsCancelNotice,
-            boolean wantsBlockedNotice) {}
+            boolean wantsBlockedNotice,
+            boolean wantsChannelPrefetch) {}
 
     private record Login(String user, String password) {}
 
@@ -112,7 +117,13 @@ final class Handshake {
         if (user != null && tuned != null && method instanceof AMQP.Connection.Open open) {
             VirtualHost host = admit(user, open.getVirtualHost());
             Result result = new Result(
-                    user, host, clientName(), tuned, hasCapability(CANCEL_NOTICE), hasCapability(BLOCKED_NOTICE));
+                    user,
+                    host,
+                    clientName(),
+                    tuned,
+                    hasCapability(CANCEL_NOTICE),
+                    hasCapability(BLOCKED_NOTICE),
+                    CELERY_CLIENTS.contains(clientProperties.text("product").orElse("")));
             return topologyLoaded
                     .copy()
                     .orTimeout(LOAD_SECONDS_MAX, TimeUnit.SECONDS)

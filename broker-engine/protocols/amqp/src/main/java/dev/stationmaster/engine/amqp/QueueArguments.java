@@ -1,136 +1,159 @@
 package dev.stationmaster.engine.amqp;
 
+import dev.stationmaster.engine.consumer.QueuePolicy;
+import dev.stationmaster.engine.consumer.QueuePolicy.Overflow;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
-/// The `x-` arguments of a queue that have an effect. Numbers are -1 where the argument is absent.
+/// The validated `x-` arguments of a queue. Those that RabbitMQ treats as hints, or does not know, are only stored.
+/// Numbers are -1 where the argument is absent.
 ///
+/// @param toTable all of them, normalized
 /// @param deliveryLimit redeliveries of a message; [#UNLIMITED] for no limit
+/// @param deadLetterExchange a local name
 record QueueArguments(
-        long messageTtlMillis,
+        FieldTable toTable,
+        QueuePolicy policy,
         long expiresMillis,
-        long lengthMax,
         long deliveryLimit,
+        long consumerTimeoutMillis,
         Optional<String> deadLetterExchange,
         Optional<String> deadLetterRoutingKey) {
-    static final QueueArguments NONE = new QueueArguments(-1, -1, -1, -1, Optional.empty(), Optional.empty());
     static final long UNLIMITED = Integer.MAX_VALUE;
-
-    /// A TTL of 0 means "only to a consumer that is ready", but here a message is always stored first.
-    static final long TTL_MILLIS_MIN = 100;
 
     /// Ten years, as in RabbitMQ.
     static final long TTL_MILLIS_MAX = 315_360_000_000L;
 
-    private static final String MESSAGE_TTL = "x-message-ttl";
-    private static final String EXPIRES = "x-expires";
-    private static final String MAX_LENGTH = "x-max-length";
-    private static final String DELIVERY_LIMIT = "x-delivery-limit";
-    private static final String EXCHANGE = "x-dead-letter-exchange";
-    private static final String ROUTING_KEY = "x-dead-letter-routing-key";
+    static final String MESSAGE_TTL = "x-message-ttl";
+    static final String EXPIRES = "x-expires";
+    static final String MAX_LENGTH = "x-max-length";
+    static final String DELIVERY_LIMIT = "x-delivery-limit";
+    static final String EXCHANGE = "x-dead-letter-exchange";
+    static final String ROUTING_KEY = "x-dead-letter-routing-key";
+    static final String CONSUMER_TIMEOUT = "x-consumer-timeout";
+
+    private static final String MAX_BYTES = "x-max-length-bytes";
+    private static final String OVERFLOW = "x-overflow";
+    private static final String MAX_PRIORITY = "x-max-priority";
+    private static final String SINGLE_ACTIVE_CONSUMER = "x-single-active-consumer";
+    private static final String STRATEGY = "x-dead-letter-strategy";
     private static final String TYPE = "x-queue-type";
 
-    /// The locators are hints for placement, which Spring AMQP sets on every anonymous queue.
-    private static final Set<String> KNOWN = Set.of(
+    private static final int QUORUM_DELIVERY_LIMIT = 20;
+    private static final int BYTES_MAX = 4096;
+
+    /// Of stream queues and plugins. They change what is delivered, so they must not pass as an application's own.
+    private static final List<String> UNSUPPORTED =
+            List.of("x-max-age", "x-stream-max-segment-size-bytes", "x-message-deduplication");
+
+    /// A redeclaration must repeat these.
+    private static final List<String> COMPARED = List.of(
             MESSAGE_TTL,
             EXPIRES,
             MAX_LENGTH,
-            DELIVERY_LIMIT,
+            MAX_BYTES,
+            OVERFLOW,
+            MAX_PRIORITY,
+            SINGLE_ACTIVE_CONSUMER,
             EXCHANGE,
-            ROUTING_KEY,
-            TYPE,
-            "x-queue-leader-locator",
-            "x-queue-master-locator");
+            ROUTING_KEY);
 
-    static QueueArguments parse(FieldTable table) {
-        refuseUnknown(table, KNOWN, "queue");
-        String type = name(table, TYPE).orElse("classic");
-        if (!type.equals("classic") && !type.equals("quorum")) {
-            throw AmqpException.unsupported("queue type '" + type + "'");
+    static final QueueArguments NONE = parse(FieldTable.EMPTY);
+
+    static QueueArguments parse(FieldTable sent) {
+        Map<String, FieldValue> fields = new TreeMap<>(sent.fields());
+        fields.keySet().removeIf(name -> !name.startsWith("x-"));
+        FieldTable table = new FieldTable(fields).normalized();
+        int bytes = table.encode().length;
+        if (bytes > BYTES_MAX) {
+            throw AmqpException.tooLarge(ReplyCode.PRECONDITION_FAILED, "a queue's argument table", bytes, BYTES_MAX);
         }
-        long deliveryLimit = number(table, DELIVERY_LIMIT, -1, UNLIMITED);
-        QueueArguments arguments = new QueueArguments(
-                number(table, MESSAGE_TTL, 0, TTL_MILLIS_MAX),
-                number(table, EXPIRES, 1, TTL_MILLIS_MAX),
-                number(table, MAX_LENGTH, 1, Long.MAX_VALUE),
-                deliveryLimit < 0 && table.get(DELIVERY_LIMIT).isPresent() ? UNLIMITED : deliveryLimit,
-                name(table, EXCHANGE),
-                name(table, ROUTING_KEY));
-        if (arguments.deadLetterExchange.isEmpty() && arguments.deadLetterRoutingKey.isPresent()) {
+        ArgumentReader arguments = new ArgumentReader(table);
+        arguments.refuse(UNSUPPORTED, "queue");
+        if (table.text(TYPE).equals(Optional.of("stream"))) {
+            throw AmqpException.unsupported("queue type 'stream'");
+        }
+        boolean isQuorum = arguments.choice(TYPE, List.of("classic", "quorum")).equals("quorum");
+        arguments.choice(STRATEGY, List.of("at-most-once", "at-least-once"));
+        Optional<String> exchange = arguments.name(EXCHANGE);
+        Optional<String> routingKey = arguments.name(ROUTING_KEY);
+        if (exchange.isEmpty() && routingKey.isPresent()) {
             throw AmqpException.precondition(ROUTING_KEY + " needs " + EXCHANGE);
         }
-        if (arguments.deadLetterExchange.isPresent() && (arguments.messageTtlMillis >= 0 || arguments.lengthMax >= 0)) {
-            throw AmqpException.unsupported(
-                    (arguments.lengthMax >= 0 ? MAX_LENGTH : MESSAGE_TTL) + " combined with " + EXCHANGE);
-        }
-        return arguments;
+        exchange.ifPresent(VirtualHost.DEFAULT::qualify);
+        QueuePolicy policy = new QueuePolicy(
+                arguments.number(MESSAGE_TTL, 0, TTL_MILLIS_MAX),
+                arguments.number(MAX_LENGTH, 0, Long.MAX_VALUE),
+                arguments.number(MAX_BYTES, 0, Long.MAX_VALUE),
+                Overflow.of(arguments.choice(OVERFLOW, List.of("drop-head", "reject-publish", "reject-publish-dlx"))),
+                (int) Math.max(0, arguments.number(MAX_PRIORITY, 0, 255)),
+                isQuorum,
+                arguments.flag(SINGLE_ACTIVE_CONSUMER),
+                exchange.isPresent());
+        long limit = arguments.number(DELIVERY_LIMIT, Long.MIN_VALUE + 1, Long.MAX_VALUE);
+        return new QueueArguments(
+                table,
+                policy,
+                arguments.number(EXPIRES, 1, TTL_MILLIS_MAX),
+                table.get(DELIVERY_LIMIT).isEmpty() ? -1 : limit < 0 ? UNLIMITED : Math.min(limit, UNLIMITED),
+                arguments.number(CONSUMER_TIMEOUT, 1, TTL_MILLIS_MAX),
+                exchange,
+                routingKey);
     }
 
-    /// Arguments without the prefix `x-` are the application's own.
-    static void refuseUnknown(FieldTable table, Set<String> known, String kind) {
-        for (String name : table.fields().keySet()) {
-            if (name.startsWith("x-") && !known.contains(name)) {
-                throw AmqpException.unsupported(kind + " argument '" + name + "'");
-            }
-        }
+    /// How often a message is delivered; -1 for no limit.
+    int deliveriesMax() {
+        long limit = deliveryLimit < 0 && policy.isQuorum() ? QUORUM_DELIVERY_LIMIT : deliveryLimit;
+        return limit < 0 || limit == UNLIMITED ? -1 : (int) limit + 1;
     }
 
-    private static long number(FieldTable table, String name, long min, long max) {
-        FieldValue value = table.fields().get(name);
-        if (value == null) {
-            return -1;
+    /// The first argument that only a queue policy can apply.
+    Optional<String> needingPolicy() {
+        if (policy.ttlMillis() >= 0) {
+            return Optional.of(MESSAGE_TTL);
         }
-        long number = value.integer().orElse(Long.MIN_VALUE);
-        if (number < min || number > max) {
-            throw AmqpException.precondition(
-                    name + " must be an integer from " + min + " to " + max + ", but is " + value);
-        }
-        return number;
+        return policy.lengthMax() >= 0 ? Optional.of(MAX_LENGTH) : unknownToEarlierReleases();
     }
 
-    private static Optional<String> name(FieldTable table, String name) {
-        return table.get(name)
-                .map(value -> value.text()
-                        .filter(WireFormat::isShort)
-                        .orElseThrow(() -> AmqpException.precondition(
-                                name + " must be a string of up to 255 bytes, but is " + value)));
-    }
-
-    /// The inverse of [#parse].
-    FieldTable toTable() {
-        Map<String, FieldValue> fields = new TreeMap<>();
-        Map.of(
-                        MESSAGE_TTL,
-                        messageTtlMillis,
-                        EXPIRES,
-                        expiresMillis,
-                        MAX_LENGTH,
-                        lengthMax,
-                        DELIVERY_LIMIT,
-                        deliveryLimit)
-                .forEach((name, number) -> {
-                    if (number >= 0) {
-                        fields.put(name, FieldValue.of(number));
-                    }
-                });
-        deadLetterExchange.ifPresent(name -> fields.put(EXCHANGE, FieldValue.of(name)));
-        deadLetterRoutingKey.ifPresent(key -> fields.put(ROUTING_KEY, FieldValue.of(key)));
-        return new FieldTable(fields);
+    /// The first argument that cannot be applied while nodes of an earlier release run.
+    Optional<String> unknownToEarlierReleases() {
+        boolean hasLimit = policy.ttlMillis() >= 0 || policy.lengthMax() >= 0;
+        Map<String, Boolean> isUnknown = new LinkedHashMap<>();
+        isUnknown.put(MAX_BYTES, policy.bytesMax() >= 0);
+        isUnknown.put(OVERFLOW, policy.overflow() != Overflow.DROP_HEAD);
+        isUnknown.put(MAX_PRIORITY, policy.priorityMax() > 0);
+        isUnknown.put(SINGLE_ACTIVE_CONSUMER, policy.hasSingleActiveConsumer());
+        isUnknown.put(MAX_LENGTH, policy.lengthMax() == 0);
+        isUnknown.put(EXCHANGE, hasLimit && deadLetterExchange.isPresent());
+        return isUnknown.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /// By the names that clients use; absent ones are `none`.
     Map<String, Object> byName() {
         Map<String, Object> named = new LinkedHashMap<>();
-        named.put(MESSAGE_TTL, messageTtlMillis < 0 ? "none" : messageTtlMillis);
-        named.put(EXPIRES, expiresMillis < 0 ? "none" : expiresMillis);
-        named.put(MAX_LENGTH, lengthMax < 0 ? "none" : lengthMax);
-        named.put(DELIVERY_LIMIT, deliveryLimit < 0 ? "none" : deliveryLimit);
-        named.put(EXCHANGE, deadLetterExchange.map(text -> "'" + text + "'").orElse("none"));
-        named.put(
-                ROUTING_KEY, deadLetterRoutingKey.map(text -> "'" + text + "'").orElse("none"));
+        COMPARED.forEach(name ->
+                named.put(name, toTable.get(name).map(FieldValue::toString).orElse("none")));
+        named.put(OVERFLOW, "'" + policy.overflow().label() + "'");
+        named.put(SINGLE_ACTIVE_CONSUMER, policy.hasSingleActiveConsumer());
+        named.put(DELIVERY_LIMIT, deliveryLimit < 0 ? "none" : deliveryLimit == UNLIMITED ? -1 : deliveryLimit);
         return named;
+    }
+
+    /// Refuses a redeclaration with another type. A queue that was declared without one matches both, because earlier
+    /// releases and their definitions did not keep the type.
+    void requireSameType(QueueArguments received, String queue) {
+        if (toTable.get(TYPE).isPresent()) {
+            QueueDeclarations.requireEquivalent("queue", queue, received.typeByName(), typeByName());
+        }
+    }
+
+    private Map<String, Object> typeByName() {
+        return Map.of(TYPE, policy.isQuorum() ? "'quorum'" : "'classic'");
     }
 }

@@ -1,6 +1,7 @@
 package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.stationclient.BlockingCalls;
+import dev.stationmaster.engine.stationclient.GroupSpec;
 import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.StationException;
@@ -57,17 +58,49 @@ final class QueueLifecycle {
         Queue.Declarer declarer =
                 new Queue.Declarer(client.identity().user(), client.identity().connectionId(), process);
         long stationId = client.station(address.station()).isPresent() ? Queue.NOT_OWNED : Queue.BEING_CREATED;
-        return store.tryPut(new Queue(name, address, settings, declarer, Queue.State.CREATING, stationId, 0))
-                .flatMap(claimed -> complete(claimed, client));
+        Queue queue = migrated(new Queue(
+                name, address, settings, Queue.Kind.UNMIGRATED, declarer, Queue.State.CREATING, stationId, 0));
+        requireApplicable(queue);
+        return store.tryPut(queue).flatMap(claimed -> complete(claimed, client));
+    }
+
+    /// The queue with the kind that its station and the cluster's feature level allow.
+    Queue migrated(Queue queue) {
+        if (!node.queues().isAvailable() || queue.hasPolicy()) {
+            return queue;
+        }
+        QueueArguments arguments = queue.settings().arguments();
+        boolean wantsPolicy = arguments.needingPolicy().isPresent() || queue.hasDeadLetterExchange();
+        boolean mayHavePolicy = !queue.address().isGroupOnly()
+                && node.station(queue.station())
+                        .filter(station -> station.partitions() == 1)
+                        .isPresent();
+        boolean hasPolicy = queue.stationId() != Queue.NOT_OWNED || (wantsPolicy && mayHavePolicy);
+        return queue.with(hasPolicy ? Queue.Kind.POLICY : Queue.Kind.GROUP);
+    }
+
+    private void requireApplicable(Queue queue) {
+        QueueArguments arguments = queue.settings().arguments();
+        Optional<String> refused = queue.hasPolicy()
+                ? Optional.empty()
+                : queue.stationId() == Queue.NOT_OWNED
+                        ? arguments.needingPolicy()
+                        : arguments.unknownToEarlierReleases();
+        if (refused.isPresent()) {
+            throw AmqpException.precondition(
+                    queue.kind() == Queue.Kind.UNMIGRATED
+                            ? node.queues().unavailableReason("the argument " + refused.get())
+                            : "the argument " + refused.get() + " cannot apply to queue '" + queue.name()
+                                    + "', which is a group of the existing station " + queue.station()
+                                    + "; use a queue name of its own, or a station with one partition");
+        }
     }
 
     private Optional<Queue> complete(Queue claimed, StationClient client) {
         long stationId = Queue.NOT_OWNED;
         try {
             if (claimed.stationId() == Queue.BEING_CREATED
-                    && BlockingCalls.await(client.admin()
-                            .declareStation(
-                                    claimed.station(), claimed.settings().stationSpec()))) {
+                    && BlockingCalls.await(client.admin().declareStation(claimed.station(), claimed.stationSpec()))) {
                 stationId = client.station(claimed.station()).map(Station::id).orElse(Queue.NOT_OWNED);
             }
             declareGroup(claimed, client);
@@ -90,8 +123,11 @@ final class QueueLifecycle {
     /// A producer without the right to read also creates the group of its own queue.
     void declareGroup(Queue queue, StationClient client) {
         StationClient creator = client.mayRead(queue.station()) ? client : node;
-        BlockingCalls.await(
-                creator.admin().declareGroup(queue.station(), queue.settings().groupSpec(queue.group())));
+        GroupSpec spec = queue.groupSpec();
+        BlockingCalls.await(creator.admin().declareGroup(queue.station(), spec));
+        if (!queue.hasPolicy() && queue.setsDeliveryLimit() && !queue.address().isGroupOnly()) {
+            BlockingCalls.await(creator.admin().setDeliveryLimit(queue.station(), queue.group(), spec.deliveriesMax()));
+        }
     }
 
     /// Records that an auto-delete queue has had a consumer.

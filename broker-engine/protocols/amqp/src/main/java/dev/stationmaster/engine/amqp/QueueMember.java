@@ -6,6 +6,7 @@ import dev.stationmaster.engine.stationclient.Delivery;
 import dev.stationmaster.engine.stationclient.Member;
 import dev.stationmaster.engine.stationclient.Station;
 import dev.stationmaster.engine.stationclient.StationMessage;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ final class QueueMember implements Member.Handler {
     private final Credit credit;
     private @Nullable Member member;
     private Runnable onStop = () -> {};
+    private ConsumerArguments arguments = ConsumerArguments.NONE;
     private boolean isNoAck;
     private boolean isStopped;
     private long deliveredCount;
@@ -47,9 +49,21 @@ final class QueueMember implements Member.Handler {
     }
 
     /// @param whenStopped runs once
-    void start(Runnable whenStopped) {
+    void start(ConsumerArguments consumerArguments, Runnable whenStopped) {
+        arguments = consumerArguments;
         onStop = whenStopped;
-        joined().start();
+        joined().start(arguments.priority());
+    }
+
+    /// How long a delivery may stay unacknowledged; -1 for no limit.
+    long timeoutMillis() {
+        return arguments.timeoutMillis() >= 0
+                ? arguments.timeoutMillis()
+                : queue.settings().arguments().consumerTimeoutMillis();
+    }
+
+    void requeue(List<Delivery> deliveries) {
+        joined().retryAll(deliveries);
     }
 
     /// @return whether there was a message
@@ -60,7 +74,7 @@ final class QueueMember implements Member.Handler {
     @Override
     public void onDelivery(Delivery delivery, StationMessage message) {
         if (isStopped) {
-            delivery.retry();
+            delivery.release();
             return;
         }
         deliveredCount++;
@@ -85,10 +99,16 @@ final class QueueMember implements Member.Handler {
     }
 
     void stop() {
+        suspend();
+        joined().stop();
+    }
+
+    /// Stops, but stays the single active consumer until it leaves.
+    void suspend() {
         if (!isStopped) {
             isStopped = true;
             onStop.run();
-            joined().stop();
+            joined().suspend();
         }
     }
 
@@ -98,7 +118,7 @@ final class QueueMember implements Member.Handler {
 
     /// Returns its unsettled messages to the queue. Completes when the leaders have recorded all settlements.
     CompletableFuture<Void> leave() {
-        stop();
+        suspend();
         scope.members().remove(this);
         return joined().leave();
     }

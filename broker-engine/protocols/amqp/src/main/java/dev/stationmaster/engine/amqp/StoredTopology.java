@@ -119,10 +119,15 @@ final class StoredTopology {
                 .station(queue.station())
                 .filter(queue.with(queue.state(), Queue.BEING_CREATED)::owns)
                 .filter(found -> found.id() != queue.stationId());
-        if (station.isPresent()
-                && services.store()
-                        .tryPut(queue.with(queue.state(), station.get().id()))
-                        .isEmpty()) {
+        if (station.isEmpty()) {
+            return;
+        }
+        Queue owner = queue.with(queue.state(), station.get().id());
+        if (queue.kind() == Queue.Kind.GROUP) {
+            owner = owner.with(Queue.Kind.POLICY);
+            services.queues().declareGroup(owner, services.node());
+        }
+        if (services.store().tryPut(owner).isEmpty()) {
             services.topology().queue(queue.name()).ifPresent(this::adopt);
         }
     }

@@ -77,7 +77,7 @@ final class Sweeper {
         }
         return queue.state() == Queue.State.CONSUMED
                 ? hasLasted("without consumers", queue, UNREACHABLE)
-                : queue.settings().isAutoDelete() && isProcessLost(queue);
+                : queue.settings().isTemporary() && isProcessLost(queue);
     }
 
     private boolean isProcessLost(Queue queue) {

@@ -8,7 +8,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,8 +24,9 @@ final class TopologyFormat {
 
     private static final int VERSION = 1;
 
-    /// Of a record with a qualified name or an alternate exchange, which a reader of version 1 would misread.
-    private static final int EXTENDED_VERSION = 2;
+    /// Of a record with a qualified name, an alternate exchange or a queue's kind, which version 1 lacks.
+    static final int EXTENDED_VERSION = 2;
+
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private TopologyFormat() {}
@@ -111,56 +111,11 @@ final class TopologyFormat {
     }
 
     static byte[] encode(Queue queue) {
-        QueueArguments arguments = queue.settings().arguments();
-        ObjectNode json = versioned(queue.name())
-                .put("name", queue.name())
-                .put("station", queue.station())
-                .put("group", queue.group())
-                .put("group_only", queue.address().isGroupOnly())
-                .put("station_id", queue.stationId())
-                .put("state", queue.state().name().toLowerCase(Locale.ROOT))
-                .put("user", queue.declarer().user())
-                .put("connection", queue.declarer().connection())
-                .put("process", queue.declarer().process())
-                .put("durable", queue.settings().isDurable())
-                .put("exclusive", queue.settings().isExclusive())
-                .put("auto_delete", queue.settings().isAutoDelete())
-                .put("message_ttl_ms", arguments.messageTtlMillis())
-                .put("expires_ms", arguments.expiresMillis())
-                .put("max_length", arguments.lengthMax())
-                .put("delivery_limit", arguments.deliveryLimit());
-        arguments.deadLetterExchange().ifPresent(name -> json.put("dead_letter_exchange", name));
-        arguments.deadLetterRoutingKey().ifPresent(key -> json.put("dead_letter_routing_key", key));
-        return JSON.writeValueAsBytes(json);
+        return JSON.writeValueAsBytes(QueueFormat.write(queue, versioned(queue.name())));
     }
 
     static Queue decodeQueue(byte[] stored, long revision) {
-        JsonNode json = parse(stored);
-        QueueArguments arguments = new QueueArguments(
-                json.path("message_ttl_ms").asLong(-1),
-                json.path("expires_ms").asLong(-1),
-                json.path("max_length").asLong(-1),
-                json.path("delivery_limit").asLong(-1),
-                json.optional("dead_letter_exchange").map(JsonNode::asString),
-                json.optional("dead_letter_routing_key").map(JsonNode::asString));
-        return new Queue(
-                json.required("name").asString(),
-                new QueueAddress(
-                        json.required("station").asString(),
-                        json.required("group").asString(),
-                        json.path("group_only").asBoolean(false)),
-                new QueueSettings(
-                        json.path("durable").asBoolean(false),
-                        json.path("exclusive").asBoolean(false),
-                        json.path("auto_delete").asBoolean(false),
-                        arguments),
-                new Queue.Declarer(
-                        json.required("user").asString(),
-                        json.required("connection").asString(),
-                        json.required("process").asString()),
-                Queue.State.valueOf(json.required("state").asString().toUpperCase(Locale.ROOT)),
-                json.path("station_id").asLong(Queue.NOT_OWNED),
-                revision);
+        return QueueFormat.read(parse(stored), revision);
     }
 
     private static ObjectNode versioned(String name) {
