@@ -1,5 +1,6 @@
 package dev.stationmaster.engine.bench;
 
+import com.rabbitmq.client.ConnectionFactory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -43,35 +44,45 @@ public final class AmqpLoad {
         }
         int messages = Integer.parseInt(args[5]);
         int size = Integer.parseInt(args[6]);
-        int window = Integer.parseInt(args[7]);
-        try (Socket socket = new Socket(args[0], Integer.parseInt(args[1]))) {
+        var broker = new ConnectionFactory();
+        broker.setHost(args[0]);
+        broker.setPort(Integer.parseInt(args[1]));
+        broker.setUsername(args[2]);
+        broker.setPassword(args[3]);
+        double seconds = run(broker, args[4], messages, size, Integer.parseInt(args[7]));
+        System.out.printf(
+                Locale.ROOT,
+                "%d messages of %d bytes confirmed in %.2f s: %.0f messages/s%n",
+                messages,
+                size,
+                seconds,
+                messages / seconds);
+    }
+
+    /// Returns the seconds from the first publish to the last confirm. `broker` supplies only the address and login.
+    static double run(ConnectionFactory broker, String queue, int messages, int size, int window) throws IOException {
+        try (Socket socket = new Socket(broker.getHost(), broker.getPort())) {
             AmqpLoad load = new AmqpLoad(socket);
-            load.open(args[2], args[3], args[4]);
+            load.open(broker, queue);
             long start = System.nanoTime();
-            load.publish(message(args[4], size), messages, window);
+            load.publish(message(queue, size), messages, window);
             double seconds = (System.nanoTime() - start) / 1e9;
             load.call(0, method(10, 50).writeShort(200).writeByte(0).writeInt(0));
-            System.out.printf(
-                    Locale.ROOT,
-                    "%d messages of %d bytes confirmed in %.2f s: %.0f messages/s%n",
-                    messages,
-                    size,
-                    seconds,
-                    messages / seconds);
+            return seconds;
         }
     }
 
-    private void open(String user, String password, String queue) throws IOException {
+    private void open(ConnectionFactory broker, String queue) throws IOException {
         out.write(new byte[] {'A', 'M', 'Q', 'P', 0, 0, 9, 1});
         out.flush();
         readMethod();
         ByteBuf startOk = shortString(method(10, 11).writeInt(0), "PLAIN");
-        call(0, shortString(longString(startOk, "\0" + user + "\0" + password), "en_US"));
+        call(0, shortString(longString(startOk, "\0" + broker.getUsername() + "\0" + broker.getPassword()), "en_US"));
         out.write(frame(
                 METHOD,
                 0,
                 method(10, 31).writeShort(1).writeInt(FRAME_BYTES_MAX).writeShort(0)));
-        call(0, shortString(method(10, 40), "/").writeShort(0));
+        call(0, shortString(method(10, 40), broker.getVirtualHost()).writeShort(0));
         call(1, method(20, 10).writeByte(0));
         ByteBuf arguments =
                 longString(shortString(Unpooled.buffer(), "x-queue-type").writeByte('S'), "quorum");

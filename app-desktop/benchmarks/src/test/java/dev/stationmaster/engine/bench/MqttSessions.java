@@ -16,7 +16,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 
 /// Connects many persistent MQTT sessions, each with its own filter on one station, to a node in another process with
 /// a heap of 384 MB. Prints the time to connect, the heap after a full collection, the idle CPU and the delivery rate.
@@ -28,7 +27,6 @@ public final class MqttSessions {
     private static final int CONCURRENT_CONNECTS = 100;
     private static final int IDLE_SECONDS = 20;
     private static final int ROUNDS = 3;
-    private static final Pattern USED_KILOBYTES = Pattern.compile("total \\d+K, used (\\d+)K");
 
     private MqttSessions() {}
 
@@ -75,7 +73,8 @@ public final class MqttSessions {
 
     private static void measure(Process node, int port, int count) throws Exception {
         RawMqttClient publisher = connect(port, "publisher", true);
-        System.out.printf(Locale.ROOT, "node %d: heap without sessions: %d MB%n", node.pid(), heapMegabytes(node));
+        System.out.printf(
+                Locale.ROOT, "node %d: heap without sessions: %d MB%n", node.pid(), JvmHeap.liveMegabytes(node.pid()));
         RawMqttClient[] sessions = new RawMqttClient[count];
         Phase connecting = new Phase(node);
         forEach(count, CONCURRENT_CONNECTS, i -> {
@@ -88,7 +87,7 @@ public final class MqttSessions {
                 count,
                 connecting.seconds(),
                 connecting.cpuSeconds());
-        System.out.printf(Locale.ROOT, "heap after a full collection: %d MB%n", heapMegabytes(node));
+        System.out.printf(Locale.ROOT, "heap after a full collection: %d MB%n", JvmHeap.liveMegabytes(node.pid()));
 
         // The compilers are still busy at first.
         TimeUnit.SECONDS.sleep(IDLE_SECONDS / 2);
@@ -106,7 +105,7 @@ public final class MqttSessions {
                     count / delivering.seconds(),
                     delivering.cpuSeconds());
         }
-        System.out.printf(Locale.ROOT, "heap after the messages: %d MB%n", heapMegabytes(node));
+        System.out.printf(Locale.ROOT, "heap after the messages: %d MB%n", JvmHeap.liveMegabytes(node.pid()));
     }
 
     private static RawMqttClient connect(int port, String clientId, boolean isClean) throws IOException {
@@ -150,27 +149,5 @@ public final class MqttSessions {
         double cpuSeconds() {
             return node.info().totalCpuDuration().orElseThrow().minus(startCpu).toMillis() / 1e3;
         }
-    }
-
-    private static long heapMegabytes(Process node) throws Exception {
-        jcmd(node, "GC.run");
-        return USED_KILOBYTES
-                        .matcher(jcmd(node, "GC.heap_info"))
-                        .results()
-                        .mapToLong(generation -> Long.parseLong(generation.group(1)))
-                        .sum()
-                / 1024;
-    }
-
-    private static String jcmd(Process node, String command) throws Exception {
-        String program = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process jcmd = new ProcessBuilder(program, Long.toString(node.pid()), command)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (jcmd.waitFor() != 0) {
-            throw new IOException("jcmd " + command + " failed: " + output);
-        }
-        return output;
     }
 }

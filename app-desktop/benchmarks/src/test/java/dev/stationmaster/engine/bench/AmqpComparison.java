@@ -1,0 +1,204 @@
+package dev.stationmaster.engine.bench;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.MessageProperties;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+
+/// Measures this broker beside a RabbitMQ, both already running. docs/benchmarks.md describes the workloads.
+///
+/// Arguments: `declare|rate URL RABBITMQ_URL [COUNT [PAIRS]]`, or `queues URL RABBITMQ_URL [COUNT [NODE_PID]]`.
+public final class AmqpComparison {
+    private static final int CONNECTIONS = 8;
+    private static final int MESSAGE_BYTES = 128;
+    private static final int WINDOW = 1_000;
+    private static final Map<String, Object> QUORUM = Map.of("x-queue-type", "quorum");
+
+    private interface Measurement {
+        double take(Broker broker) throws Exception;
+    }
+
+    private interface QueueAction {
+        void run(Channel channel, String queue) throws IOException;
+    }
+
+    /// @param arguments those of the queues in the workload `declare`
+    private record Broker(String name, URI url, Map<String, Object> arguments) {
+        ConnectionFactory factory() throws Exception {
+            var factory = new ConnectionFactory();
+            factory.setUri(url);
+            factory.setAutomaticRecoveryEnabled(false);
+            return factory;
+        }
+    }
+
+    private AmqpComparison() {}
+
+    public static void main(String[] args) throws Exception {
+        if (args.length < 3
+                || args.length > 5
+                || !List.of("declare", "rate", "queues").contains(args[0])) {
+            System.err.println(
+                    "Expected: declare|rate URL RABBITMQ_URL [COUNT [PAIRS]], or queues URL RABBITMQ_URL [COUNT [NODE_PID]]");
+            System.exit(2);
+        }
+        var ours = new Broker("Stationmaster", URI.create(args[1]), Map.of());
+        var rabbit = new Broker("RabbitMQ", URI.create(args[2]), QUORUM);
+        switch (args[0]) {
+            case "declare" ->
+                alternate(ours, rabbit, number(args, 4, 5), "ms", broker -> declare(broker, number(args, 3, 40)));
+            case "rate" ->
+                alternate(
+                        ours,
+                        rabbit,
+                        number(args, 4, 5),
+                        "messages/s",
+                        broker -> rate(broker, number(args, 3, 300_000)));
+            default -> {
+                manyQueues(ours, number(args, 3, 10_000), number(args, 4, 0));
+                manyQueues(rabbit, number(args, 3, 10_000), 0);
+            }
+        }
+    }
+
+    private static int number(String[] args, int index, int byDefault) {
+        return index < args.length ? Integer.parseInt(args[index]) : byDefault;
+    }
+
+    /// Pair 0 warms both brokers up and is not counted. The broker that goes first changes with each pair.
+    private static void alternate(Broker ours, Broker rabbit, int pairs, String unit, Measurement measurement)
+            throws Exception {
+        List<Broker> brokers = List.of(ours, rabbit);
+        double[][] values = new double[2][pairs];
+        double[] ratios = new double[pairs];
+        for (int pair = 0; pair <= pairs; pair++) {
+            double[] taken = new double[2];
+            for (int turn = 0; turn < 2; turn++) {
+                int side = (pair + turn) % 2;
+                taken[side] = measurement.take(brokers.get(side));
+            }
+            print(pair == 0 ? "warm-up" : "pair " + pair, taken[0], taken[1], taken[0] / taken[1], unit);
+            if (pair > 0) {
+                values[0][pair - 1] = taken[0];
+                values[1][pair - 1] = taken[1];
+                ratios[pair - 1] = taken[0] / taken[1];
+            }
+        }
+        print("median", median(values[0]), median(values[1]), median(ratios), unit);
+    }
+
+    private static void print(String label, double ours, double rabbit, double ratio, String unit) {
+        System.out.printf(
+                Locale.ROOT,
+                "%-8s Stationmaster %,.1f, RabbitMQ %,.1f %s; ratio %.2f%n",
+                label,
+                ours,
+                rabbit,
+                unit,
+                ratio);
+    }
+
+    private static double median(double[] values) {
+        double[] sorted = Arrays.stream(values).sorted().toArray();
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    /// Returns the median milliseconds of `count` declarations, one after the other.
+    private static double declare(Broker broker, int count) throws Exception {
+        List<String> queues = newNames(count);
+        double[] millis = new double[count];
+        try (Connection connection = broker.factory().newConnection()) {
+            Channel channel = connection.createChannel();
+            for (int i = 0; i < count; i++) {
+                long start = System.nanoTime();
+                channel.queueDeclare(queues.get(i), true, false, false, broker.arguments());
+                millis[i] = (System.nanoTime() - start) / 1e6;
+            }
+        }
+        forEach(broker, queues, Channel::queueDelete);
+        return median(millis);
+    }
+
+    private static double rate(Broker broker, int messages) throws Exception {
+        List<String> queue = newNames(1);
+        double seconds = AmqpLoad.run(broker.factory(), queue.getFirst(), messages, MESSAGE_BYTES, WINDOW);
+        forEach(broker, queue, Channel::queueDelete);
+        return messages / seconds;
+    }
+
+    /// Uses classic queues on RabbitMQ too, as an application with this many does.
+    private static void manyQueues(Broker broker, int count, long pid) throws Exception {
+        List<String> queues = newNames(count);
+        printHeap("without queues", pid);
+        timed(broker, "declared", queues, (channel, queue) -> channel.queueDeclare(queue, true, false, false, null));
+        printHeap("with empty queues", pid);
+        timed(
+                broker,
+                "published to",
+                queues,
+                (channel, queue) ->
+                        channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, new byte[MESSAGE_BYTES]));
+        timed(broker, "read", queues, (channel, queue) -> {
+            if (channel.basicGet(queue, true) == null) {
+                throw new IOException(broker.name() + " has no message in " + queue);
+            }
+        });
+        printHeap("after one message each", pid);
+        timed(broker, "deleted", queues, Channel::queueDelete);
+    }
+
+    private static void timed(Broker broker, String verb, List<String> queues, QueueAction action) throws Exception {
+        long start = System.nanoTime();
+        forEach(broker, queues, action);
+        double seconds = (System.nanoTime() - start) / 1e9;
+        System.out.printf(Locale.ROOT, "%s: %s %,d queues in %.1f s%n", broker.name(), verb, queues.size(), seconds);
+    }
+
+    private static void printHeap(String when, long pid) throws IOException, InterruptedException {
+        if (pid != 0) {
+            System.out.printf(Locale.ROOT, "heap %s: %d MB%n", when, JvmHeap.liveMegabytes(pid));
+        }
+    }
+
+    /// Spreads the queues over several connections, and waits for the confirms of what the action published.
+    private static void forEach(Broker broker, List<String> queues, QueueAction action) throws Exception {
+        List<Callable<Boolean>> workers = new ArrayList<>();
+        for (int worker = 0; worker < Math.min(CONNECTIONS, queues.size()); worker++) {
+            int first = worker;
+            workers.add(() -> {
+                try (Connection connection = broker.factory().newConnection()) {
+                    Channel channel = connection.createChannel();
+                    channel.confirmSelect();
+                    for (int i = first; i < queues.size(); i += CONNECTIONS) {
+                        action.run(channel, queues.get(i));
+                    }
+                    channel.waitForConfirmsOrDie();
+                }
+                return true;
+            });
+        }
+        try (ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS)) {
+            for (Future<Boolean> worker : threads.invokeAll(workers)) {
+                worker.get();
+            }
+        }
+    }
+
+    private static List<String> newNames(int count) {
+        String prefix = "bench-" + UUID.randomUUID().toString().substring(0, 8) + "-";
+        return IntStream.range(0, count).mapToObj(index -> prefix + index).toList();
+    }
+}
