@@ -1,0 +1,115 @@
+"""Runs Celery's producer and a real worker against a broker: celery_checks.py URL defaults|quorum|priorities"""
+
+import contextlib
+import itertools
+import os
+import subprocess
+import sys
+import time
+import uuid
+
+from celery import Celery, chain
+from kombu import Exchange, Queue
+
+TIMEOUT = 120
+
+# The worker imports this module and must get the same settings.
+if __name__ == "__main__":
+    os.environ.update(CHECK_URL=sys.argv[1], CHECK_NAME=sys.argv[2], CHECK_QUEUE=f"celery-{uuid.uuid4().hex[:8]}")
+QUEUE = os.environ["CHECK_QUEUE"]
+CONFIRMS = {"confirm_publish": True}
+SETTINGS = {
+    "defaults": {},
+    "quorum": {
+        "broker_transport_options": CONFIRMS,
+        # Only with a topic exchange does Celery let the broker delay tasks.
+        "task_queues": [Queue(QUEUE, Exchange(QUEUE, "topic"), QUEUE, queue_arguments={"x-queue-type": "quorum"})],
+        "task_default_exchange": QUEUE,
+        "task_default_exchange_type": "topic",
+        "task_default_routing_key": QUEUE,
+    },
+    "priorities": {
+        "broker_transport_options": CONFIRMS,
+        "task_queue_max_priority": 9,
+        "task_acks_late": True,
+        "worker_prefetch_multiplier": 1,
+    },
+}
+
+app = Celery("celery_checks", broker=os.environ["CHECK_URL"], backend="rpc://")
+app.conf.update(task_default_queue=QUEUE, **SETTINGS[os.environ["CHECK_NAME"]])
+positions = itertools.count()
+
+
+@app.task(name="add")
+def add(left, right):
+    return left + right
+
+
+@app.task(name="now")
+def now():
+    return time.time()
+
+
+@app.task(name="position")
+def position():
+    return next(positions)
+
+
+@app.task(name="fail_twice", bind=True)
+def fail_twice(task):
+    if task.request.retries < 2:
+        raise task.retry(countdown=2)
+    return task.request.retries
+
+
+@contextlib.contextmanager
+def worker():
+    command = [sys.executable, "-B", "-m", "celery", "-A", "celery_checks", "worker", "--concurrency=1", f"--hostname={QUEUE}@test"]
+    with subprocess.Popen(command, cwd=os.path.dirname(os.path.abspath(__file__))) as process:
+        try:
+            yield
+        finally:
+            process.terminate()
+
+
+def expect(what, actual, expected):
+    if actual != expected:
+        raise AssertionError(f"{what}: expected {expected}, got {actual}")
+
+
+def check_countdown_and_retry():
+    sent = time.time()
+    delayed = now.apply_async(countdown=3)
+    retried = fail_twice.delay()
+    # The broker's delays are whole seconds, and Celery rounds down.
+    expect("the countdown has passed", delayed.get(TIMEOUT) - sent >= 2, True)
+    expect("retries", retried.get(TIMEOUT), 2)
+
+
+def defaults():
+    with worker():
+        expect("result", add.delay(2, 3).get(TIMEOUT), 5)
+        expect("result of a chain", chain(add.s(1, 2), add.s(4)).delay().get(TIMEOUT), 7)
+        check_countdown_and_retry()
+        name = f"{QUEUE}@test"
+        expect("ping", app.control.ping([name], timeout=TIMEOUT), [{name: {"ok": "pong"}}])
+
+
+def quorum():
+    with worker():
+        # The worker declares the delay queues before it runs its first task.
+        expect("result", add.delay(2, 3).get(TIMEOUT), 5)
+        with app.connection_for_write() as connection:
+            connection.default_channel.queue_declare("celery_delayed_0", passive=True)
+        check_countdown_and_retry()
+
+
+def priorities():
+    results = [position.apply_async(priority=priority) for priority in (1, 9, 0, 5, 9, 3)]
+    with worker():
+        expect("order of execution", [result.get(TIMEOUT) for result in results], [4, 0, 5, 2, 1, 3])
+
+
+if __name__ == "__main__":
+    {"defaults": defaults, "quorum": quorum, "priorities": priorities}[sys.argv[2]]()

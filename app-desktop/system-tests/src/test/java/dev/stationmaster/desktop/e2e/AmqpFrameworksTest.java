@@ -1,0 +1,78 @@
+package dev.stationmaster.desktop.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.stationmaster.testing.Checkout;
+import dev.stationmaster.testing.LongRunOnly;
+import dev.stationmaster.testing.StartsProcesses;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Programs that use unmodified AMQP frameworks. Each also passes with `STATIONMASTER_AMQP_URL` set to a RabbitMQ.
+@NeedsPosix
+@StartsProcesses
+@LongRunOnly
+class AmqpFrameworksTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(8);
+
+    private static AmqpTarget broker;
+
+    @BeforeAll
+    static void start() {
+        broker = AmqpTarget.open("amqp-frameworks");
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"defaults", "quorum", "priorities"})
+    void celery(String check) {
+        Path program = Checkout.path("app-desktop/system-tests/src/test/amqp/celery_checks.py");
+        passes(
+                installed("celery") + "/bin/python",
+                program.toString(),
+                broker.url().toString(),
+                check);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"version", "transactions", "retry", "rpc"})
+    void springAmqp(String check) {
+        Path program = Checkout.path("app-desktop/system-tests/src/test/amqp/SpringChecks.java");
+        passes(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                installed("spring-amqp") + "/*",
+                program.toString(),
+                broker.url().toString(),
+                check);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"restarts", "delay", "overflow", "standby", "fairness", "unroutable"})
+    void amqplib(String check) {
+        NpmClient.passes("amqplib-checks.mjs", broker.url().toString(), check);
+    }
+
+    private static Path installed(String tool) {
+        Path directory = Product.root().resolve("target/tools").resolve(tool);
+        assumeTrue(Files.isDirectory(directory), tool + " is not installed; run .ci/install-tools " + tool);
+        return directory;
+    }
+
+    private static void passes(String... command) {
+        Product.Result result = Product.run(TIMEOUT, List.of(command));
+        assertThat(result.exit()).as("%s%n%s", result.err(), result.out()).isZero();
+    }
+}
