@@ -3,6 +3,7 @@ package dev.stationmaster.desktop.shell;
 import dev.stationmaster.desktop.action.Action;
 import dev.stationmaster.desktop.action.Deed;
 import dev.stationmaster.desktop.control.Glyph;
+import dev.stationmaster.desktop.i18n.StationName;
 import dev.stationmaster.desktop.i18n.Texts;
 import dev.stationmaster.desktop.place.Place;
 import java.util.List;
@@ -103,6 +104,7 @@ record ScreenCommand(
                         each(action, Scope.OBJECT_STORE, ScreenCommand::store, Trigger.SELECT);
                     case USER_ADD, PERSON_ADD -> at(action, new Place.Users(), Trigger.RUN);
                     case USER_ROLE, USER_PASSWORD, USER_REMOVE -> at(action, new Place.Users(), Trigger.SELECT);
+                    case EXCHANGE_SEND -> at(action, Place.Exchanges.ALL, Trigger.RUN);
                     case CONNECTION_CLOSE -> at(action, new Place.Connections(), Trigger.SELECT);
                     case LETTERS_RESEND, LETTERS_MOVE, LETTERS_FIX, LETTERS_DROP -> at(action, LETTERS, Trigger.SELECT);
                     case LETTERS_KEEP -> at(action, LETTERS, Trigger.PRESS).withId("dead-letters-kept");
@@ -167,7 +169,10 @@ record ScreenCommand(
 
     /// @param on the names of a target; empty for none
     String label(List<String> on) {
-        return Texts.t(textKey, Stream.concat(on.stream(), Stream.of(ANY, ANY)).toArray());
+        return Texts.t(
+                textKey,
+                Stream.concat(on.stream().map(StationName::queueLabel), Stream.of(ANY, ANY))
+                        .toArray());
     }
 
     /// The sidebar entry of its screen.

@@ -2,6 +2,7 @@ package dev.stationmaster.engine.amqp;
 
 import dev.stationmaster.engine.contract.AmqpDefinitions;
 import dev.stationmaster.engine.contract.AmqpRequests;
+import dev.stationmaster.engine.contract.QueueListing;
 import dev.stationmaster.engine.protocolserver.ChannelProvider;
 import dev.stationmaster.engine.protocolserver.ProtocolApi;
 import dev.stationmaster.engine.protocolserver.ProtocolContext;
@@ -9,11 +10,16 @@ import dev.stationmaster.engine.protocolserver.ProtocolHost;
 import dev.stationmaster.engine.stationclient.StationServices;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Provides AMQP, and routes the topic publishes of other protocols through its bindings. Thread-safe.
 public final class AmqpProvider extends ChannelProvider<AmqpServer> {
     private final ProtocolHost host;
+
+    /// Set when the server is created; read by the polls of other nodes, which must not create it.
+    private volatile @Nullable AmqpServer started;
 
     /// @param port negative if AMQP is disabled
     public AmqpProvider(ProtocolHost host, int port) {
@@ -33,15 +39,21 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
 
     @Override
     public void serve(ProtocolApi api) {
+        new ExchangeApi(api, this::server, () -> Optional.ofNullable(started)).serve(api);
         api.serve(
                 AmqpRequests.TEMPORARY,
                 Object.class,
                 _ -> new AmqpRequests.Stations(isUsed() ? server().stored().temporaryStations() : List.of()));
         api.serve(
+                QueueListing.SUBJECT,
+                QueueListing.Request.class,
+                request -> isUsed() ? server().listQueues(request) : QueueListing.NONE);
+        api.serve(
                 AmqpRequests.EXPORT,
                 Object.class,
                 _ -> isUsed() ? server().stored().export() : AmqpDefinitions.NONE);
         api.serve(AmqpRequests.DECLARE, AmqpRequests.Declaration.class, request -> server().declare(request));
+        api.serve(AmqpRequests.ROLE_PREFIX, AmqpRequests.RolePrefixRequest.class, DefinitionDeclarations::rolePrefix);
         api.serve(AmqpRequests.ADOPT, AmqpRequests.Stations.class, request -> {
             if (isUsed()) {
                 server().stored().adopt(Set.copyOf(request.stations()));
@@ -56,6 +68,8 @@ public final class AmqpProvider extends ChannelProvider<AmqpServer> {
 
     @Override
     protected AmqpServer newServer(ProtocolContext context) {
-        return new AmqpServer(context);
+        AmqpServer server = new AmqpServer(context);
+        started = server;
+        return server;
     }
 }

@@ -13,6 +13,8 @@ record AmqpServices(
         Topology topology,
         TopologyStore store,
         MessageRouter router,
+        ExchangeCounters counters,
         QueueLifecycle queues,
         QueueUsage usage,
+        TransactionBudget transactions,
         ReplyInboxes replies) {}

@@ -4,12 +4,14 @@ import dev.stationmaster.engine.amqp.ContentAssembler.Content;
 import dev.stationmaster.engine.amqp.MessageProperties.Property;
 import dev.stationmaster.engine.message.HeaderBlock.Header;
 import dev.stationmaster.engine.stationclient.Publication;
+import dev.stationmaster.engine.stationclient.StationClient;
 import dev.stationmaster.engine.stationclient.TopicAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,16 +28,27 @@ final class ChannelPublisher {
     private final AmqpChannel channel;
     private final Confirms confirms;
     private final DirectReplies replies;
+    private final Transaction transaction;
     private final MessageRouter router;
     private final Rights rights;
+    private final ExchangeCounters counters;
+    private final String defaultExchange;
 
-    ChannelPublisher(ConnectionScope scope, AmqpChannel channel, Confirms confirms, DirectReplies replies) {
+    ChannelPublisher(
+            ConnectionScope scope,
+            AmqpChannel channel,
+            Confirms confirms,
+            DirectReplies replies,
+            Transaction transaction) {
         this.scope = scope;
         this.channel = channel;
         this.confirms = confirms;
         this.replies = replies;
+        this.transaction = transaction;
         this.router = scope.services().router();
         this.rights = new Rights(scope.client());
+        this.counters = scope.services().counters();
+        this.defaultExchange = scope.host().qualify("");
     }
 
     /// @return completes when the next frame may be handled
@@ -46,9 +59,9 @@ final class ChannelPublisher {
         if (sent.exchange().isEmpty()) {
             publishToQueues(content);
         } else {
-            Exchange exchange = exchange(sent.exchange());
+            Exchange exchange = exchange(scope.host().qualify(sent.exchange()));
             Optional<TopicAddress> topic = exchange.name().equals(Exchange.TOPICS)
-                    ? MessageMapping.topicOf(sent.routingKey()).map(scope.client()::locate)
+                    ? MessageMapping.topicOf(sent.routingKey()).map(router::locate)
                     : Optional.empty();
             topic.ifPresent(address -> rights.requireWrite(Rights.STATION, address.station()));
             if (topic.isPresent()
@@ -76,11 +89,12 @@ final class ChannelPublisher {
     private void publishToQueues(Content content) {
         List<Queue> queues = new ArrayList<>(1);
         List<String> replyAddresses = new ArrayList<>(0);
-        for (String name : routingKeys(content.envelope())) {
-            if (DirectReplies.isAddress(name)) {
-                replyAddresses.add(name);
+        for (String key : routingKeys(content.envelope())) {
+            if (DirectReplies.isAddress(key)) {
+                replyAddresses.add(key);
                 continue;
             }
+            String name = scope.host().qualify(key);
             Optional<Queue> queue = router.destination(name);
             rights.requireWrite(
                     Rights.STATION,
@@ -94,14 +108,28 @@ final class ChannelPublisher {
                 && !MessageMapping.timingHeaders(envelope.properties()).isEmpty()) {
             throw AmqpException.precondition("a direct reply is not stored, so it cannot have a schedule or TTL");
         }
-        boolean isReplied = false;
-        for (String address : replyAddresses) {
-            isReplied |= replies.send(address, envelope, content.body());
+        runOrHold(content, queues, () -> {
+            boolean isReplied = false;
+            for (String address : replyAddresses) {
+                isReplied |= replies.send(address, envelope, content.body());
+            }
+            counters.onDefaultExchange(defaultExchange, queues);
+            if (queues.isEmpty() && !isReplied) {
+                onUnroutable(defaultExchange, content);
+            }
+            store(envelope, content.body(), queues, Optional.empty());
+        });
+    }
+
+    /// As in RabbitMQ, a transaction's message is checked and routed when it arrives.
+    private void runOrHold(Content content, Collection<Queue> queues, Runnable publish) {
+        if (transaction.isSelected()) {
+            // An invalid expiration must not fail in the middle of the commit.
+            expiryOf(content.envelope().properties(), queues);
+            transaction.hold(content, queues.size(), publish);
+        } else {
+            publish.run();
         }
-        if (queues.isEmpty() && !isReplied) {
-            onUnroutable(content);
-        }
-        store(envelope, content.body(), queues, Optional.empty());
     }
 
     private void publishToExchange(Content content, Exchange exchange, Optional<TopicAddress> topic) {
@@ -111,14 +139,18 @@ final class ChannelPublisher {
                 routingKeys(content.envelope()),
                 envelope.properties().headers(),
                 topic.map(TopicAddress::station).orElse(""));
-        if (queues.isEmpty() && topic.isEmpty()) {
-            onUnroutable(content);
-        }
-        store(envelope, content.body(), queues, topic);
+        runOrHold(content, queues, () -> {
+            // A topic's station stores the message, so it is never dropped.
+            if (queues.isEmpty()
+                    && (topic.isEmpty() || (content.isMandatory() && !router.mayHaveReaders(topic.get())))) {
+                onUnroutable(exchange.name(), content);
+            }
+            store(envelope, content.body(), queues, topic);
+        });
     }
 
     /// With those in the headers `CC` and `BCC`, RabbitMQ's sender-selected distribution.
-    private static List<String> routingKeys(Envelope envelope) {
+    static List<String> routingKeys(Envelope envelope) {
         FieldTable headers = envelope.properties().headers();
         if (headers.get(CC).isEmpty() && headers.get(BCC).isEmpty()) {
             return List.of(envelope.routingKey());
@@ -144,19 +176,34 @@ final class ChannelPublisher {
         if (properties.text(Property.REPLY_TO).orElse("").equals(DirectReplies.QUEUE)) {
             properties = properties.withText(Property.REPLY_TO, replies.address());
         }
-        if (properties.headers().get(BCC).isPresent()) {
-            properties = properties.withHeaders(properties.headers().without(BCC));
-        }
-        return sent.with(properties);
+        return sent.with(withoutBcc(properties));
     }
 
-    private void onUnroutable(Content content) {
+    static MessageProperties withoutBcc(MessageProperties properties) {
+        return properties.headers().get(BCC).isPresent()
+                ? properties.withHeaders(properties.headers().without(BCC))
+                : properties;
+    }
+
+    private void onUnroutable(String exchange, Content content) {
+        counters.onUnroutable(exchange, content.envelope().routingKey(), content.isMandatory() && channel.isOpen());
         if (content.isMandatory() && channel.isOpen()) {
             scope.out().returnUnroutable(channel.number(), content.envelope(), content.body());
         }
     }
 
     private void store(Envelope envelope, byte[] body, Collection<Queue> queues, Optional<TopicAddress> topic) {
+        store(scope.client(), confirms::begin, envelope, body, queues, topic);
+    }
+
+    /// @param begin is called once the message is known to be valid
+    static void store(
+            StationClient client,
+            Supplier<CopyResults> begin,
+            Envelope envelope,
+            byte[] body,
+            Collection<Queue> queues,
+            Optional<TopicAddress> topic) {
         long expiresAtMillis = expiryOf(envelope.properties(), queues);
         List<Header> headers = MessageMapping.plainHeaders(envelope.properties());
         List<Header> timing = MessageMapping.timingHeaders(envelope.properties());
@@ -165,38 +212,27 @@ final class ChannelPublisher {
                 ? envelope.encode()
                 : envelope.with(MessageMapping.withoutTiming(envelope.properties()))
                         .encode();
-        Confirms.InFlight message = confirms.begin();
+        CopyResults message = begin.get();
         if (topic.isPresent()) {
             String station = topic.get().station();
-            scope.client()
-                    .publish(
-                            new Publication(
-                                    station,
-                                    topic.get().key(),
-                                    true,
-                                    headers,
-                                    stored,
-                                    body,
-                                    "",
-                                    expiresAtMillis,
-                                    false),
-                            message.expect(
-                                    Queue.undeclared(station, new QueueAddress(station, QueueAddress.GROUP, false))));
+            client.publish(
+                    new Publication(
+                            station, topic.get().key(), true, headers, stored, body, "", expiresAtMillis, false),
+                    message.expect(Queue.undeclared(station, new QueueAddress(station, QueueAddress.GROUP, false))));
         }
         for (Queue queue : queues) {
-            scope.client()
-                    .publishCopy(
-                            new Publication(
-                                    queue.station(),
-                                    Optional.empty(),
-                                    false,
-                                    headers,
-                                    stored,
-                                    body,
-                                    "",
-                                    expiresAtMillis,
-                                    false),
-                            message.expect(queue));
+            client.publishCopy(
+                    new Publication(
+                            queue.station(),
+                            Optional.empty(),
+                            false,
+                            PlainHeaders.forQueue(queue, headers),
+                            stored,
+                            body,
+                            "",
+                            expiresAtMillis,
+                            false),
+                    message.expect(queue));
         }
         message.seal();
     }
