@@ -74,7 +74,7 @@ export const PARTS = [
     commands: { go: `${SUITES} go || ${SUITES} go --again`, wire: `${SUITES} wire` },
     tools: ["nats-server", "go-client"],
   },
-  { name: "amqp", classes: ["AmqpDifferentialTest", "AmqpFrameworksTest"], tools: ["rabbitmq", "celery", "spring-amqp"] },
+  { name: "amqp", classes: ["AmqpDifferentialTest", "AmqpFrameworksTest", "AmqpExpiryFaultsTest"], tools: ["rabbitmq", "celery", "spring-amqp"] },
   {
     name: "packages",
     commands: {

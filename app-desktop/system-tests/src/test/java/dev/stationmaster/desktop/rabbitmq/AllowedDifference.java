@@ -4,11 +4,11 @@ package dev.stationmaster.desktop.rabbitmq;
 ///
 /// Everything else that a client receives is compared, except the text of an error and the time in `x-death`.
 enum AllowedDifference {
-    /// A new prefetch count also applies to the channel's running consumers. RabbitMQ applies it only to later ones.
-    PREFETCH_OF_RUNNING_CONSUMERS,
+    /// The count in `basic.get-ok` includes the expired messages that become the head by this get. RabbitMQ's does not.
+    COUNT_BEFORE_EXPIRY,
 
-    /// A message expires wherever it waits. RabbitMQ keeps and counts it until it is the first of its queue.
-    EXPIRY_BEHIND_OTHER_MESSAGES,
+    /// A transaction dead-letters the messages of one multiple nack in their order. RabbitMQ reverses it.
+    ORDER_OF_TRANSACTED_NACKS,
 
     /// Requeued messages of a quorum queue keep their place. RabbitMQ redelivers them in the order of their return.
     ORDER_OF_QUORUM_REQUEUES,

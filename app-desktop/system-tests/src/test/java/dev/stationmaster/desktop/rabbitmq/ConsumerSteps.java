@@ -32,9 +32,7 @@ final class ConsumerSteps {
 
     boolean tryConsume(int client) throws InterruptedException {
         int priority = choices.has(ScenarioFeature.CONSUMER_PRIORITY) ? choices.between(-1, 2) : 0;
-        boolean keepsPrefetch = AllowedDifference.PREFETCH_OF_RUNNING_CONSUMERS.excludes(
-                !state.subscriptions(other -> other.client() == client).isEmpty());
-        int prefetch = keepsPrefetch ? state.prefetch(client) : choices.oneOf(List.of(0, 1, 1, 1, 2, 3));
+        int prefetch = choices.oneOf(List.of(0, 1, 1, 1, 2, 3));
         List<ScenarioQueue> queues = state.queues(queue -> mayConsume(queue, client, priority, prefetch));
         if (queues.isEmpty()) {
             return false;

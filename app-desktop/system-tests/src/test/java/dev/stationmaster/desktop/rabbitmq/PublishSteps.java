@@ -43,7 +43,7 @@ final class PublishSteps {
     boolean tryPublishExpiring(int client) throws InterruptedException {
         List<ScenarioQueue> queues = state.queues(queue -> queue.role() == Role.CLASSIC
                 && state.subscriptionsOf(queue.name()).isEmpty()
-                && !AllowedDifference.EXPIRY_BEHIND_OTHER_MESSAGES.excludes(state.ready(queue.name()) > 0));
+                && !AllowedDifference.COUNT_BEFORE_EXPIRY.excludes(state.ready(queue.name()) > 0));
         if (queues.isEmpty() || !choices.has(ScenarioFeature.EXPIRY)) {
             return false;
         }

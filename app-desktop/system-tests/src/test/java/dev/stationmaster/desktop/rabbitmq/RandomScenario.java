@@ -97,6 +97,12 @@ final class RandomScenario {
         }
         Verdict verdict = choices.oneOf(List.of(Verdict.values()));
         Settlement settlement = consuming.chooseSettlement(client, verdict);
+        if (AllowedDifference.ORDER_OF_TRANSACTED_NACKS.excludes(isTransactional(client)
+                && settlement.isMultiple()
+                && verdict != Verdict.ACK
+                && verdict != Verdict.REQUEUE)) {
+            return false;
+        }
         consuming.send(settlement);
         if (isTransactional(client)) {
             if (verdict == Verdict.ACK && isOrderOfCommitIrrelevant() && choices.percent(60)) {

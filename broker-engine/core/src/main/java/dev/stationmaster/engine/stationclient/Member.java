@@ -391,7 +391,7 @@ public final class Member {
 
     /// How many of the queue's messages this member has room for, including those that it holds.
     int window() {
-        long held = unsettled.size() - backlog.size();
+        long held = (long) unsettled.size() - backlog.size();
         return Math.clamp(held + credit.room(), 0, Integer.MAX_VALUE);
     }
 

@@ -168,7 +168,8 @@ public final class FakePartition implements PartitionView {
 
     @Override
     public MessageHead loadHead(long sequence, int payloadBytesMax) {
-        throw new UnsupportedOperationException("no delivery reads heads");
+        StoredMessage message = messages.get(sequence);
+        return message == null ? null : new MessageHead(message, message.payload().length);
     }
 
     @Override

@@ -273,24 +273,23 @@ class AmqpRefusalsTest {
                     c.basicPublish("", "r-queue", false, true, null, bytes("m"));
                     c.waitForConfirms();
                 }),
-                row("540", "'x-max-priority'", c -> declareWith(c, "x-max-priority", 5)),
+                row(
+                        "406",
+                        "x-max-priority must be an integer from 0 to 255",
+                        c -> declareWith(c, "x-max-priority", 256)),
                 row("540", "queue type 'stream'", c -> declareWith(c, "x-queue-type", "stream")),
-                row("540", "'x-single-active-consumer'", c -> declareWith(c, "x-single-active-consumer", true)),
                 row(
-                        "540",
-                        "x-message-ttl combined with x-dead-letter-exchange",
-                        c -> c.queueDeclare(
-                                "q", true, false, false, Map.of("x-message-ttl", 5, "x-dead-letter-exchange", "e"))),
+                        "406",
+                        "x-single-active-consumer must be a boolean",
+                        c -> declareWith(c, "x-single-active-consumer", "yes")),
+                row("406", "x-overflow must be one of drop-head", c -> declareWith(c, "x-overflow", "drop-tail")),
+                row("406", "exceeds the limit of 4096 bytes", c -> declareWith(c, "x-note", "n".repeat(5000))),
+                row("540", "'x-message-deduplication'", c -> declareWith(c, "x-message-deduplication", true)),
                 row(
-                        "540",
-                        "x-max-length combined with x-dead-letter-exchange",
-                        c -> c.queueDeclare(
-                                "q", true, false, false, Map.of("x-max-length", 5, "x-dead-letter-exchange", "e"))),
-                row(
-                        "540",
-                        "expiration combined with",
+                        "406",
+                        "expiration must be a number",
                         c -> publish(
-                                c, "", "with-dlx", properties().expiration("5").build(), "m")),
+                                c, "", "with-dlx", properties().expiration("-5").build(), "m")),
                 row(
                         "406",
                         "invalid arg 'alternate-exchange'",
@@ -298,8 +297,8 @@ class AmqpRefusalsTest {
                 row("406", "exchange type 'x-delayed-message'", c -> c.exchangeDeclare("e", "x-delayed-message")),
                 row(
                         "540",
-                        "consumer argument 'x-priority'",
-                        c -> c.basicConsume("r-queue", true, Map.of("x-priority", 1), new DefaultConsumer(c))),
+                        "consumer argument 'x-stream-offset'",
+                        c -> c.basicConsume("r-queue", true, Map.of("x-stream-offset", 1), new DefaultConsumer(c))),
                 row("540", "prefetch size", c -> c.basicQos(100, 1, false)),
                 row("540", "without requeue", c -> c.basicRecover(false)),
                 row("406", "x-expires must be an integer from 1", c -> declareWith(c, "x-expires", "soon")),

@@ -205,7 +205,8 @@ class AmqpTest {
     }
 
     @Test
-    void aChangedPrefetchAppliesToARunningConsumer() throws Exception {
+    void aChangedPrefetchAppliesToARunningConsumerOfAStation() throws Exception {
+        cluster.createStation("prefetched", 1);
         fill("prefetched", 6);
         second.basicQos(1);
         Inbox inbox = consume(second, "prefetched");

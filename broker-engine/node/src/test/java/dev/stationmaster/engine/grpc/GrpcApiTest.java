@@ -270,8 +270,21 @@ class GrpcApiTest {
             Delivery returned = deliveries(root.consume(how, "g", 2), 1).getFirst();
 
             assertThat(texts(List.of(returned))).containsExactly("b");
-            assertThat(returned.getAttempt()).isEqualTo(2);
+            assertThat(returned.getAttempt()).isEqualTo(how.equals("half-close") ? 1 : 2);
         }
+    }
+
+    @Test
+    void aBrokenCallUsesUpAnAttemptOfItsOldestMessageOnly() {
+        root.publish("crashing", "poison", "prefetched");
+        TestCall<ConsumeResponse> member = root.consume("crashing", "g", 2);
+        deliveries(member, 2);
+
+        member.cancel();
+
+        assertThat(deliveries(root.consume("crashing", "g", 2), 2))
+                .extracting(delivery -> texts(List.of(delivery)).getFirst() + " " + delivery.getAttempt())
+                .containsExactlyInAnyOrder("poison 2", "prefetched 1");
     }
 
     @Test

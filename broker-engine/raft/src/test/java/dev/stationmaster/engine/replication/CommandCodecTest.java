@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.stationmaster.engine.consumer.ConsumerPosition;
 import dev.stationmaster.engine.consumer.ConsumerProgress;
 import dev.stationmaster.engine.error.JetStreamErrors;
+import dev.stationmaster.engine.message.RemovalCause;
 import dev.stationmaster.engine.stream.HeaderRules;
 import dev.stationmaster.engine.stream.OriginCopy;
 import dev.stationmaster.engine.stream.StreamConfig;
@@ -32,6 +33,7 @@ class CommandCodecTest {
                 new PartitionCommand.MoveConsumer(4, "c", ConsumerPosition.after(7)),
                 new PartitionCommand.ResetConsumer(4, "c", 7),
                 new PartitionCommand.SkipLost(4, "c", 7),
+                new PartitionCommand.SkipMessages(4, "c", RemovalCause.SIZE, List.of(new ConsumerProgress.Range(7, 9))),
                 new PartitionCommand.Progress(
                         4,
                         "c",
@@ -72,6 +74,16 @@ class CommandCodecTest {
         assertThat(CommandCodec.header(new PartitionCommand.SkipLost(4, "c", 7)))
                 .asHexString()
                 .isEqualTo("1F01" + "0000000000000004" + "0163" + "07");
+    }
+
+    @Test
+    void skipOfDroppedMessagesKeepsItsStoredForm() {
+        var command =
+                new PartitionCommand.SkipMessages(4, "c", RemovalCause.TTL, List.of(new ConsumerProgress.Range(7, 9)));
+
+        assertThat(CommandCodec.header(command))
+                .asHexString()
+                .isEqualTo("2001" + "0000000000000004" + "0163" + "0354544C" + "010702");
     }
 
     @Test

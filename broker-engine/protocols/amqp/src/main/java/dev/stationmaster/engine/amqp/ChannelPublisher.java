@@ -186,7 +186,8 @@ final class ChannelPublisher {
     private void onUnroutable(String exchange, Content content) {
         counters.onUnroutable(exchange, content.envelope().routingKey(), content.isMandatory() && channel.isOpen());
         if (content.isMandatory() && channel.isOpen()) {
-            scope.out().returnUnroutable(channel.number(), content.envelope(), content.body());
+            Envelope sent = content.envelope();
+            scope.out().returnUnroutable(channel.number(), sent.with(withoutBcc(sent.properties())), content.body());
         }
     }
 
