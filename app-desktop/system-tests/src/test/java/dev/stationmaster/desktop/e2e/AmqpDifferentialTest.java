@@ -19,7 +19,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Sends the same random steps to this broker and to RabbitMQ 4. docs/testing.md describes the settings.
+/// Sends the same random steps to this broker and to RabbitMQ 4.
+///
+/// `STATIONMASTER_AMQP_RUNS`, `STATIONMASTER_AMQP_SEEDS` and `STATIONMASTER_AMQP_WITHOUT` select the scenarios, and
+/// `STATIONMASTER_AMQP_TIMEOUT` and `STATIONMASTER_AMQP_FAILURES` shorten a failing run. `STATIONMASTER_RABBITMQ_URL`
+/// names a running RabbitMQ. See docs/testing.md.
 @NeedsPosix
 @StartsProcesses
 @LongRunOnly
